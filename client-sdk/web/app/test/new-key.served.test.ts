@@ -9,7 +9,7 @@ import { keyFile } from "./harness/levels.js";
 import { longTest } from "./harness/long.js";
 import { NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
 import type { Tab } from "./harness/tab.js";
-import { beginAgain, beginTheft, breakWalk, SETTLE, typeSecret } from "./harness/theft.js";
+import { beginAgain, beginTheft, breakWalk, SETTLE, seesAmongChanges, typeSecret } from "./harness/theft.js";
 import { choose, downloaded, eventually } from "./harness/things.js";
 
 const app = useApp(NAMED_CUSTODIANS);
@@ -27,10 +27,11 @@ async function untilOwnerKeyIsKept(person: Person, root: Uint8Array): Promise<vo
   await eventually(() => canChangeForgottenSecret({ ...servers, root })).toBe(true);
 }
 
-async function expectSignedOut(tab: Tab): Promise<void> {
-  await tab.press(/^Date of birth/);
-  await tab.sees("Your sign-in has ended");
-  expect(await tab.page.getByText("17 April 1990").count()).toBe(0);
+/** The tab locks at its next call of the vault, which is a reading or its own look. */
+async function expectSignedOut(tab: Tab, call = () => tab.press(/^Date of birth/)): Promise<void> {
+  await call();
+  await tab.sees("Another device has signed this one out");
+  expect(await tab.page.getByText(/Date of birth|17 April 1990/).count()).toBe(0);
 }
 
 test("Theft_WithTwoCustodiansDown_LocksTheThiefsTabOutBeforeAnySecretAndEndsLater", async () => {
@@ -51,7 +52,8 @@ test("Theft_WithTwoCustodiansDown_LocksTheThiefsTabOutBeforeAnySecretAndEndsLate
   await tab.seesHeading("Your key is not replaced yet");
   await tab.sees("They can no longer open your vault. All sharing has ended. 2 servers have not answered.");
   await tab.inspect("stolen-locked-out");
-  await expectSignedOut(thief);
+  await expectSignedOut(thief, () => thief.comeBack());
+  await thief.inspect("signed-out");
 
   await tab.page.context().unrouteAll();
   await tab.visit("#/things");
@@ -62,8 +64,11 @@ test("Theft_WithTwoCustodiansDown_LocksTheThiefsTabOutBeforeAnySecretAndEndsLate
   await tab.fill("New secret", SECRET);
   await tab.sees("The thief may know this secret");
   await beginAgain(tab);
-  await tab.sees("Confirm each contact again");
+  await tab.control("Go to my items").waitFor();
+  expect(await tab.page.locator("main a:visible, main button:visible").allInnerTexts()).toEqual(["Protection", "Go to my items"]);
   await tab.inspect("stolen-done");
+  await seesAmongChanges(tab, "Confirm each contact again");
+  await tab.inspect("stolen-done-more");
 
   await owner.expectSafe(THIRD_SECRET);
   await tab.visit("#/things");
@@ -110,6 +115,10 @@ longTest("ForgottenSecret_WithASpareKey_NeedsNoNumber", async () => {
 
   const tab = await signedIn(person);
   await tab.press("I can't get in");
+  expect(await tab.page.locator(".option").first().innerText()).toMatch(/^I forgot my secret/);
+  await tab.press(/^I forgot my secret/);
+  await tab.sees("Nobody can tell you your secret");
+  await tab.inspect("forgot-secret");
   await tab.press(/I have my key as a file/);
   await choose(tab, "Choose the key file", keyFile(root));
   await tab.chooseSecret(NEW_SECRET, "Keep my key");

@@ -9,7 +9,7 @@ import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenti
 import { ALL_LEVELS, enterAs, keyFile } from "./harness/levels.js";
 import { ageSlot, copySlot, countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
 import type { Tab } from "./harness/tab.js";
-import { typeSecret } from "./harness/theft.js";
+import { seesAmongChanges, typeSecret } from "./harness/theft.js";
 import { choose, eventually } from "./harness/things.js";
 
 const app = useApp(NAMED_CUSTODIANS);
@@ -54,7 +54,7 @@ test("Passkeys_TwoAreAddedRenamedAndRemoved_EachHasItsOwnUserAndOnePromptServesB
   // A log shows an event only after its next checkpoint.
   do {
     await tab.press("Refresh");
-    await tab.page.getByText("Verified", { exact: true }).waitFor();
+    await tab.page.getByText("This list is genuine", { exact: true }).waitFor();
   } while ((await tab.page.getByText("A passkey was added or renamed: New phone").count()) === 0);
 
   await tab.press("Protection");
@@ -158,7 +158,7 @@ test("Theft_OfSomebodyWithAPasskey_EndsItsSlotAndTellsTheBrowser", async () => {
   await typeSecret(tab, SECRET);
   await tab.chooseSecret(NEW_SECRET, "Replace my key");
 
-  await tab.sees("Passkeys from before no longer work");
+  await seesAmongChanges(tab, "Passkeys from before no longer work");
   person.signInAgain();
   expect(await findSlots(await person.vaultOptions())).toMatchObject({ slots: [], older: [] });
   while ((await authenticator.passkeys()).length > 0);

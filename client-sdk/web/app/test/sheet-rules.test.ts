@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { DAY_MS, firstWait, needsCare, waitsFrom } from "../src/bridge/sheets.js";
-import { entriesOf } from "../src/engine/activity/entries.js";
+import { bannerOf, DAY_MS, firstWait, needsCare, waitsFrom } from "../src/bridge/sheets.js";
+import { entriesOf, withSheets } from "../src/engine/activity/entries.js";
 import { newsOf, sheetsLeftOf } from "../src/engine/sheets/news.js";
 
 const NODES: any[] = ["Alder", "Birch", "Cedar"].map((operator) => ({ id: operator[0], operator }));
 
-function shown(changes: object) {
+function listed(all: object[], known = {}) {
   const sheet = {
     id: "1",
     state: "idle",
@@ -17,18 +17,46 @@ function shown(changes: object) {
     canBeHeld: true,
     shouldBeReplaced: false,
   };
-  const list: any = { sheets: [{ ...sheet, ...changes }], silent: [], tooOld: [], nodes: new Map() };
-  return newsOf(list, new Map(), NODES).sheets[0]!;
+  const list: any = { sheets: all.map((changes) => ({ ...sheet, ...changes })), silent: [], tooOld: [], nodes: new Map() };
+  return newsOf(list, { stops: new Map(), labels: new Map(), withoutPass: [], vaultError: undefined, ...known }, NODES).sheets;
 }
 
+const shown = (changes: object) => listed([changes])[0]!;
+
 test.each([
-  [DAY_MS, 90, 7 * DAY_MS, 30 * DAY_MS],
-  [10 * DAY_MS, 81, 10 * DAY_MS, 30 * DAY_MS],
-  [60_000, 91, 60_000, 60_000],
-])("Waits_ShortestOf%iMs_BeginThereAndEndAt90Days", (shortest, count, drawer, trusted) => {
-  const waits = waitsFrom(shortest);
-  expect([waits[0], waits.at(-1), waits.length]).toEqual([shortest, 90 * DAY_MS, count]);
-  expect([firstWait("drawer", shortest), firstWait("trusted", shortest)]).toEqual([drawer, trusted]);
+  [DAY_MS, [3, 7, 14, 30, 90], 7, 30],
+  [10 * DAY_MS, [10, 14, 30, 90], 10, 30],
+  [90 * DAY_MS, [90], 90, 90],
+  [DAY_MS / 4, [0.25, 7, 14, 30, 90], 0.25, 0.25],
+])("Waits_ShortestOf%iMs_AreAtMostFiveAndEndAt90Days", (shortest, days, drawer, trusted) => {
+  expect(waitsFrom(shortest).map((ms) => ms / DAY_MS)).toEqual(days);
+  expect([firstWait("drawer", shortest), firstWait("trusted", shortest)]).toEqual([drawer * DAY_MS, trusted * DAY_MS]);
+});
+
+test("SheetNews_RowsOfOneNumber_GetNamesThatDiffer", () => {
+  const rows = listed(["idle", "deleted", "waiting", "deleted"].map((state) => ({ number: 1, state })));
+  expect(rows.map(({ repeat }) => repeat)).toEqual([undefined, undefined, 2, 2]);
+});
+
+test("SheetNews_WithoutTheKeyAndWithoutAPass_HasTheNotedLabelAndNeedsCare", () => {
+  const [sheet, stopped] = listed([{}, { state: "stopped" }], { labels: new Map([["1", "For Erik"]]), withoutPass: ["1"] });
+  expect([sheet!.label, needsCare(sheet!), needsCare(stopped!)]).toEqual(["For Erik", true, false]);
+});
+
+const OPENED = { holdsKey: true, state: "open", claimed: new Date(1), evaluatedByToken: new Date(5) };
+
+test.each([
+  ["nothing has happened", {}, [], undefined],
+  ["the wait runs", { state: "waiting" }, [], "claim"],
+  ["it is open and was used", OPENED, [], "opened"],
+  ["it was used and then deleted", { ...OPENED, state: "deleted" }, [], "opened"],
+  ["it holds another key", { ...OPENED, holdsKey: false }, [], "claim"],
+  ["the person knows who used it", OPENED, [5], undefined],
+  ["it was used once more", OPENED, [4], "opened"],
+  ["it is claimed again after a known use", { ...OPENED, state: "waiting", claimed: new Date(9) }, [5], "claim"],
+  ["it is open again after a known use", { ...OPENED, claimed: new Date(9) }, [5], "claim"],
+])("SheetBanner_%s_IsOneOrNone", (_, changes, known, banner) => {
+  expect(bannerOf(shown(changes), known)).toBe(banner);
 });
 
 test.each([
@@ -57,9 +85,10 @@ test("Entries_OfASheetsPass_NameTheSheetAndNeverSayReadByMe", () => {
     ...more,
   });
   const events = [event(3, "read", { attribute: "a", item: { card: { name: "Passport" } } }), event(2, "read"), event(1, "keyringChanged")];
-  expect(entriesOf([], events, new Map())).toMatchObject([
+  const made: any = { time: new Date(1), kind: "made", number: 2, id: "b", nodes: ["A", "B"] };
+  expect(withSheets(entriesOf([], events, new Map()), [made], new Map([["b", "For Erik"]]))).toMatchObject([
     { kind: "sheet.read", thing: "Passport", sheet: 2 },
     { kind: "sheet.opened", sheet: 2 },
-    { kind: "sheet.added", sheet: 2 },
+    { kind: "sheet.made", sheet: 2, label: "For Erik", custodians: 2 },
   ]);
 });

@@ -14,9 +14,9 @@ import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
 import { giveCode } from "./harness/sheet-holder.js";
-import { printSheet, typeLastGroup } from "./harness/sheets.js";
+import { makeSheet, printSheet, seesInActivity, typeLastGroup } from "./harness/sheets.js";
 import type { Tab } from "./harness/tab.js";
-import { typeSecret } from "./harness/theft.js";
+import { seesAmongChanges, typeSecret } from "./harness/theft.js";
 import { choose, eventually, file } from "./harness/things.js";
 
 const OPERATORS = ["Alder Trust", "Birch Notaries", "Cedar Bank", "Dogwood Cooperative", "Elm University"];
@@ -72,6 +72,7 @@ async function printAndScan({ page }: Tab): Promise<string> {
 /** A tab that shows a sheet's page. */
 async function atPage(): Promise<{ tab: Tab; code: string }> {
   const tab = await (await app.newDevice()).enter((await settle()).person, "#/protection/new-sheet");
+  await tab.fill("Label", "W".repeat(48));
   return { tab, code: await printSheet(tab, "drawer") };
 }
 
@@ -131,6 +132,10 @@ test("MakeSheet_AfterTheFirstThing_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGro
   await tab.inspect("sheet-offer");
   await tab.press("Print a recovery sheet");
   await tab.sees("Who is it for?");
+  await tab.fill("Label", "é".repeat(25));
+  await tab.press("Continue");
+  await tab.sees("Choose a shorter label");
+  await tab.fill("Label", " In the <b>red</b>  folder ");
   await tab.inspect("sheet-choices");
   await tab.press("Continue");
   await tab.trySecret(SECRET, "Continue");
@@ -139,6 +144,10 @@ test("MakeSheet_AfterTheFirstThing_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGro
   await tab.press("Continue without warnings");
   const code = (await tab.page.locator(".sheet-code").textContent())!;
   await tab.inspect("sheet-print");
+  const paper = await tab.page.locator(".sheet-page").innerText();
+  for (const words of ["Recovery sheet: In the <b>red</b> folder", "own drawer", realm.set.set_id, `--from ${APP}/setup/custodians.json`]) {
+    expect(paper).toContain(words);
+  }
   expect(await printAndScan(tab)).toBe(`${APP}/#sheet=${code.replaceAll("-", "")}`);
 
   await typeLastGroup(tab, code.endsWith("0000") ? "1111" : "0000");
@@ -154,6 +163,9 @@ test("MakeSheet_AfterTheFirstThing_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGro
   const stored = await tab.page.evaluate(() => JSON.stringify([location.href, { ...sessionStorage }, { ...localStorage }]));
   const everything = [...sent, stored, JSON.stringify(await tab.page.context().storageState({ indexedDB: true }))].join();
   expect(everything.replaceAll("-", "")).not.toContain(code.replaceAll("-", ""));
+  expect(sent.join()).not.toContain("<b>red</b>");
+  await tab.press("Done");
+  await tab.sees("Sheet 1 “In the <b>red</b> folder”");
 
   await tab.press("My items");
   await tab.page.getByRole("listitem").filter({ hasText: "Sheet" }).getByLabel("Done:").waitFor();
@@ -217,6 +229,56 @@ test("Claim_BeforeUnlocking_ShowsAfterOneCallAndIsStoppedEverywhereAndThenDelete
   expect(await states()).toEqual([]);
 });
 
+test("Claim_WhileTheVaultIsOpen_ShowsWithItsLabelAndStaysInActivity", async () => {
+  const { person, print } = await settle();
+  const sheet = await print({ label: "For Erik" });
+  const tab = await (await app.newDevice()).enter(person, "#/protection/sheets");
+  await tab.sees("Sheet 1 “For Erik”");
+  await tab.press("My items");
+
+  await holderOf(sheet).claim();
+  await tab.comeBack();
+  await tab.sees("Somebody is using your recovery sheet 1 “For Erik”");
+  await tab.inspect("sheet-claim-open-tab");
+
+  // Custodians that do not answer take no claim back.
+  await tab.page.context().route("**/Sheets", (route) => route.abort());
+  await tab.visit("#/protection/sheets");
+  await tab.sees("No answer came from Alder Trust");
+  await tab.sees("Somebody is using your recovery sheet 1");
+  await tab.page.context().unrouteAll();
+
+  await tab.page.reload();
+  await tab.seesHeading("Unlock your vault");
+  await tab.sees("Somebody is using your recovery sheet 1 “For Erik”");
+  await tab.press("Stop it");
+  await tab.sees("Nobody can use it now");
+  await tab.unlock();
+  for (const line of ["Stopped:", "Somebody started the waiting time of", "Made:"]) {
+    await seesInActivity(tab, `${line} recovery sheet 1 “For Erik”`);
+  }
+  await tab.inspect("sheet-activity");
+});
+
+test("Unlock_TheVaultDoesNotTakeAMissingPass_ShowsTheSheetAndRepairsIt", async () => {
+  const { person, print, passes } = await settle();
+  await print({ label: "For Erik", vault: undefined });
+  const tab = await app.newDevice();
+  await tab.page.context().route("**/PutSlot", (route) => route.abort());
+  await tab.enter(person);
+  await tab.sees("Recovery sheet 1 “For Erik” would not open your items");
+  await tab.inspect("sheet-no-pass-banner");
+  await tab.press("See my sheets");
+  await tab.sees("Until this works, your sheets may not open your vault");
+  await tab.inspect("sheet-no-pass");
+  await tab.page.context().unrouteAll();
+
+  await tab.press("Repair: Sheet 1 “For Erik”");
+
+  await tab.seesNoMore("Opens no items");
+  expect(await passes()).toBe(1);
+});
+
 test("Unlock_SomebodyHasOpenedASheet_NamesTheReadingAndOffersTheWalkThatDeletesIt", async () => {
   const { person, vault, print, states } = await settle();
   const { id } = await vault.put("C01X00T47", { name: "Passport" });
@@ -224,14 +286,14 @@ test("Unlock_SomebodyHasOpenedASheet_NamesTheReadingAndOffersTheWalkThatDeletesI
   await print({ key: makeRoot("custodians"), vault: undefined });
   await (await openVaultBy(await claimAndOpen(holderOf(sheet)))).get(id);
   const tab = await (await app.newDevice()).enter(person, "#/activity");
-  await tab.press("Stop it");
-  await tab.sees("Somebody has opened your vault with sheet 1");
-  // A log shows an event only after its next checkpoint.
-  do {
-    await tab.press("Refresh");
-    await tab.page.getByText("Verified", { exact: true }).waitFor();
-  } while ((await tab.page.getByText(/Read with (a )?recovery sheet( 1)?: Passport/).count()) === 0);
+  await tab.control("Replace my key").waitFor();
+  expect(await tab.page.getByRole("alert").allInnerTexts()).toEqual([expect.stringContaining("has opened your vault with sheet 1")]);
+  expect(await tab.page.locator(".button.danger").allInnerTexts()).toEqual(["Replace my key"]);
+  await seesInActivity(tab, "Read with recovery sheet 1: Passport");
+  await seesInActivity(tab, "Somebody got your key with recovery sheet 1");
   await tab.inspect("sheet-opened");
+  await tab.press("Stop it");
+  await eventually(states).toEqual(["1 stopped", "2 idle"]);
   expect(await tab.control("Delete the sheet").count()).toBe(0);
 
   await tab.press("Replace my key");
@@ -241,13 +303,17 @@ test("Unlock_SomebodyHasOpenedASheet_NamesTheReadingAndOffersTheWalkThatDeletesI
   await tab.inspect("sheet-walk");
   await tab.press("Delete them and go on");
   await tab.chooseSecret(NEW_SECRET, "Replace my key");
-  await tab.sees("Sheets from before no longer work");
+  await seesAmongChanges(tab, "Sheets from before no longer work");
 
   person.signInAgain();
   expect(await states()).toEqual(["1 deleted", "2 idle"]);
   await tab.press("Contacts");
   await tab.seesHeading("Contacts");
   await tab.seesNoMore("Somebody has opened your vault");
+  await makeSheet(tab, "drawer", undefined, NEW_SECRET);
+  await tab.sees("Sheet 1: For my own drawer");
+  await tab.sees("Former sheet 1");
+  await tab.inspect("sheets-after-theft");
 });
 
 longTest("DeleteEverything_WithSheets_NamesThoseThatGoAndTheNextStartNamesTheRest", async () => {

@@ -121,7 +121,7 @@ test("Unlock_ANodeLiesAndAStrangerWasBusy_OpensAndSaysSo", async () => {
   // A log shows an event only after its next checkpoint.
   do {
     await tab.press("Refresh");
-    await tab.page.getByText("Verified", { exact: true }).waitFor();
+    await tab.page.getByText("This list is genuine", { exact: true }).waitFor();
   } while ((await tab.page.getByText(/The reset was cancelled|Unlocked with your secret/).count()) < 2);
   await tab.sees("You stored <b>Birthday</b>");
   expect(await tab.page.getByRole("listitem").filter({ hasText: "tried without success" }).innerText()).toContain("another device");

@@ -2,12 +2,14 @@
 import { transferHandlers } from "comlink";
 import { type Problem, ProblemError, problemOf } from "./problem.js";
 
-export function carryProblems(): void {
+/** @param onProblem It hears of each problem that arrives. */
+export function carryProblems(onProblem?: (problem: Problem) => void): void {
   const usual = transferHandlers.get("throw");
   transferHandlers.set("throw", {
     canHandle: (value): value is { value: unknown } => usual?.canHandle(value) ?? false,
     serialize: ({ value }: { value: unknown }) => [problemOf(value), []],
     deserialize(problem: Problem) {
+      onProblem?.(problem);
       throw new ProblemError(problem);
     },
   });

@@ -36,6 +36,8 @@ export interface Problem {
   readonly hints?: readonly (SecretHint | LookAlike)[];
   /** The vault's answer was lost, and it may have made the change. */
   readonly mayHaveChanged?: boolean;
+  /** The vault refuses a login whose life is not over. So another device has signed this one out. */
+  readonly isSignedOut?: boolean;
   /** The person's connection works, so only the operator can help. */
   readonly isServersFault?: boolean;
 }
@@ -108,9 +110,10 @@ export function problemOf(thrown: unknown): Problem {
     const cause = problemOf(thrown.cause);
     return cause.kind === "offline" ? cause : { ...cause, kind: kindOf(thrown) };
   }
-  const { attemptsLeft, delayMs, mayHaveChanged } = thrown as Error &
-    Partial<Pick<WrongSecretError, "attemptsLeft" | "delayMs"> & Pick<VaultError, "mayHaveChanged">>;
-  return { kind: kindOf(thrown), detail: `${thrown.name}: ${thrown.message}`, attemptsLeft, waitMs: delayMs, mayHaveChanged };
+  const { attemptsLeft, delayMs, mayHaveChanged, outcome } = thrown as Error &
+    Partial<Pick<WrongSecretError, "attemptsLeft" | "delayMs"> & Pick<VaultError, "mayHaveChanged" | "outcome">>;
+  const [kind, isSignedOut] = [kindOf(thrown), outcome?.refusal?.isLoginEnded];
+  return { kind, detail: `${thrown.name}: ${thrown.message}`, attemptsLeft, waitMs: delayMs, mayHaveChanged, isSignedOut };
 }
 
 function kindOf(error: Error): ProblemKind {

@@ -1,5 +1,6 @@
 /** What the page knows of the person's own recovery sheets, and what it says about them. Pure. */
 import type { OwnSheet } from "@custodian/client/sheets";
+import type { Problem } from "./problem.js";
 
 /** Its lists of custodians name their operators. */
 export interface Sheet extends Omit<OwnSheet, "nodes" | "disagreeing" | "stoppedAt"> {
@@ -7,6 +8,10 @@ export interface Sheet extends Omit<OwnSheet, "nodes" | "disagreeing" | "stopped
   readonly lackingAt: readonly string[];
   /** They have stopped it, although it is not stopped everywhere. */
   readonly onlyStoppedAt: readonly string[];
+  /** 2 or more, if the list has another row with the same name before it. */
+  readonly repeat?: number | undefined;
+  /** It gives the key, but the vault would not let its holder in. */
+  readonly lacksPass: boolean;
   /** Undefined unless the person has stopped it since the app was last locked. */
   readonly stop: Stop | undefined;
 }
@@ -28,6 +33,8 @@ export interface SheetNews {
   /** False if a present custodian is too old for sheets. */
   readonly isSupported: boolean;
   readonly shortestWaitMs: number;
+  /** Why the vault may not know which sheets can read it. */
+  readonly vaultProblem: Problem | undefined;
 }
 
 /** The sheets that a deletion has left at some custodians. */
@@ -48,15 +55,29 @@ export function liveSheets(news: SheetNews | undefined): Sheet[] {
   return news?.sheets.filter(({ state }) => state !== "deleted") ?? [];
 }
 
-/** Whether the custodians disagree about the sheet, or it may have lost some of them. */
-export function needsCare({ lackingAt, onlyStoppedAt, unknownNodes, canBeHeld, shouldBeReplaced }: Sheet): boolean {
-  return lackingAt.length + onlyStoppedAt.length + unknownNodes.length > 0 || !canBeHeld || shouldBeReplaced;
+/** Whether the vault lacks its pass, the custodians disagree about it, or it may have lost some of them. */
+export function needsCare({ lacksPass, lackingAt, onlyStoppedAt, unknownNodes, canBeHeld, shouldBeReplaced }: Sheet): boolean {
+  return lacksPass || lackingAt.length + onlyStoppedAt.length + unknownNodes.length > 0 || !canBeHeld || shouldBeReplaced;
 }
 
-/** The waits that a person can choose, from the shortest on. Only custodians for trials take less than a day. */
+/**
+ * The one banner that a sheet gets in the open vault.
+ * @param known The times of the openings of which the person knows who it was.
+ */
+export function bannerOf(sheet: Sheet, known: readonly number[]): "opened" | "claim" | undefined {
+  const { holdsKey, evaluatedByToken: opened, claimed, state, stop } = sheet;
+  const isKnown = opened !== undefined && known.includes(opened.getTime());
+  if (holdsKey && opened && !isKnown) {
+    return "opened";
+  }
+  const isOpenForKnown = isKnown && state === "open" && claimed !== undefined && claimed <= opened;
+  return stop || (isClaimed(sheet) && !isOpenForKnown) ? "claim" : undefined;
+}
+
+/** The five waits that a person can choose, or those that the custodians take. Only custodians for trials take less than a day. */
 export function waitsFrom(shortestMs: number): number[] {
-  const days = Array.from({ length: 90 }, (_, at) => (at + 1) * DAY_MS).filter((ms) => ms >= shortestMs);
-  return shortestMs > 0 && shortestMs < DAY_MS ? [shortestMs, ...days] : days;
+  const first = shortestMs > 0 && shortestMs < DAY_MS ? shortestMs : Math.max(shortestMs, 3 * DAY_MS);
+  return [first, ...[7, 14, 30, 90].map((days) => days * DAY_MS).filter((ms) => ms > first)];
 }
 
 /** The wait that the form proposes. */

@@ -40,7 +40,7 @@ export function featuresOfVault(session: Session, watch: SheetWatch) {
   const shares = new Shares(session);
   const arrivals = new Arrivals(session, shares);
   return {
-    activity: new Activity(session),
+    activity: new Activity(session, watch.labels),
     alerts: new Alerts(session, arrivals),
     arrivals,
     contacts: new Contacts(session),

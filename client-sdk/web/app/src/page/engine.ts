@@ -23,7 +23,10 @@ let running: { readonly remote: RemoteEngine; stop(): Promise<void> | undefined;
 /** If the tab stayed unlocked, this settles when the vault has deleted its half, or after a few seconds. */
 export let stopping: Promise<void> | undefined;
 
-carryProblems();
+/** It becomes true whenever the vault says that another device has signed this one out. */
+export const signedOut = new Store(false);
+
+carryProblems(({ isSignedOut }) => isSignedOut && signedOut.set(true));
 
 /** Every call is a promise, and fails with a `ProblemError`. Only `entrance`, the ways in and `rescue` are there before the key is back. */
 export function engine(): RemoteEngine {

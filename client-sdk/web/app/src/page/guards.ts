@@ -1,7 +1,7 @@
 /** What the app does by itself while a person is signed in. */
 import { useEffect, useEffectEvent } from "react";
 import { hasDraft } from "./drafts.js";
-import { countUnkept, IDLE_MS, lock, onLockInOtherTab, useTopic } from "./engine.js";
+import { countUnkept, IDLE_MS, lock, onLockInOtherTab, signedOut, useTopic } from "./engine.js";
 import { notedLastInput, noteLastInput, tabRecord } from "./tab-record.js";
 
 const SIGNS_OF_LIFE = ["pointerdown", "keydown", "wheel", "click", "focusin"];
@@ -14,8 +14,9 @@ export function lockTime(): number {
 }
 
 /**
- * Locks after 15 minutes without input, and when the person locks another tab. It goes by the clock, because timers stand still in a closed
- * laptop. Work that is running may end first, but then any input locks: whoever comes may be somebody else.
+ * Locks after 15 minutes without input, when the person locks another tab, and when another device has signed this one out. It goes by the
+ * clock, because timers stand still in a closed laptop. Work that is running may end first, but then any input locks: whoever comes may be
+ * somebody else.
  */
 export function useAutomaticLock(hasKey: boolean): void {
   const isBusy = useTopic("busy") > 0;
@@ -51,6 +52,7 @@ export function useAutomaticLock(hasKey: boolean): void {
     }
     const ended = new AbortController();
     onLockInOtherTab(noteOtherLock, ended.signal);
+    ended.signal.onabort = signedOut.subscribe(noteOtherLock);
     SIGNS_OF_LIFE.forEach((name) => addEventListener(name, noteInput, { capture: true, passive: true, signal: ended.signal }));
     document.addEventListener("visibilitychange", check, { signal: ended.signal });
     const timer = setInterval(check, 5000);

@@ -6,6 +6,7 @@ import { engine, useTopic } from "../page/engine.js";
 import { useAutomaticLock, useLeaveWarning } from "../page/guards.js";
 import { useLocale } from "../page/language.js";
 import { isForOtherTab } from "../page/login.js";
+import { useQuietRounds } from "../page/presence.js";
 import { isForSheet } from "../page/sheet-route.js";
 import { useSite } from "../page/site.js";
 import { GateBanners } from "../ui/gate.js";
@@ -57,6 +58,7 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   }
   useAutomaticLock(hasKey);
   useLeaveWarning();
+  useQuietRounds(async () => engine().sheetWatch.look());
   // The custodians show claims only to a fresh login. If this fails, unlocking looks again.
   useEffect(
     () =>

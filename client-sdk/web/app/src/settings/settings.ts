@@ -66,9 +66,8 @@ function withLevelsChecked(settings: Settings): Settings {
  * The address for `custody setup` and `custody sheet claim --from`. The default is where `custody deployment make` publishes the files.
  * @param app The app's own address.
  */
-export function setupAddressOf({ setup }: Settings, app: string, set: "custodians" | "service"): string {
-  const custodians = new URL(setup ?? "/setup/custodians.json", app);
-  return (set === "service" ? new URL("service.json", custodians) : custodians).href;
+export function setupAddressOf({ setup }: Settings, app: string): string {
+  return new URL(setup ?? "/setup/custodians.json", app).href;
 }
 
 export function trustOf({ trust, trial }: Settings): TrustOptions {

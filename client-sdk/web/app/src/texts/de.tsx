@@ -56,6 +56,7 @@ export const outside: Outside = {
     signedOut: (host: string) => `Hier sind Sie abgemeldet. Melden Sie sich an einem fremden Computer auch bei ${host} ab.`,
     again: "Erneut anmelden",
     ended: "Zu Ihrer Sicherheit gilt eine Anmeldung nur kurze Zeit.",
+    byOther: "Ein anderes Gerät hat dieses abgemeldet. Waren das nicht Sie, ändern Sie zuerst das Passwort Ihrer Anmeldung.",
     renewed: "Sie sind wieder angemeldet",
     close: "Schließen Sie diesen Tab und machen Sie dort weiter, wo Sie waren.",
   },
@@ -275,7 +276,7 @@ export const outside: Outside = {
       ],
     },
     ways: {
-      unsure: ["Ich bin beim Geheimnis unsicher", "Was Sie vor dem Versuch prüfen können"],
+      forgot: ["Ich habe mein Geheimnis vergessen", "Sehen, womit Sie noch hineinkommen"],
       moving: ["Ich wollte gerade zu den Verwahrern wechseln", "Den Tresor wie bisher öffnen und neu beginnen"],
       sheet: ["Ich habe ein Wiederherstellungsblatt", "Mit dem Code auf der gedruckten Seite hineinkommen"],
       keyFile: ["Ich habe meinen Schlüssel als Datei", "Damit hineinkommen und alles behalten"],
@@ -284,6 +285,7 @@ export const outside: Outside = {
       lostBoth: ["Ich habe weder Geheimnis noch Datei", "Ohne die alten Daten neu anfangen"],
     },
     nothing: ["Ich habe nichts davon", "Ohne die alten Daten neu anfangen"],
+    noReset: "Niemand kann Ihnen Ihr Geheimnis sagen. Auf einem dieser Wege wählen Sie ein neues.",
     look: "Sehen Sie im Passwortmanager nach und suchen Sie eine Notiz. Es können vier Wörter mit Leerzeichen sein.",
     type: "Drücken Sie auf das Auge, um Ihre Eingabe zu sehen. Großbuchstaben und Leerzeichen zählen.",
     notPassword: "Es ist nicht das Passwort Ihrer Anmeldung. Haben Sie das Geheimnis geändert, nehmen Sie das neueste.",
@@ -376,7 +378,8 @@ export const outside: Outside = {
 
   // The person's own recovery sheets
   sheetNames: {
-    name: (number) => `Blatt ${number}`,
+    name: (which) => `Blatt ${which}`,
+    quoted: (label) => `„${label}“`,
     kinds: { drawer: "Für die eigene Schublade", trusted: "Für eine Vertrauensperson" },
     made: (date) => `Erstellt am ${date}`,
     existing: "Sie haben Wiederher\u00adstellungs\u00adblätter",
@@ -384,15 +387,17 @@ export const outside: Outside = {
     use: "Ein Blatt verwenden",
   },
   sheetClaims: {
-    claimed: (number) => `Jemand verwendet Ihr Wiederher\u00adstellungs\u00adblatt ${number}`,
+    claimed: (which) => `Jemand verwendet Ihr Wiederher\u00adstellungs\u00adblatt ${which}`,
     opens: (time) => `Wenn Sie es nicht stoppen, öffnet es Ihren Tresor am ${time}.`,
     open: "Seine Wartezeit ist vorbei. Es öffnet Ihren Tresor jetzt.",
     used: (time) => `Es wurde am ${time} geöffnet.`,
+    opened: (which, isFormer) => `Jemand hat Ihren Tresor mit ${isFormer ? "dem früheren " : ""}Blatt ${which} geöffnet`,
+    unlockFirst: "Wollten Sie das nicht, entsperren Sie Ihren Tresor, und ersetzen Sie Ihren Schlüssel.",
     stop: "Stoppen",
-    inEffect: (number) => `Blatt ${number} ist gestoppt, sofern kein Verwahrer betrügt`,
-    partly: (number) => `Blatt ${number} ist noch nicht überall gestoppt`,
+    inEffect: (which) => `Blatt ${which} ist gestoppt, sofern kein Verwahrer betrügt`,
+    partly: (which) => `Blatt ${which} ist noch nicht überall gestoppt`,
     missing: (names) => `Es fehlt noch: ${names}. Lassen Sie diese Seite offen. Sie versucht es weiter.`,
-    stopped: (number) => `Blatt ${number} ist gestoppt`,
+    stopped: (which) => `Blatt ${which} ist gestoppt`,
     safe: "Niemand kann es jetzt verwenden.",
   },
 
@@ -954,7 +959,7 @@ export const inside: Inside = {
   // Activity
   activity: {
     title: "Verlauf",
-    lead: "Was mit Ihrem Schlüssel und Ihrer Ablage geschah. Die letzten Sekunden können fehlen.",
+    lead: "Was mit Ihrem Schlüssel, Ihren Blättern und Ihrer Ablage geschah. Die letzten Sekunden können fehlen.",
     refresh: "Aktualisieren",
     more: "Ältere zeigen",
     cutOff: "Es gibt ältere Ereignisse, die hier nicht stehen.",
@@ -964,7 +969,7 @@ export const inside: Inside = {
     otherDevice: "anderes Gerät",
     unknownDevice: "anderes Gerät, oder dieser Browser hat es vergessen",
     reported: (count: number, all: number) => `gemeldet von ${count} der ${all} Verwahrer`,
-    verified: "Geprüft",
+    verified: "Diese Liste ist echt",
     partly: "Nicht alles hier ist geprüft",
     signed: (count: number, all: number) =>
       count < all
@@ -976,6 +981,7 @@ export const inside: Inside = {
         : "Der Dienst, der Ihren Schlüssel hütet, bestätigt diese Liste.",
     vaultSigned: "Ihr Tresor bestätigt seinen Teil.",
     onlyVaultSigned: "Ihr Tresor bestätigt diese Liste.",
+    sheetsUnsigned: "Die Verwendung eines Blattes kann hier fehlen. Melden Sie sich neu an, oder versuchen Sie es später.",
     vaultUnsigned: "Die Angaben Ihres Tresors konnte dieses Gerät nicht prüfen.",
     silent: (names: string) => `Von ${names} kam keine Antwort. Dieser Teil fehlt vorerst.`,
     faulty: (names: string) => `Die Liste von ${names} ist fehlerhaft und fehlt hier.`,
@@ -1016,7 +1022,14 @@ export const inside: Inside = {
       "vault.readByMe": "Sie haben etwas gelesen, das mit Ihnen geteilt wurde",
       "vault.keysChanged": "Ihr Tresor bekam neue Schlüssel",
       "vault.passkey": (name) => <>Ein Passkey wurde hinzugefügt oder umbenannt: {name}</>,
-      "sheet.added": (_, sheet) => <>Ihr Tresor lässt sich jetzt mit {sheet} öffnen</>,
+      "sheet.made": (_, sheet) => <>Erstellt: {sheet}</>,
+      "sheet.claimed": (_, sheet) => <>Jemand hat die Wartezeit von {sheet} gestartet</>,
+      "sheet.openedByToken": (_, sheet) => <>Jemand hat Ihren Schlüssel mit {sheet} geholt</>,
+      "sheet.openedByLogin": (_, sheet) => <>Mit Ihrer Anmeldung und {sheet} entsperrt</>,
+      "sheet.stopped": (_, sheet) => <>Gestoppt: {sheet}</>,
+      "sheet.resumed": (_, sheet) => <>Wieder freigegeben: {sheet}</>,
+      "sheet.deleted": (_, sheet) => <>Gelöscht: {sheet}</>,
+      "sheet.destroyedByOperator": (_, sheet) => <>Ein Verwahrer hat seinen Teil von {sheet} vernichtet</>,
       "sheet.opened": (_, sheet) => <>Ihr Tresor wurde mit {sheet} geöffnet</>,
       "sheet.read": (thing, sheet) => (
         <>
@@ -1091,10 +1104,6 @@ export const inside: Inside = {
     other: "Eine frühere Änderung wurde nicht abgeschlossen",
     finish:
       "Entsperren Sie mit dem Geheimnis, das Sie zuletzt gewählt haben. Bleibt dieser Hinweis oder haben Sie es vergessen, wählen Sie „Mein Gerät wurde gestohlen“.",
-  },
-  checkAddresses: {
-    theft: "Der Dieb könnte Ihre Adressen für Warnungen geändert haben. Entfernen Sie alle, die Sie nicht kennen.",
-    check: "Meine Adressen prüfen",
   },
   task: { back: "Schutz" },
   confirmHolder: { show: "Zeigen Sie zuerst, dass Sie Ihre jetzige Schlüsseldatei haben." },
@@ -1199,7 +1208,15 @@ export const inside: Inside = {
     ends: "Alle Freigaben enden. Danach können Sie wieder teilen.",
     resumes: "Nach einer Unterbrechung können Sie auf jedem Gerät weitermachen.",
     done: "Der gestohlene Schlüssel gilt nicht mehr",
-    left: "Was der Dieb gelesen hat, lässt sich nicht zurückholen. Ein paar Schritte bleiben für Sie zu tun.",
+    left: "Was der Dieb gelesen hat, lässt sich nicht zurückholen.",
+    next: {
+      addresses: [
+        "Der Dieb könnte Ihre Adressen für Warnungen geändert haben. Entfernen Sie alle, die Sie nicht kennen.",
+        "Meine Adressen prüfen",
+      ],
+      items: ["Über Ihrer Ablage zeigt die App Schritt für Schritt, was noch zu tun ist.", "Zu meiner Ablage"],
+    },
+    more: "Was sich sonst geändert hat",
     repeat: "Bis dahin kann der Dieb auch Ihren neuen Schlüssel holen. Wiederholen Sie all dies also nach dieser Zeit.",
     toldLater:
       "Ein Verwahrer war nicht erreichbar. Die App meldet den Dieb dort später ab. Entsperren Sie dazu in ein bis zwei Tagen wieder in diesem Browser.",
@@ -1212,7 +1229,6 @@ export const inside: Inside = {
       own: "Nutzen Sie auf Ihren anderen Geräten die neue Schlüsseldatei.",
     },
     files: "Ihre Dateien wurden nicht neu verschlüsselt. Ist eine sehr wichtig: herunterladen, hier löschen und neu hinzufügen.",
-    toContacts: "Zu den Kontakten",
   },
   move: {
     title: "Ändern, wer meinen Schlüssel hütet",

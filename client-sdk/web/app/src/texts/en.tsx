@@ -85,6 +85,7 @@ export const outside = {
     signedOut: (host: string) => `You are signed out here. On a shared computer, also sign out at ${host}.`,
     again: "Sign in again",
     ended: "For your safety, a sign-in lasts only a short time.",
+    byOther: "Another device has signed this one out. If you did not do that, first change the password of your sign-in.",
     renewed: "You are signed in again",
     close: "Close this tab, and go on where you were.",
   },
@@ -292,7 +293,7 @@ export const outside = {
       keyless: ["The custodians keep no key for your vault", "You have a vault, and nothing in it is lost. But it needs its key."],
     } satisfies Record<string, Pair>,
     ways: {
-      unsure: ["I am not sure of my secret", "What to check before you try"],
+      forgot: ["I forgot my secret", "See what can still get you in"],
       moving: ["I was moving my key to the custodians", "Open the vault as before, and begin again"],
       sheet: ["I have a recovery sheet", "Get in with the code on the printed page"],
       keyFile: ["I have my key as a file", "Get in with it, and keep everything"],
@@ -301,6 +302,7 @@ export const outside = {
       lostBoth: ["I have neither secret nor key file", "Begin again, with nothing in it"],
     } satisfies Record<string, Pair>,
     nothing: typed<Pair>(["I have none of these", "Begin again, with nothing in it"]),
+    noReset: "Nobody can tell you your secret. With one of these, you choose a new one.",
     look: "Look in your password manager, and for a note. It may be four words with spaces between them.",
     type: "Press the eye to see what you type. Capital letters and spaces count.",
     notPassword: "It is not the password with which you sign in. If you have changed your secret, use the newest one.",
@@ -394,7 +396,8 @@ export const outside = {
 
   // The person's own recovery sheets
   sheetNames: {
-    name: (number: number) => `Sheet ${number}`,
+    name: (which: string) => `Sheet ${which}`,
+    quoted: (label: string) => `“${label}”`,
     kinds: { drawer: "For my own drawer", trusted: "For somebody I trust" },
     made: (date: string) => `Made on ${date}`,
     existing: "You have recovery sheets",
@@ -402,15 +405,17 @@ export const outside = {
     use: "Use a sheet",
   },
   sheetClaims: {
-    claimed: (number: number) => `Somebody is using your recovery sheet ${number}`,
+    claimed: (which: string) => `Somebody is using your recovery sheet ${which}`,
     opens: (time: string) => `Unless you stop it, it opens your vault on ${time}.`,
     open: "Its waiting time is over, so it opens your vault now.",
     used: (time: string) => `It was opened on ${time}.`,
+    opened: (which: string, isFormer: boolean) => `Somebody has opened your vault with ${isFormer ? "the former " : ""}sheet ${which}`,
+    unlockFirst: "If you did not want that, unlock your vault, and replace your key.",
     stop: "Stop it",
-    inEffect: (number: number) => `Sheet ${number} is stopped, unless a custodian cheats`,
-    partly: (number: number) => `Sheet ${number} is not stopped everywhere yet`,
+    inEffect: (which: string) => `Sheet ${which} is stopped, unless a custodian cheats`,
+    partly: (which: string) => `Sheet ${which} is not stopped everywhere yet`,
     missing: (names: string) => `Still missing: ${names}. Keep this page open. It goes on trying.`,
-    stopped: (number: number) => `Sheet ${number} is stopped`,
+    stopped: (which: string) => `Sheet ${which} is stopped`,
     safe: "Nobody can use it now.",
   },
 
@@ -886,7 +891,7 @@ export const inside = {
   // Activity
   activity: {
     title: "Activity",
-    lead: "What happened to your key and your items. The last seconds may be missing.",
+    lead: "What happened to your key, your recovery sheets and your items. The last seconds may be missing.",
     refresh: "Refresh",
     more: "Show older",
     cutOff: "There are older events, which are not shown here.",
@@ -896,7 +901,7 @@ export const inside = {
     otherDevice: "another device",
     unknownDevice: "another device, or this browser has forgotten it",
     reported: (count: number, all: number) => `reported by ${count} of ${all} custodians`,
-    verified: "Verified",
+    verified: "This list is genuine",
     partly: "Not all of this is verified",
     signed: (count: number, all: number) =>
       count < all
@@ -908,6 +913,7 @@ export const inside = {
         : "The service that keeps your key confirms this list.",
     vaultSigned: "Your vault confirms its part.",
     onlyVaultSigned: "Your vault confirms this list.",
+    sheetsUnsigned: "The use of a recovery sheet may be missing here. Sign in again, or try later.",
     vaultUnsigned: "This device could not check what your vault reports.",
     silent: (names: string) => `No answer came from ${names}, so their part is missing for now.`,
     faulty: (names: string) => `The list of ${names} is not in order, and is left out.`,
@@ -948,7 +954,14 @@ export const inside = {
       "vault.readByMe": "You read something that was shared with you",
       "vault.keysChanged": "Your vault got new keys",
       "vault.passkey": (name) => <>A passkey was added or renamed: {name}</>,
-      "sheet.added": (_, sheet) => <>Your vault can now be opened with {sheet}</>,
+      "sheet.made": (_, sheet) => <>Made: {sheet}</>,
+      "sheet.claimed": (_, sheet) => <>Somebody started the waiting time of {sheet}</>,
+      "sheet.openedByToken": (_, sheet) => <>Somebody got your key with {sheet}</>,
+      "sheet.openedByLogin": (_, sheet) => <>Unlocked with your sign-in and {sheet}</>,
+      "sheet.stopped": (_, sheet) => <>Stopped: {sheet}</>,
+      "sheet.resumed": (_, sheet) => <>Resumed: {sheet}</>,
+      "sheet.deleted": (_, sheet) => <>Deleted: {sheet}</>,
+      "sheet.destroyedByOperator": (_, sheet) => <>A custodian destroyed its part of {sheet}</>,
       "sheet.opened": (_, sheet) => <>Your vault was opened with {sheet}</>,
       "sheet.read": (thing, sheet) => (
         <>
@@ -1022,10 +1035,6 @@ export const inside = {
     again: "Check again",
     other: "An earlier change did not finish",
     finish: "Unlock with the newest secret that you chose. If this note stays, or you forgot that secret, use “My device was stolen”.",
-  },
-  checkAddresses: {
-    theft: "The thief may have changed your addresses for email alerts. Remove any that you do not know.",
-    check: "Check my addresses",
   },
   task: { back: "Protection" },
   confirmHolder: { show: "First show that you have your present key file." },
@@ -1129,7 +1138,12 @@ export const inside = {
     ends: "All sharing ends. You can share again afterwards.",
     resumes: "If it is interrupted, you can finish on any device.",
     done: "The stolen key no longer works",
-    left: "This cannot take back what the thief has read. A few steps are left for you to do.",
+    left: "This cannot take back what the thief has read.",
+    next: typed<Record<"addresses" | "items", Pair>>({
+      addresses: ["The thief may have changed your addresses for email alerts. Remove any that you do not know.", "Check my addresses"],
+      items: ["Above your items, the app shows what is left to do, one step at a time.", "Go to my items"],
+    }),
+    more: "What else has changed",
     repeat: "Until then, the thief can get your new key too. So do all of this once more after that time.",
     toldLater: "A custodian was away. The app signs the thief out there later, so unlock again in this browser in a day or two.",
     changes: "Look under Activity whether the thief has changed or added items.",
@@ -1140,7 +1154,6 @@ export const inside = {
       own: "On your other devices, use the new key file.",
     }),
     files: "Your files were not re-encrypted. For a very important one: download it, delete it here, and add it again.",
-    toContacts: "Go to Contacts",
   },
   move: {
     title: "Change who keeps my key",

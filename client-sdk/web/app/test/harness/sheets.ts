@@ -1,6 +1,7 @@
 /** What a person does in the app to make a recovery sheet. */
 import { SECRET } from "../../../sdk/test/harness/person.js";
 import type { Tab } from "./tab.js";
+import { eventually } from "./things.js";
 
 export const KINDS = { drawer: /^For my own drawer/, trusted: /^For somebody I trust/ };
 
@@ -26,10 +27,17 @@ export async function typeLastGroup(tab: Tab, code: string): Promise<void> {
 }
 
 /** From any screen of the open vault to the list of sheets. Gives the code. */
-export async function makeSheet(tab: Tab, kind: keyof typeof KINDS, waitLabel?: string, secret: string | null = SECRET): Promise<string> {
+export async function makeSheet(
+  tab: Tab,
+  kind: keyof typeof KINDS,
+  waitLabel?: string,
+  secret: string | null = SECRET,
+  label = "",
+): Promise<string> {
   await tab.page.getByRole("navigation").getByRole("link", { name: "Protection" }).click();
   await tab.press(/^Recovery sheets/);
   await tab.press("Make a recovery sheet");
+  await tab.fill("Label", label);
   if (waitLabel) {
     await tab.page.getByLabel("Waiting time", { exact: true }).selectOption({ label: waitLabel });
   }
@@ -38,4 +46,14 @@ export async function makeSheet(tab: Tab, kind: keyof typeof KINDS, waitLabel?: 
   await tab.seesHeading("Your sheet works");
   await tab.press("Done");
   return code;
+}
+
+/** Refreshes Activity until it has this line. A log shows an event only after its next checkpoint. */
+export async function seesInActivity(tab: Tab, line: string | RegExp): Promise<void> {
+  await tab.page.getByRole("navigation").getByRole("link", { name: "Activity" }).click();
+  await eventually(async () => {
+    await tab.press("Refresh");
+    await tab.page.getByText("This list is genuine", { exact: true }).waitFor();
+    return tab.page.locator(".activity").getByText(line).count();
+  }).toBeGreaterThan(0);
 }

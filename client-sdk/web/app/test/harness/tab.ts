@@ -75,6 +75,11 @@ export class Tab {
     await this.visit();
   }
 
+  /** The person comes back to this window from another one. */
+  async comeBack(): Promise<void> {
+    await this.page.evaluate(() => dispatchEvent(new Event("focus")));
+  }
+
   /** A button or a link. */
   control(name: string | RegExp): Locator {
     return this.page.getByRole("button", { name, exact: true }).or(this.page.getByRole("link", { name, exact: true }));

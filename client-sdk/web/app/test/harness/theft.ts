@@ -59,3 +59,9 @@ export async function beginAgain(tab: Tab): Promise<void> {
   await tab.chooseSecret(THIRD_SECRET, "Replace my key");
   await tab.seesHeading("The stolen key no longer works");
 }
+
+/** The last screen shows all but the next step on request. */
+export async function seesAmongChanges(tab: Tab, text: string): Promise<void> {
+  await tab.page.getByText("What else has changed").click();
+  await tab.sees(text);
+}

@@ -1,11 +1,20 @@
 import { expect, test, vi } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
 import { makeRoot } from "../../src/new-key/index.js";
-import { beginSheet, deleteSheet, deleteSheets, listSheets, resumeSheet, stopSheet, tidySheets } from "../../src/sheets/index.js";
+import {
+  beginSheet,
+  deleteSheet,
+  deleteSheets,
+  listSheets,
+  readSheetHistory,
+  resumeSheet,
+  stopSheet,
+  tidySheets,
+} from "../../src/sheets/index.js";
 import { VAULT } from "../harness/line.js";
 import { ScriptedNotices } from "../harness/scripted-notices.js";
-import { ALL, holderOf, SheetOwner } from "../harness/sheet-owner.js";
-import { realm } from "../harness/user.js";
+import { ALL, claimAndOpen, holderOf, SheetOwner, SHORT } from "../harness/sheet-owner.js";
+import { PATIENT, realm } from "../harness/user.js";
 
 const DAY_MS = 86_400_000;
 
@@ -222,6 +231,50 @@ test("Tidying_OnTheWordOfAThresholdAndOutsideAWalk_MakesThePassesMatch", async (
   await tidySheets(owner);
   expect(await owner.passes()).toEqual(["test-set.sheet-2"]);
   await expect(owner.print()).rejects.toMatchObject({ failure: "rootIsChanging" });
+});
+
+test("Tidying_ThatCannotAddAPass_NamesTheSheetAndTheCause", async () => {
+  const owner = await SheetOwner.withVault();
+  const [, { id }] = [await owner.print(), await owner.print({ vault: undefined })];
+
+  expect(await tidySheets({ ...owner, isWalking: true })).toMatchObject({ withoutPass: [id], vaultError: undefined });
+  owner.line.cut([VAULT], "PutSlot");
+  expect(await tidySheets(owner)).toMatchObject({ withoutPass: [id], vaultError: { failure: "unavailable" } });
+  owner.line.mend();
+  owner.line.on([VAULT], "PutSlot", tooOld);
+  expect(await tidySheets(owner)).toMatchObject({ withoutPass: [id], vaultError: { problem: "vaultTooOld" } });
+  owner.line.mend();
+  expect(await tidySheets(owner)).toMatchObject({ withoutPass: [], vaultError: undefined });
+});
+
+test("Sheet_WithALabel_ShowsItOnlyToItsKeyAndOpensAsEver", async () => {
+  const owner = new SheetOwner();
+  await expect(owner.print({ label: "x".repeat(49) })).rejects.toThrow(/^label should/);
+
+  const sheet = await owner.print({ kind: "drawer", label: " For\nErik " });
+
+  expect([sheet.label, (await owner.sheets())[0]!.label]).toEqual(["For Erik", "For Erik"]);
+  expect((await listSheets(owner.custodians, { key: randomBytes(32) })).sheets).toMatchObject([{ label: undefined }]);
+  expect((await holderOf(sheet, { login: owner.custodians }).open()).key).toEqual(owner.key);
+});
+
+test("SheetHistory_OfTwoSheetsUnderOneNumber_HasEachEventOnceAndLeavesALiarOut", async () => {
+  const owner = new SheetOwner();
+  expect(await readSheetHistory(owner.custodians)).toMatchObject({ events: [], signedBy: ALL });
+  const first = await owner.print(SHORT);
+  await claimAndOpen(holderOf(first));
+  await stopSheet(owner.custodians, first);
+  await deleteSheet(owner, first);
+  const second = await owner.print();
+  const isAtAll = async () => (await readSheetHistory(owner.custodians)).events.find(({ id }) => id === second.id)?.nodes.length;
+  await expect.poll(isAtAll, { timeout: PATIENT.patienceMs, interval: 250 }).toBe(ALL.length);
+  owner.line.lie(["node-1"], "History", ({ entries }) => entries.splice(1, 1));
+
+  const { events, nodes } = await readSheetHistory(owner.custodians);
+
+  const kindsOf = (sheet: { id: string }) => events.flatMap(({ id, kind }) => (id === sheet.id ? kind : [])).sort();
+  expect([kindsOf(first), kindsOf(second)]).toEqual([["claimed", "deleted", "made", "openedByToken", "stopped"], ["made"]]);
+  expect([nodes.get("node-1")?.condition, events[0]!.nodes.toSorted()]).toEqual(["faulty", ALL.slice(1)]);
 });
 
 test("Tidying_OfASheetThatADeviceLeftAtTwoNodes_DeletesItAfterAQuarterOfAnHour", async () => {

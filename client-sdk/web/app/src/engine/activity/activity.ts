@@ -1,43 +1,54 @@
 import type { NodeCondition } from "@custodian/client/custody";
+import { readSheetHistory } from "@custodian/client/sheets";
 import { type Problem, problemOf } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
 import { filingOf } from "../things/filing.js";
-import { entriesOf, type Entry } from "./entries.js";
+import { entriesOf, type Entry, withSheets } from "./entries.js";
 
 export interface Story {
   readonly entries: readonly Entry[];
   /** Undefined if the key's history could not be read, or if only the person has the key. */
   readonly custodians:
     { readonly all: number; readonly signed: number; readonly faulty: readonly string[]; readonly silent: readonly string[] } | undefined;
+  /** How many custodians take sheets, and whether each has vouched for their history. Undefined if the app has no custodians. */
+  readonly sheets: { readonly all: number; readonly isSigned: boolean } | undefined;
   /** Undefined if the vault's history could not be read. */
   readonly isVaultSigned: boolean | undefined;
   readonly isCutOff: boolean;
-  /** Why one of the two histories is missing. */
+  /** Why one of the histories is missing. */
   readonly problem: Problem | undefined;
 }
 
-/** What happened to the person's key and vault. */
+/** What happened to the person's key, vault and recovery sheets. */
 export class Activity {
-  constructor(private readonly session: Session) {}
+  /** @param labels Those of recovery sheets, by their ids. */
+  constructor(
+    private readonly session: Session,
+    private readonly labels: ReadonlyMap<string, string>,
+  ) {}
 
-  /** If one of the two histories fails, the person still gets the other. */
+  /** If one history fails, the person still gets the others. */
   async read(): Promise<Story> {
     const { key, vault, account } = this.session;
     const holder = key.level === "custodians" ? key.custody : key.level === "service" ? account.service : undefined;
     const problems: Problem[] = [];
     const orNothing = async <T>(reading: Promise<T>): Promise<T | undefined> =>
       reading.catch((thrown: unknown) => void problems.push(problemOf(thrown)));
-    const [ofKey, ofVault] = await Promise.all([
+    const [ofKey, ofVault, ofSheets] = await Promise.all([
       holder && orNothing(holder.history()),
       orNothing(vault.refresh().then(() => vault.history())),
+      account.firstCustody && orNothing(readSheetHistory(account.firstCustody)),
     ]);
+    const keepers = account.firstCustody?.custodians.participants;
     const domains = (await vault.shares.list()).flatMap(({ id, question }) => (question ? [[id, question.domain] as const] : []));
     const events = await filingOf(this.session).withOwnNames(ofVault?.events ?? []);
     const { nodes, participants } = holder?.custodians ?? { nodes: [], participants: [] };
     const operatorsThatAre = (...conditions: (NodeCondition | undefined)[]): string[] =>
       nodes.filter(({ id }) => conditions.includes(ofKey?.nodes.get(id)?.condition)).map(({ operator }) => operator);
+    const entries = entriesOf(ofKey?.events ?? [], events, new Map(domains), key.level === "service");
     return {
-      entries: entriesOf(ofKey?.events ?? [], events, new Map(domains), key.level === "service"),
+      entries: withSheets(entries, ofSheets?.events ?? [], this.labels),
+      sheets: keepers && { all: keepers.length, isSigned: keepers.every(({ id }) => ofSheets?.signedBy.includes(id)) },
       custodians: ofKey && {
         all: participants.length,
         signed: participants.filter(({ id }) => ofKey.signedBy.includes(id)).length,
@@ -45,7 +56,7 @@ export class Activity {
         silent: operatorsThatAre("unreachable", "timedOut"),
       },
       isVaultSigned: ofVault?.isSigned,
-      isCutOff: (ofVault?.isCutOff ?? false) || (ofKey?.cutOff.length ?? 0) > 0,
+      isCutOff: (ofVault?.isCutOff ?? false) || [ofKey, ofSheets].some((history) => history?.cutOff.length),
       problem: problems[0],
     };
   }

@@ -48,6 +48,11 @@ export class Alerts {
     return this.session.change(() => this.session.key.unlocked.undoReset());
   }
 
+  /** One small call. It fails if another device has signed this one out, and the page then locks. */
+  async checkLogin(): Promise<void> {
+    await this.session.vault.slots.list();
+  }
+
   /** Reads the changes of other devices, and what others have sent. */
   async refresh(): Promise<void> {
     this.arrivals.expire();

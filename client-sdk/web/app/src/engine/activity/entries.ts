@@ -1,5 +1,6 @@
 /** Joins the histories of custodians and vault into one list. Pure. */
 import type { HistoryEvent, HistoryEventKind } from "@custodian/client/custody";
+import type { SheetEvent, SheetEventKind } from "@custodian/client/sheets";
 import type { OperatorAct, VaultEvent, VaultHistoryEvent } from "@custodian/client/vault";
 
 /** These change nothing that a person could notice. */
@@ -18,7 +19,7 @@ export type EntryKind =
   | "vault.readByMe"
   | "vault.passkey"
   | `operator.${OperatorAct}`
-  | `sheet.${"added" | "opened" | "read"}`
+  | `sheet.${SheetEventKind | "opened" | "read"}`
   | `service.${(typeof OF_SERVICE)[number]}`;
 
 export interface Entry {
@@ -28,13 +29,26 @@ export interface Entry {
   readonly thing?: string;
   /** The contact or business on the other side. */
   readonly other?: string;
-  /** The number of the recovery sheet, if the vault still knows it. */
+  /** The number of the recovery sheet, if the servers still know it. */
   readonly sheet?: number;
+  readonly label?: string | undefined;
   readonly isNewVersion?: boolean;
   /** Undefined if the entry is no attempt, or if the logs do not tell. */
   readonly device?: "thisDevice" | "otherDevice" | "unknownDevice";
   /** How many custodians report it. */
   readonly custodians?: number;
+}
+
+/** Adds the custodians' word about the recovery sheets. The newest first. */
+export function withSheets(entries: readonly Entry[], events: readonly SheetEvent[], labels: ReadonlyMap<string, string>): Entry[] {
+  const ofSheets = events.map(({ time, kind, number, id, nodes }): Entry => ({
+    time,
+    kind: `sheet.${kind}`,
+    sheet: number,
+    label: labels.get(id),
+    custodians: nodes.length,
+  }));
+  return [...entries, ...ofSheets].sort((a, b) => b.time.getTime() - a.time.getTime());
 }
 
 /**
@@ -107,9 +121,9 @@ function ofVault(
   if (operatorAct) {
     return [{ time, kind: `operator.${operatorAct}` }];
   }
-  if (sheet) {
-    const kind = event === "keyringChanged" ? "sheet.added" : attribute ? "sheet.read" : "sheet.opened";
-    return [{ time, kind, thing: item?.card.name || undefined, sheet: sheet.number }];
+  // The custodians tell that a sheet was made. The vault forgets that with the sheet's pass.
+  if (sheet && event === "read") {
+    return [{ time, kind: attribute ? "sheet.read" : "sheet.opened", thing: item?.card.name || undefined, sheet: sheet.number }];
   }
   if (event === "keyringChanged") {
     return slot ? [{ time, kind: "vault.passkey", thing: slot.name }] : [];

@@ -1,4 +1,4 @@
-import { type SheetDraft, SheetError, type SheetKind } from "@custodian/client/sheets";
+import { type SheetDraft, SheetError, type SheetKind, sheetLabelOf } from "@custodian/client/sheets";
 import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
 import { operatorsOf } from "./news.js";
@@ -7,6 +7,7 @@ import type { SheetWatch } from "./watch.js";
 export interface SheetWish {
   readonly kind: SheetKind;
   readonly waitMs: number;
+  readonly label?: string | undefined;
   /** The app's address, for the link. */
   readonly address: string;
   /** The language of the mails, at custodians that do not have the person's addresses yet. */
@@ -19,6 +20,8 @@ export interface Draft extends Omit<SheetWish, "language"> {
   readonly code: string;
   readonly link: string;
   readonly created: Date;
+  /** The name of the custodians' set. */
+  readonly set: string;
   readonly threshold: number;
   readonly custodians: readonly { readonly operator: string; readonly region: string }[];
   /** The operators of the custodians that will not tell the person of a claim. */
@@ -55,13 +58,13 @@ export class SheetMaking {
     await this.giveUp();
     const add = await this.addresses();
     const { custody, unlocked } = this.session.key;
-    const { threshold, participants } = custody.custodians;
+    const { id: set, threshold, participants } = custody.custodians;
     try {
       const addresses = add.length > 0 ? { add, language } : undefined;
-      const draft = (this.#draft = await unlocked.sheets.begin({ kind: wish.kind, waitMs: wish.waitMs, addresses }));
-      const { number, created, code, notTelling, notices } = draft;
+      const draft = (this.#draft = await unlocked.sheets.begin({ kind: wish.kind, waitMs: wish.waitMs, label: wish.label, addresses }));
+      const { number, label, created, code, notTelling, notices } = draft;
       return {
-        ...{ ...wish, number, created, threshold, code: code.format(), link: code.link(wish.address) },
+        ...{ ...wish, number, label, created, set, threshold, code: code.format(), link: code.link(wish.address) },
         custodians: participants.map(({ operator, region }) => ({ operator, region })),
         notTelling: operatorsOf(notTelling, participants),
         lacksAddress: notices.servers.some(({ name, sendsMail }) => sendsMail && notTelling.some((id) => id === name)),
@@ -69,6 +72,10 @@ export class SheetMaking {
     } catch (thrown) {
       return this.#obstacleOf(thrown);
     }
+  }
+
+  isLabel(typed: string): boolean {
+    return sheetLabelOf(typed) !== undefined;
   }
 
   isLastGroup(typed: string): boolean {

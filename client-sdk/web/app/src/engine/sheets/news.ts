@@ -1,22 +1,38 @@
 /** Turns what the custodians say of sheets into what the page shows. Pure. */
 import type { CustodianNode, NodeOutcome } from "@custodian/client/custody";
-import type { OwnSheet, SheetChange, SheetList } from "@custodian/client/sheets";
+import type { OwnSheet, SheetChange, SheetList, TidiedSheets } from "@custodian/client/sheets";
+import { problemOf } from "../../bridge/problem.js";
 import type { SheetNews, SheetsLeft } from "../../bridge/sheets.js";
 
-/** @param stops The last outcome of each Stop, by the sheet's id. */
-export function newsOf(list: SheetList, stops: ReadonlyMap<string, SheetChange>, custodians: readonly CustodianNode[]): SheetNews {
+/** What the worker knows beside the custodians' last list. */
+export interface Known extends Pick<TidiedSheets, "withoutPass" | "vaultError"> {
+  /** The last outcome of each Stop, by the sheet's id. */
+  readonly stops: ReadonlyMap<string, SheetChange>;
+  readonly labels: ReadonlyMap<string, string>;
+}
+
+export function newsOf(
+  list: SheetList,
+  { stops, labels, withoutPass, vaultError }: Known,
+  custodians: readonly CustodianNode[],
+): SheetNews {
   const named = (ids: readonly string[]): string[] => operatorsOf(ids, custodians);
+  const rows = list.sheets.map(({ number, state }) => (state === "deleted" ? -number : number));
   return {
-    sheets: list.sheets.map(({ nodes, disagreeing, stoppedAt, ...sheet }) => {
-      const stop = stops.get(sheet.id);
+    sheets: list.sheets.map(({ nodes, disagreeing, stoppedAt, ...sheet }, at) => {
+      const [stop, twins] = [stops.get(sheet.id), rows.slice(0, at).filter((row) => row === rows[at]).length];
       return {
         ...sheet,
+        label: sheet.label ?? labels.get(sheet.id),
+        repeat: twins > 0 ? twins + 1 : undefined,
+        lacksPass: sheet.state !== "stopped" && withoutPass.includes(sheet.id),
         notStoppedAt: named(sheet.notStoppedAt),
         lackingAt: named(disagreeing.filter((id) => !nodes.includes(id))),
         onlyStoppedAt: sheet.state === "stopped" ? [] : named(stoppedAt),
         stop: stop && { missing: named(stop.missing), isInEffect: stop.isInEffect, isLoginEnded: isLoginEnded(stop.nodes) },
       };
     }),
+    vaultProblem: vaultError && problemOf(vaultError),
     silent: named(list.silent),
     canMake: !hasPresent(list.silent, custodians),
     isLoginEnded: isLoginEnded(list.nodes),

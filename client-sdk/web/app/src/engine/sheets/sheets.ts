@@ -25,7 +25,7 @@ export class Sheets {
     session.onEnd(() => watch.locked());
   }
 
-  /** Makes the vault's passes match the sheets, and shows the list. If that fails, the next opening tries again. */
+  /** Makes the vault's passes match the sheets, and shows the list. The list says what has failed. */
   async tidy(): Promise<void> {
     return this.watch.show(() => this.session.key.unlocked.sheets.list()).catch(() => this.watch.look());
   }
@@ -51,7 +51,7 @@ export class Sheets {
     const { account, key } = this.session;
     return account.busy(async () => {
       this.watch.endStop(id);
-      const { missing, isInEffect, retryAfterMs, nodes } = await work(key.unlocked.sheets).finally(() => this.watch.look());
+      const { missing, isInEffect, retryAfterMs, nodes } = await work(key.unlocked.sheets).finally(() => this.tidy());
       if (isLoginEnded(nodes)) {
         throw ProblemError.of("login.ended");
       }

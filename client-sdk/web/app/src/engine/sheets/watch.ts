@@ -1,5 +1,5 @@
 import type { CustodianClient } from "@custodian/client/custody";
-import { listSheets, type SheetChange, type SheetList, type SheetName, stopSheet } from "@custodian/client/sheets";
+import { listSheets, type SheetChange, type SheetList, type SheetName, stopSheet, type TidiedSheets } from "@custodian/client/sheets";
 import { isClaimed } from "../../bridge/sheets.js";
 import type { Account } from "../account/account.js";
 import type { HeldKey } from "../account/session.js";
@@ -7,12 +7,16 @@ import { newsOf } from "./news.js";
 
 const FIRST_PAUSE_MS = 2000;
 const LONGEST_PAUSE_MS = 60_000;
+const MOST_LABELS = 50;
 
 /** Tells the page of the person's recovery sheets, and stops them. It needs only the login. */
 export class SheetWatch {
   readonly #stops = new Map<string, SheetChange>();
   readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
+  /** The labels that this browser has seen, by the ids of their sheets. */
+  readonly labels = new Map<string, string>();
   #list: SheetList | undefined;
+  #passes: Pick<TidiedSheets, "withoutPass" | "vaultError"> = { withoutPass: [], vaultError: undefined };
   #key: HeldKey | undefined;
   #onStopped: (() => void) | undefined;
   #begun = 0;
@@ -35,21 +39,28 @@ export class SheetWatch {
   }
 
   /** Shows the list that this work gives, unless work that began later has been faster. */
-  async show(read: (custodians: CustodianClient) => Promise<SheetList>): Promise<void> {
+  async show(read: (custodians: CustodianClient) => Promise<SheetList | TidiedSheets>): Promise<void> {
     const { firstCustody } = this.account;
     if (!firstCustody) {
       return;
     }
     const turn = ++this.#begun;
     const list = await read(firstCustody);
+    // A label is no reason to hide a claim.
+    await this.#rememberLabels(list).catch(() => undefined);
+    if ("withoutPass" in list) {
+      this.#passes = { withoutPass: list.withoutPass, vaultError: list.vaultError };
+    }
     if (turn > this.#shown) {
-      [this.#shown, this.#list] = [turn, list];
+      // A login that has ended, or a broken connection, must not make a claim disappear.
+      const isUnanswered = list.silent.length === list.nodes.size;
+      [this.#shown, this.#list] = [turn, isUnanswered ? { ...list, sheets: this.#list?.sheets ?? [] } : list];
       // Somebody has resumed these sheets since they were stopped, and may have claimed them again.
       list.sheets
         .filter((sheet) => this.#stops.get(sheet.id)?.isComplete && (isClaimed(sheet) || sheet.stoppedAt.length === 0))
         .forEach(({ id }) => this.#stops.delete(id));
-      this.#publish();
     }
+    this.#publish();
   }
 
   /** Returns after one round. It goes on in the background until all custodians have stopped the sheet. */
@@ -85,8 +96,19 @@ export class SheetWatch {
     }
   }
 
+  async #rememberLabels({ sheets }: SheetList): Promise<void> {
+    const { device } = this.account;
+    const noted = new Map((await device.read()).sheetLabels);
+    const unnoted = sheets.flatMap(({ id, label }) => (label && !noted.has(id) ? [[id, label] as const] : []));
+    [...noted, ...unnoted].forEach(([id, label]) => this.labels.set(id, label));
+    if (unnoted.length > 0) {
+      await device.note({ sheetLabels: [...noted, ...unnoted].slice(-MOST_LABELS) });
+    }
+  }
+
   #publish(): void {
-    const { account } = this;
-    account.publish("sheets", this.#list && newsOf(this.#list, this.#stops, account.servers.custodians?.nodes ?? []));
+    const { account, labels } = this;
+    const known = { ...this.#passes, stops: this.#stops, labels };
+    account.publish("sheets", this.#list && newsOf(this.#list, known, account.servers.custodians?.nodes ?? []));
   }
 }

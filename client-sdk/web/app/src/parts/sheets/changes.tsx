@@ -9,6 +9,7 @@ import { useTexts } from "../../page/language.js";
 import { FormDialog } from "../../ui/dialog.js";
 import { Notice } from "../../ui/notice.js";
 import { toast } from "../../ui/toast.js";
+import { useWhich } from "./which.js";
 
 export interface SheetChange {
   readonly change: "delete" | "resume";
@@ -18,6 +19,7 @@ export interface SheetChange {
 export function SheetDialog({ change, sheet, onClose }: SheetChange & { onClose: () => void }): ReactNode {
   const t = useTexts().sheets;
   const { list, duration } = useFormats();
+  const which = useWhich()(sheet);
   const [unfinished, setUnfinished] = useState<Outcome>();
 
   async function submit(): Promise<void> {
@@ -28,17 +30,11 @@ export function SheetDialog({ change, sheet, onClose }: SheetChange & { onClose:
       throw ProblemError.of("cancelled");
     }
     if (change === "delete") {
-      toast(t.deleted(sheet.number));
+      toast(t.deleted(which));
     }
   }
   return (
-    <FormDialog
-      title={t[`${change}Title`](sheet.number)}
-      action={t[change]}
-      isDangerous={change === "delete"}
-      onSubmit={submit}
-      onClose={onClose}
-    >
+    <FormDialog title={t[`${change}Title`](which)} action={t[change]} isDangerous={change === "delete"} onSubmit={submit} onClose={onClose}>
       <p>{t[`${change}Effect`]}</p>
       {change === "delete" && sheet.successor && <p>{t.handOverFirst(sheet.successor)}</p>}
       {unfinished && (

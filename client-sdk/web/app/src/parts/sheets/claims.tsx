@@ -8,48 +8,81 @@ import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
+import { useWhich } from "./which.js";
 
-/** @param stopped Takes the place of the news that a sheet is stopped everywhere. */
-export function SheetClaims({ stopped }: { stopped?: (sheet: Sheet) => ReactNode }): ReactNode {
+/** Before the vault is open. */
+export function SheetClaims(): ReactNode {
   return useTopic("sheets")
     ?.sheets.filter((sheet) => isClaimed(sheet) || sheet.stop)
-    .map((sheet) => <Claim key={sheet.id} sheet={sheet} stopped={stopped} />);
+    .map((sheet) => <Claim key={sheet.id} sheet={sheet} />);
 }
 
-function Claim({ sheet, stopped }: { sheet: Sheet; stopped: ((sheet: Sheet) => ReactNode) | undefined }): ReactNode {
+/** @param stopped Takes the place of the notice that the sheet is stopped everywhere. */
+export function Claim({ sheet, stopped }: { sheet: Sheet; stopped?: ReactNode }): ReactNode {
   const t = useTexts().sheetClaims;
   const { dateAndTime, list } = useFormats();
-  const { run, isRunning, problem } = useAction();
-  const { number, state, until, stop, evaluatedByToken } = sheet;
+  const which = useWhich()(sheet);
+  const { state, until, stop, evaluatedByToken, holdsKey } = sheet;
+  // A Stop does not take back the key that the sheet has given.
+  if (evaluatedByToken && holdsKey === undefined && state === "open" && !stop) {
+    return <Opened sheet={sheet} advice={t.unlockFirst} />;
+  }
   if (stop?.missing.length === 0) {
-    return stopped ? (
-      stopped(sheet)
-    ) : (
-      <Notice tone={evaluatedByToken ? "warning" : "good"} title={t.stopped(number)}>
-        {evaluatedByToken ? t.used(dateAndTime(evaluatedByToken)) : t.safe}
-      </Notice>
+    return (
+      stopped ?? (
+        <Notice tone={evaluatedByToken ? "warning" : "good"} title={t.stopped(which)}>
+          {evaluatedByToken ? `${t.used(dateAndTime(evaluatedByToken))} ${t.unlockFirst}` : t.safe}
+        </Notice>
+      )
     );
   }
   if (stop) {
     return (
       <>
-        <Notice tone="warning" title={stop.isInEffect ? t.inEffect(number) : t.partly(number)}>
+        <Notice tone="warning" title={stop.isInEffect ? t.inEffect(which) : t.partly(which)}>
           {t.missing(list(stop.missing))}
         </Notice>
         {stop.isLoginEnded && <ProblemNotice problem={{ kind: "login.ended", detail: "" }} />}
       </>
     );
   }
-  const button = (
-    <Button look="danger" isPending={isRunning} onPress={() => run(() => engine().sheetWatch.stop(sheet))}>
-      {t.stop}
-    </Button>
+  return (
+    <Notice tone="danger" title={t.claimed(which)} actions={<StopButton sheet={sheet} look="danger" />}>
+      {state === "waiting" && until ? t.opens(dateAndTime(until)) : t.open} {evaluatedByToken && t.used(dateAndTime(evaluatedByToken))}
+    </Notice>
+  );
+}
+
+/**
+ * Somebody has got the key. The Stop stays on offer: one custodian may have invented the opening while the real wait runs.
+ * @param children The buttons that help now.
+ */
+export function Opened({ sheet, advice, children }: { sheet: Sheet; advice: string; children?: ReactNode }): ReactNode {
+  const t = useTexts().sheetClaims;
+  const { dateAndTime, list } = useFormats();
+  const which = useWhich()(sheet);
+  const { state, evaluatedByToken, stop } = sheet;
+  const actions = (
+    <>
+      {children}
+      {isClaimed(sheet) && !stop && <StopButton sheet={sheet} look="plain" />}
+    </>
   );
   return (
+    <Notice tone="danger" title={t.opened(which, state === "deleted")} actions={actions}>
+      {t.used(dateAndTime(Number(evaluatedByToken)))} {advice} {stop && stop.missing.length > 0 && t.missing(list(stop.missing))}
+    </Notice>
+  );
+}
+
+function StopButton({ sheet, look }: { sheet: Sheet; look: "danger" | "plain" }): ReactNode {
+  const t = useTexts().sheetClaims;
+  const { run, isRunning, problem } = useAction();
+  return (
     <>
-      <Notice tone="danger" title={t.claimed(number)} actions={button}>
-        {state === "waiting" && until ? t.opens(dateAndTime(until)) : t.open} {evaluatedByToken && t.used(dateAndTime(evaluatedByToken))}
-      </Notice>
+      <Button look={look} isPending={isRunning} onPress={() => run(() => engine().sheetWatch.stop(sheet))}>
+        {t.stop}
+      </Button>
       <ProblemNotice problem={problem} />
     </>
   );

@@ -8,15 +8,21 @@ import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import { LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import "./names.css";
+import { useWhich } from "./which.js";
 
-export function SheetNames({ sheets }: { sheets: readonly Pick<Sheet, "id" | "number" | "kind" | "created">[] }): ReactNode {
+export function SheetNames({
+  sheets,
+}: {
+  sheets: readonly Pick<Sheet, "id" | "number" | "label" | "repeat" | "kind" | "created">[];
+}): ReactNode {
   const t = useTexts().sheetNames;
   const { date } = useFormats();
+  const which = useWhich();
   return (
     <ul className="sheet-names">
-      {sheets.map(({ id, number, kind, created }) => (
+      {sheets.map(({ id, kind, created, ...sheet }) => (
         <li key={id}>
-          <strong>{t.name(number)}</strong>: {[kind && t.kinds[kind], created && t.made(date(created))].filter(Boolean).join(" · ")}
+          <strong>{t.name(which(sheet))}</strong>: {[kind && t.kinds[kind], created && t.made(date(created))].filter(Boolean).join(" · ")}
         </li>
       ))}
     </ul>

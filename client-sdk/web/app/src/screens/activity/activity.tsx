@@ -20,6 +20,7 @@ import { engine, useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
+import { useWhich } from "../../parts/sheets/which.js";
 import { Button } from "../../ui/button.js";
 import { Notice, type Tone } from "../../ui/notice.js";
 import { Loaded, ProblemNotice } from "../../ui/problem-notice.js";
@@ -41,7 +42,14 @@ const LOOKS: Partial<Record<EntryKind, readonly [LucideIcon, Tone?]>> = {
   "vault.read": [Eye],
   "vault.readByMe": [Eye],
   "vault.passkey": [Fingerprint],
-  "sheet.added": [FileText],
+  "sheet.made": [FileText],
+  "sheet.claimed": [TriangleAlert, "danger"],
+  "sheet.openedByToken": [TriangleAlert, "danger"],
+  "sheet.openedByLogin": [LockKeyholeOpen, "warning"],
+  "sheet.stopped": [ShieldOff],
+  "sheet.resumed": [FileText],
+  "sheet.deleted": [Trash2],
+  "sheet.destroyedByOperator": [TriangleAlert, "danger"],
   "sheet.opened": [FileText, "warning"],
   "sheet.read": [Eye, "warning"],
   "vault.resetAsked": [TriangleAlert, "danger"],
@@ -76,22 +84,25 @@ export function Activity(): ReactNode {
   );
 }
 
-function Verification({ story: { custodians, isVaultSigned } }: { story: Story }): ReactNode {
+/** It vouches for the list, and not for what the list tells. So it is never green. */
+function Verification({ story: { custodians, sheets, isVaultSigned } }: { story: Story }): ReactNode {
   const t = useTexts().activity;
   const { list } = useFormats();
   const level = useTopic("level");
-  const isWhole = isVaultSigned && (custodians ? custodians.signed === custodians.all : level === "own");
+  const isKeySigned = custodians ? custodians.signed === custodians.all : level === "own";
+  const lacksSheets = sheets?.isSigned === false;
+  const isWhole = isVaultSigned && isKeySigned && !lacksSheets;
   return (
-    <Notice tone={isWhole ? "good" : "warning"} title={isWhole ? t.verified : t.partly}>
+    <Notice tone={isWhole ? "info" : "warning"} title={isWhole ? t.verified : t.partly}>
       {custodians && (level === "service" ? t.signedByService : t.signed)(custodians.signed, custodians.all)}{" "}
-      {isVaultSigned ? (custodians ? t.vaultSigned : t.onlyVaultSigned) : t.vaultUnsigned}{" "}
+      {isVaultSigned ? (custodians ? t.vaultSigned : t.onlyVaultSigned) : t.vaultUnsigned} {isKeySigned && lacksSheets && t.sheetsUnsigned}{" "}
       {custodians && custodians.silent.length > 0 && t.silent(list(custodians.silent))}{" "}
       {custodians && custodians.faulty.length > 0 && t.faulty(list(custodians.faulty))}
     </Notice>
   );
 }
 
-function Days({ story: { entries, custodians, isCutOff } }: { story: Story }): ReactNode {
+function Days({ story: { entries, custodians, sheets, isCutOff } }: { story: Story }): ReactNode {
   const t = useTexts().activity;
   const { date } = useFormats();
   const [count, setCount] = useState(AT_ONCE);
@@ -116,7 +127,7 @@ function Days({ story: { entries, custodians, isCutOff } }: { story: Story }): R
         <Section key={day} title={day}>
           <Rows>
             {ofDay.map((entry, at) => (
-              <EntryRow key={at} entry={entry} all={custodians?.all ?? 0} />
+              <EntryRow key={at} entry={entry} all={(entry.kind.startsWith("sheet.") ? sheets : custodians)?.all ?? 0} />
             ))}
           </Rows>
         </Section>
@@ -136,10 +147,17 @@ function EntryRow({ entry, all }: { entry: Entry; all: number }): ReactNode {
   const { sentences, unknownThing, unknownOther } = useTexts().activityEntries;
   const { name: sheetName } = useTexts().sheetActivity;
   const { timeOfDay } = useFormats();
-  const { kind, thing, other, device, custodians = all } = entry;
+  const which = useWhich();
+  const { kind, thing, other, sheet: number, label, device, custodians = all } = entry;
   const sentence = sentences[kind === "vault.put" && entry.isNewVersion ? "newVersion" : kind];
   const [icon = KeyRound, tone] = LOOKS[kind] ?? [];
-  const who = kind.startsWith("sheet.") ? sheetName(entry.sheet) : other ? <bdi>{other}</bdi> : unknownOther;
+  const who = kind.startsWith("sheet.") ? (
+    sheetName(number ? which({ number, label }) : undefined)
+  ) : other ? (
+    <bdi>{other}</bdi>
+  ) : (
+    unknownOther
+  );
   const details = [timeOfDay(entry.time), device && t[device], custodians < all && t.reported(custodians, all)];
   return (
     <Row

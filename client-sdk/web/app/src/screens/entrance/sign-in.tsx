@@ -1,6 +1,7 @@
 import { CircleCheck, EyeOff, Handshake, LifeBuoy, LogIn, ScrollText } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent } from "react";
 import type { Problem } from "../../bridge/problem.js";
+import { signedOut } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import { useSite } from "../../page/site.js";
@@ -21,7 +22,11 @@ export function SignIn({ refusal }: { refusal?: Problem }): ReactNode {
   const back = levels.every((level) => level === "custodians") ? t.back : t.backAnyhow;
   const points = [[EyeOff, holding] as const, [LifeBuoy, back] as const, ...(settings.vault ? [[Handshake, t.consent] as const] : [])];
   return (
-    <Gate {...(user ? { icon: LogIn, title: t.again, lead: t.ended } : { title: settings.vault ? t.vault : t.key })}>
+    <Gate
+      {...(user
+        ? { icon: LogIn, title: t.again, lead: signedOut.get() ? t.byOther : t.ended }
+        : { title: settings.vault ? t.vault : t.key })}
+    >
       {!user && <Points points={points} />}
       {!user && login.isSignedOut && <Notice>{t.signedOut(new URL(String(settings.login.issuer)).host)}</Notice>}
       <RequestWaits />

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
+import { useQuietRounds } from "../../page/presence.js";
 import { dropped, NOTHING } from "../../page/unsaved.js";
 import { useAction, useOnce, useQuery } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
@@ -27,6 +28,7 @@ export function Banners(): ReactNode {
 function Refreshing(): ReactNode {
   const [round, setRound] = useState(0);
   const { problem, retry } = useOnce(async () => round > 0 && engine().alerts.refresh(), String(round));
+  useQuietRounds(async () => engine().alerts.checkLogin());
   useEffect(() => {
     const next = (): void => setRound((last) => (document.hidden ? last : last + 1));
     const ended = new AbortController();

@@ -1,72 +1,77 @@
 /** What the person must know of their recovery sheets on every screen of the open vault. */
 import { type ReactNode, useState, useSyncExternalStore } from "react";
-import { liveSheets, needsCare, type Sheet } from "../../bridge/sheets.js";
+import { bannerOf, needsCare, type Sheet } from "../../bridge/sheets.js";
 import { engine, useTopic } from "../../page/engine.js";
-import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
+import { FOR_OTHER_TAB } from "../../page/login.js";
 import { useRoute } from "../../page/route.js";
 import { useAction, useOnce } from "../../page/work.js";
 import { SheetDialog } from "../../parts/sheets/changes.js";
-import { SheetClaims } from "../../parts/sheets/claims.js";
+import { Claim, Opened } from "../../parts/sheets/claims.js";
 import { forgetPage, unfinishedPage } from "../../parts/sheets/unfinished.js";
+import { useWhich } from "../../parts/sheets/which.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { AddressBanner } from "./address-banner.js";
 
+/** Each sheet has at most one banner. */
 export function SheetBanners(): ReactNode {
   const [place, task] = useRoute();
   const isAt = (...tasks: string[]): boolean => place === "protection" && tasks.includes(task ?? "");
   const [toDelete, setToDelete] = useState<Sheet>();
-  const { data: ownOpenings, retry } = useOnce(() => engine().sheets.ownOpenings());
+  const { data, problem, retry } = useOnce(() => engine().sheets.ownOpenings());
   useOnce(() => engine().sheets.tidy());
-  const opened = (useTopic("sheets")?.sheets ?? []).filter(
-    ({ holdsKey, evaluatedByToken: time }) => holdsKey && time && ownOpenings?.includes(time.getTime()) === false,
-  );
-  // Deleting a sheet does not take back the key that it has given.
-  const stopped = (sheet: Sheet): ReactNode =>
-    !opened.includes(sheet) && !isAt("sheets") && <Stopped sheet={sheet} onDelete={() => setToDelete(sheet)} />;
+  const known = problem ? [] : data;
+  const sheets = useTopic("sheets")?.sheets ?? [];
+  function banner(sheet: Sheet): ReactNode {
+    switch (known && bannerOf(sheet, known)) {
+      case "opened":
+        return !isAt("stolen") && <KeyTaken key={sheet.id} sheet={sheet} onKnown={retry} />;
+      case "claim":
+        return <Claim key={sheet.id} sheet={sheet} stopped={!isAt("sheets") && <Stopped sheet={sheet} onDelete={setToDelete} />} />;
+      case undefined:
+        return null;
+    }
+  }
+  const calm = sheets.filter((sheet) => known && sheet.state !== "deleted" && sheet.holdsKey && !bannerOf(sheet, known));
   return (
     <>
-      <SheetClaims stopped={stopped} />
-      {!isAt("stolen") && opened.map((sheet) => <Opened key={sheet.id} sheet={sheet} onKnown={retry} />)}
+      {sheets.map(banner)}
       <UnfinishedPage />
-      <NeedsCare isShown={!isAt("sheets", "new-sheet", "stolen", "move", "delete")} />
+      <NeedsCare sheets={isAt("sheets", "new-sheet", "stolen", "move", "delete") ? [] : calm} />
       <AddressBanner />
       {toDelete && <SheetDialog change="delete" sheet={toDelete} onClose={() => setToDelete(undefined)} />}
     </>
   );
 }
 
-function Stopped({ sheet, onDelete }: { sheet: Sheet; onDelete: () => void }): ReactNode {
+function Stopped({ sheet, onDelete }: { sheet: Sheet; onDelete: (sheet: Sheet) => void }): ReactNode {
   const { sheetBanners: t, sheetClaims } = useTexts();
+  const which = useWhich();
   const actions = (
     <>
-      {sheet.holdsKey && <Button onPress={onDelete}>{t.delete}</Button>}
+      {sheet.holdsKey && <Button onPress={() => onDelete(sheet)}>{t.delete}</Button>}
       <Button onPress={() => void engine().sheetWatch.endStop(sheet.id)}>{sheet.holdsKey ? t.keep : t.understood}</Button>
     </>
   );
   return (
-    <Notice tone="good" title={sheetClaims.stopped(sheet.number)} actions={actions}>
+    <Notice tone="good" title={sheetClaims.stopped(which(sheet))} actions={actions}>
       {sheet.holdsKey ? t.deleteAdvice : sheetClaims.safe}
     </Notice>
   );
 }
 
-function Opened({ sheet: { number, evaluatedByToken }, onKnown }: { sheet: Sheet; onKnown: () => void }): ReactNode {
+function KeyTaken({ sheet, onKnown }: { sheet: Sheet; onKnown: () => void }): ReactNode {
   const t = useTexts().sheetBanners;
-  const { dateAndTime } = useFormats();
   const { run } = useAction();
-  const time = Number(evaluatedByToken);
-  const actions = (
-    <>
-      <LinkButton href="#/protection/stolen">{t.replaceKey}</LinkButton>
-      <Button onPress={() => run(() => engine().sheets.noteOwnOpening(time).then(onKnown))}>{t.known}</Button>
-    </>
-  );
+  const time = Number(sheet.evaluatedByToken);
   return (
-    <Notice tone="danger" title={t.opened(number)} actions={actions}>
-      {t.openedAdvice(dateAndTime(time))}
-    </Notice>
+    <Opened sheet={sheet} advice={t.openedAdvice}>
+      <LinkButton look="danger" href="#/protection/stolen">
+        {t.replaceKey}
+      </LinkButton>
+      <Button onPress={() => run(() => engine().sheets.noteOwnOpening(time).then(onKnown))}>{t.known}</Button>
+    </Opened>
   );
 }
 
@@ -83,15 +88,49 @@ function UnfinishedPage(): ReactNode {
   );
 }
 
-function NeedsCare({ isShown }: { isShown: boolean }): ReactNode {
-  const t = useTexts().sheetBanners;
+/** The most urgent of the smaller worries about these sheets. */
+function NeedsCare({ sheets }: { sheets: readonly Sheet[] }): ReactNode {
+  const { sheetBanners: t, problemNotice } = useTexts();
+  const which = useWhich();
   const [isPutOff, setIsPutOff] = useState(false);
-  const sheet = liveSheets(useTopic("sheets")).find((one) => one.holdsKey && !one.stop && needsCare(one));
-  const actions = (
-    <>
-      <LinkButton href="#/protection/sheets">{t.see}</LinkButton>
-      <Button onPress={() => setIsPutOff(true)}>{t.later}</Button>
-    </>
+  const { isLoginEnded, vaultProblem } = useTopic("sheets") ?? {};
+  const working = sheets.filter(({ state }) => state !== "stopped");
+  const sheet = sheets.find(({ lacksPass }) => lacksPass) ?? sheets.find(needsCare) ?? (vaultProblem && working[0]);
+  const later = <Button onPress={() => setIsPutOff(true)}>{t.later}</Button>;
+  if (isPutOff) {
+    return null;
+  }
+  if (isLoginEnded && working.length > 0) {
+    const signIn = (
+      <LinkButton href={FOR_OTHER_TAB} target="_blank">
+        {problemNotice.signIn}
+      </LinkButton>
+    );
+    return (
+      <Notice
+        title={t.unwatched}
+        actions={
+          <>
+            {signIn}
+            {later}
+          </>
+        }
+      />
+    );
+  }
+  const see = <LinkButton href="#/protection/sheets">{t.see}</LinkButton>;
+  return (
+    sheet && (
+      <Notice
+        tone="warning"
+        title={(sheet.lacksPass ? t.noPass : t.care)(which(sheet))}
+        actions={
+          <>
+            {see}
+            {later}
+          </>
+        }
+      />
+    )
   );
-  return isShown && !isPutOff && sheet && <Notice tone="warning" title={t.care(sheet.number)} actions={actions} />;
 }

@@ -6,7 +6,7 @@ import type { WalkNews, Wish } from "../../bridge/walk.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
-import { CheckAddresses } from "../../parts/email/check-addresses.js";
+import { useAddresses } from "../../parts/email/use-addresses.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
 import { LockOutNotice, SignInFirst } from "../../parts/logins/lock-out.js";
@@ -16,6 +16,7 @@ import { Task } from "../../parts/tasks/task.js";
 import { type Level, levelsAbove } from "../../settings/levels.js";
 import { LinkButton } from "../../ui/button.js";
 import { Points } from "../../ui/gate.js";
+import { Waiting } from "../../ui/progress.js";
 import { NewHolder } from "./new-holder.js";
 import { Walk } from "./walk.js";
 
@@ -58,6 +59,7 @@ export function Stolen({ isFileLost = false }: { isFileLost?: boolean }): ReactN
 function Afterwards({ lockOut, sheetsLeft, ...news }: WalkNews): ReactNode {
   const t = useTexts().stolen;
   const level = useTopic("level");
+  const addresses = useAddresses();
   const isLockedOut = [lockOut?.vault, ...(lockOut?.nodes.values() ?? [])].every((result) => result === "ended");
   return (
     <Task title={t.done} lead={t.left}>
@@ -65,20 +67,35 @@ function Afterwards({ lockOut, sheetsLeft, ...news }: WalkNews): ReactNode {
       {!isLockedOut && level === "service" && <p>{t.repeat}</p>}
       {level === "custodians" && [...(lockOut?.nodes.values() ?? [])].includes("failed") && <p>{t.toldLater}</p>}
       <LeftWithCustodians />
-      <Points
-        points={[
-          [History, t.changes],
-          [UserCheck, t.contacts],
-          [MonitorSmartphone, t.devices[level]],
-          [FileLock, t.files],
-        ]}
-      />
       <SheetsLeftNotice left={sheetsLeft} />
-      <CheckAddresses />
-      <Chores {...news} />
-      <LinkButton look="primary" href="#/contacts">
-        {t.toContacts}
-      </LinkButton>
+      {addresses.data || addresses.problem ? <NextStep sendsMail={addresses.data?.sendsMail ?? true} /> : <Waiting />}
+      <details>
+        <summary>{t.more}</summary>
+        <div className="stack">
+          <Points
+            points={[
+              [History, t.changes],
+              [UserCheck, t.contacts],
+              [MonitorSmartphone, t.devices[level]],
+              [FileLock, t.files],
+            ]}
+          />
+          <Chores {...news} />
+        </div>
+      </details>
     </Task>
+  );
+}
+
+/** Only this screen asks for a look at the addresses. The safety card brings up all other steps, one at a time. */
+function NextStep({ sendsMail }: { sendsMail: boolean }): ReactNode {
+  const [advice, action] = useTexts().stolen.next[sendsMail ? "addresses" : "items"];
+  return (
+    <>
+      <p>{advice}</p>
+      <LinkButton look="primary" href={sendsMail ? "#/protection/email" : "#/things"}>
+        {action}
+      </LinkButton>
+    </>
   );
 }

@@ -19,7 +19,7 @@ import { useSite } from "../../page/site.js";
 import { useAction, useOnce } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Gate, Points } from "../../ui/gate.js";
-import { Options } from "../../ui/options.js";
+import { type Option, Options } from "../../ui/options.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { LostBoth } from "./lost-both.js";
 import { OtherKeys } from "./other-keys.js";
@@ -30,7 +30,7 @@ type Reason = "asked" | "exhausted" | "keyless" | "fileLost" | "remains" | "lost
 type Way = keyof typeof ICONS;
 
 const ICONS = {
-  unsure: Lightbulb,
+  forgot: Lightbulb,
   moving: Building2,
   sheet: ScrollText,
   keyFile: FileKey,
@@ -63,10 +63,24 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
       setWay(chosen);
     }
   }
+  const isOffered = {
+    forgot: reason === "asked",
+    moving: isMoving,
+    sheet: !!custodians,
+    keyFile: true,
+    otherKeys: !!custodians,
+    stolen: true,
+    lostBoth: true,
+  };
+  const optionsOf = (ways: Way[], said: typeof words): Option[] =>
+    ways
+      .filter((name) => isOffered[name])
+      .map((name) => ({ icon: ICONS[name], title: said[name][0], detail: said[name][1], onPress: () => take(name) }));
   switch (way) {
-    case "unsure":
+    case "forgot":
       return (
-        <Gate icon={Lightbulb} title={t.ways.unsure[1]}>
+        <Gate icon={Lightbulb} title={t.ways.forgot[0]} lead={t.noReset}>
+          <Options options={optionsOf(["sheet", "keyFile", "lostBoth"], { ...t.ways, lostBoth: t.nothing })} />
           <Points
             points={[
               [Search, t.look],
@@ -85,29 +99,11 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
       return <StolenWhileLocked back={back} />;
     case "lostBoth":
       return <LostBoth isLoss={isLoss} back={back} />;
-    case undefined: {
-      const isOffered = {
-        unsure: reason === "asked",
-        moving: isMoving,
-        sheet: !!custodians,
-        keyFile: true,
-        otherKeys: !!custodians,
-        stolen: true,
-        lostBoth: true,
-      };
-      const ways = (Object.keys(ICONS) as Way[]).filter((name) => isOffered[name]);
+    case undefined:
       return (
         <Gate icon={LifeBuoy} title={t.reasons[reason][0]} lead={t.reasons[reason][1]}>
           <ProblemNotice problem={opening.problem} />
-          <Options
-            isLoading={isMoving === undefined && !problem}
-            options={ways.map((name) => ({
-              icon: ICONS[name],
-              title: words[name][0],
-              detail: words[name][1],
-              onPress: () => take(name),
-            }))}
-          />
+          <Options isLoading={isMoving === undefined && !problem} options={optionsOf(Object.keys(ICONS) as Way[], words)} />
           {help && (
             <LinkButton href={help} target="_blank" rel="noreferrer">
               {t.help}
@@ -116,6 +112,5 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
           {onBack && back}
         </Gate>
       );
-    }
   }
 }

@@ -20,6 +20,12 @@ export const sheets: typeof English.sheets = {
   partly: "Teilweise gestoppt",
   inEffect: "Gestoppt, sofern kein Verwahrer betrügt",
   broken: "Unbrauchbar",
+  former: (which) => `Früheres Blatt ${which}`,
+  noPass: "Öffnet keine Einträge",
+  noPassWhy:
+    "Drücken Sie „Reparieren“. Bis dahin gibt dieses Blatt Ihren Schlüssel heraus, aber Ihr Tresor lässt damit niemanden hinein. Nur Sie können das beheben.",
+  repair: "Reparieren",
+  passesUnknown: "Bis das gelingt, öffnen Ihre Blätter den Tresor vielleicht nicht.",
   wait: (time) => `Wartezeit: ${time}`,
   opens: (time) => `Jemand hat seine Wartezeit gestartet. Es öffnet sich am ${time}.`,
   closes: (time) => `Wer es hat, kann es bis zum ${time} öffnen.`,
@@ -41,12 +47,12 @@ export const sheets: typeof English.sheets = {
   stop: "Stoppen",
   stopAll: "Überall stoppen",
   resume: "Wieder freigeben",
-  resumeTitle: (number) => `Blatt ${number} wieder freigeben?`,
+  resumeTitle: (which) => `Blatt ${which} wieder freigeben?`,
   resumeEffect: "Wer seinen Code hat, kann die Wartezeit wieder starten. Könnte ein Fremder ihn haben, löschen Sie das Blatt besser.",
   delete: "Löschen",
-  deleteTitle: (number) => `Blatt ${number} löschen?`,
+  deleteTitle: (which) => `Blatt ${which} löschen?`,
   deleteEffect: "Sein Code gilt dann nie wieder. Sagen Sie es der Person, die die Seite hat.",
-  deleted: (number) => `Blatt ${number} ist gelöscht`,
+  deleted: (which) => `Blatt ${which} ist gelöscht`,
   notEverywhere: "Nicht jeder Verwahrer hat die Änderung übernommen",
   missing: (names) => `Es fehlt noch: ${names}. Versuchen Sie es später noch einmal.`,
   onceADay: (time) => `Ein Blatt lässt sich nur einmal am Tag freigeben. Bis zum nächsten Versuch dauert es noch ${time}.`,
@@ -56,13 +62,12 @@ export const sheetBanners: typeof English.sheetBanners = {
   deleteAdvice: "Niemand kann es jetzt verwenden. Wenn Sie nicht wissen, wer seinen Code hatte, löschen Sie es.",
   delete: "Blatt löschen",
   keep: "Behalten",
-  opened: (number) => `Jemand hat Ihren Tresor mit Blatt ${number} geöffnet`,
-  openedAdvice: (time) =>
-    `Das war am ${time}. Diese Person hat Ihren Schlüssel. Wenn Sie das nicht wollten, ersetzen Sie ihn. ` +
-    "Ein Browser kann Ihre Antwort vergessen und erneut fragen.",
+  openedAdvice: "Diese Person hat Ihren Schlüssel. Wollten Sie das nicht, ersetzen Sie ihn.",
   replaceKey: "Schlüssel ersetzen",
   known: "Ich weiß, wer es war",
-  care: (number) => `Bitte prüfen Sie Ihr ${SHEET} ${number}`,
+  noPass: (which) => `${SHEET} ${which} würde Ihre Ablage nicht öffnen`,
+  unwatched: "Melden Sie sich neu an, um zu sehen, ob jemand eines Ihrer Blätter verwendet",
+  care: (which) => `Bitte prüfen Sie Ihr ${SHEET} ${which}`,
   see: "Blätter ansehen",
   later: "Später",
   void: "Die begonnene Seite ist ungültig",
@@ -101,6 +106,9 @@ export const newSheet: typeof English.newSheet = {
     drawer: "Mit Ihrer Anmeldung öffnet es sofort, ohne sie erst nach der Wartezeit.",
     trusted: "Es öffnet immer erst nach der Wartezeit. Die Person kann dann Ihre ganze Ablage lesen.",
   },
+  label: "Beschriftung",
+  labelHint: "Freiwillig, etwa „Für Erik“. Sie steht auf der Seite und in Ihrer Liste. Später lässt sie sich nicht ändern.",
+  badLabel: "Wählen Sie eine kürzere Beschriftung mit gewöhnlichen Zeichen.",
   wait: "Wartezeit",
   waitHint: "Verwendet jemand das Blatt, haben Sie so lange Zeit, es zu stoppen. Wählen Sie mehr als Ihren längsten Urlaub.",
   forTrials: (time) => `${time} (zum Ausprobieren)`,
@@ -154,6 +162,7 @@ export const newSheet: typeof English.newSheet = {
 export const sheetPage: typeof English.sheetPage = {
   title: SHEET,
   of: (number, date) => `Blatt ${number}, erstellt am ${date} von`,
+  kinds: { drawer: "Es ist für die eigene Schublade.", trusted: "Es ist für eine Vertrauensperson." },
   what: (service) =>
     `Diese Seite öffnet einen Tresor bei ${service}: die Dokumente und Angaben, die eine Person dort aufbewahrt. Verwenden Sie die Seite, wenn diese Person nicht mehr hineinkommt oder gestorben ist.`,
   address: "Adresse",
@@ -168,12 +177,14 @@ export const sheetPage: typeof English.sheetPage = {
   ],
   owner:
     "Gehört der Tresor Ihnen, und können Sie sich noch anmelden, tun Sie das zuerst. Das Blatt öffnet dann sofort, und Sie wählen ein neues Geheimnis.",
-  custodians: "Die Verwahrer",
-  parts: (threshold, all) =>
-    `Jeder von ihnen hat einen Teil des Schlüssels und wacht selbst über die Wartezeit. Das Blatt braucht ${threshold} der ${all}. Funktioniert die Adresse nicht mehr, fragen Sie einen von ihnen.`,
+  noAddress: "Wenn die Adresse nicht mehr funktioniert",
+  ask: (service, help) => `Fragen Sie ${service}${help ? ` (${help})` : ""} oder einen der Verwahrer unten.`,
+  askFor: "Fragen Sie nach der heutigen Adresse der Gruppe",
+  parts: (threshold, all) => `Jeder Verwahrer hat einen Teil des Schlüssels. Das Blatt braucht ${threshold} der ${all}.`,
+  command: "Das Programm „custody“ arbeitet ohne die App. Es braucht keinen Fingerabdruck:",
   safe: "Hüten Sie diese Seite wie einen Schlüssel. Schicken Sie den Code niemandem, auch nicht dem Support.",
 };
 
 export const sheetActivity: typeof English.sheetActivity = {
-  name: (number) => (number ? `${SHEET} ${number}` : `einem ${SHEET}`),
+  name: (which) => (which ? `${SHEET} ${which}` : `einem ${SHEET}`),
 };

@@ -5,17 +5,17 @@ import type { Draft } from "../../../engine/sheets/making.js";
 import { engine, useTopic } from "../../../page/engine.js";
 import { useFormats } from "../../../page/formats.js";
 import { useLanguage, useTexts } from "../../../page/language.js";
-import { useOnce } from "../../../page/work.js";
+import { useAction, useOnce } from "../../../page/work.js";
 import { AddDialog } from "../../../parts/email/address-list.js";
 import { Task } from "../../../parts/tasks/task.js";
 import { Button } from "../../../ui/button.js";
-import { Form } from "../../../ui/fields.js";
+import { Field, Form } from "../../../ui/fields.js";
 import { Notice } from "../../../ui/notice.js";
 import { Loaded } from "../../../ui/problem-notice.js";
 import { Unanswered } from "./list.js";
 import { useWaitName } from "./wait.js";
 
-export type Choice = Pick<Draft, "kind" | "waitMs">;
+export type Choice = Pick<Draft, "kind" | "waitMs" | "label">;
 
 const KINDS = ["drawer", "trusted"] as const;
 
@@ -28,12 +28,22 @@ export function Choices({ onChosen, children }: { onChosen: (choice: Choice) => 
   const news = useTopic("sheets");
   const [kind, setKind] = useState<Choice["kind"]>("drawer");
   const [picked, setPicked] = useState<number>();
+  const [label, setLabel] = useState("");
+  const [refused, setRefused] = useState<string>();
+  const { run } = useAction();
   const shortestMs = news?.shortestWaitMs ?? 0;
   const waitMs = picked ?? firstWait(kind, shortestMs) ?? shortestMs;
+  async function submit(): Promise<void> {
+    if (await engine().sheetMaking.isLabel(label)) {
+      onChosen({ kind, waitMs, label });
+    } else {
+      setRefused(label);
+    }
+  }
   return (
     <Loaded query={{ ...look, data: news }}>
       {(read) => (
-        <Form onSubmit={() => onChosen({ kind, waitMs })}>
+        <Form onSubmit={() => run(submit)}>
           <Unanswered news={read} />
           <fieldset className="sheet-kinds">
             <legend>{t.who}</legend>
@@ -46,6 +56,13 @@ export function Choices({ onChosen, children }: { onChosen: (choice: Choice) => 
               </label>
             ))}
           </fieldset>
+          <Field
+            label={t.label}
+            hint={t.labelHint}
+            mistake={label === refused ? t.badLabel : undefined}
+            value={label}
+            onChange={setLabel}
+          />
           <div className="field">
             <label htmlFor={id}>{t.wait}</label>
             <select

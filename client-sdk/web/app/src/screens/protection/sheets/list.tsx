@@ -1,12 +1,13 @@
 import { FileText, Plus } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { isClaimed, type Sheet, type SheetNews } from "../../../bridge/sheets.js";
+import { isClaimed, liveSheets, type Sheet, type SheetNews } from "../../../bridge/sheets.js";
 import { engine, useTopic } from "../../../page/engine.js";
 import { useFormats } from "../../../page/formats.js";
 import { useTexts } from "../../../page/language.js";
 import { go } from "../../../page/route.js";
 import { useAction, useOnce } from "../../../page/work.js";
 import { type SheetChange, SheetDialog } from "../../../parts/sheets/changes.js";
+import { useWhich } from "../../../parts/sheets/which.js";
 import { Button, LinkButton } from "../../../ui/button.js";
 import { Badge, Notice, type Tone } from "../../../ui/notice.js";
 import { Loaded, ProblemNotice } from "../../../ui/problem-notice.js";
@@ -24,7 +25,7 @@ const TONES: Record<Sheet["state"], Tone | undefined> = {
 
 export function SheetList(): ReactNode {
   const { sheets: t, task } = useTexts();
-  const look = useOnce(() => engine().sheetWatch.look());
+  const look = useOnce(() => engine().sheets.tidy());
   const news = useTopic("sheets");
   const [asked, setAsked] = useState<SheetChange>();
   const make = news?.isSupported && (
@@ -38,6 +39,7 @@ export function SheetList(): ReactNode {
         {(read) => (
           <>
             <Unanswered news={read} />
+            {liveSheets(read).length > 0 && <ProblemNotice problem={read.vaultProblem} note={t.passesUnknown} onRetry={look.retry} />}
             {read.sheets.length > 0 ? (
               <div className="sheets stack">
                 <Rows>
@@ -91,11 +93,13 @@ function SheetRow({ sheet, onAsk }: { sheet: Sheet; onAsk: (change: SheetChange[
   const waitName = useWaitName();
   const { run, isRunning, problem } = useAction();
   const { number, state, kind, created, waitMs, holdsKey, shouldBeReplaced, successor } = sheet;
-  const name = sheetNames.name(number);
+  const name = (state === "deleted" ? t.former : sheetNames.name)(useWhich()(sheet));
   const isSplit = sheet.onlyStoppedAt.length > 0;
   const split = sheet.isStoppedInEffect ? t.inEffect : t.partly;
   const [label, tone]: [string, Tone | undefined] =
-    state !== "idle" || (sheet.canBeHeld && !isSplit) ? [t.states[state], TONES[state]] : [isSplit ? split : t.broken, "warning"];
+    state !== "idle" || (sheet.canBeHeld && !isSplit && !sheet.lacksPass)
+      ? [t.states[state], TONES[state]]
+      : [isSplit ? split : sheet.canBeHeld ? t.noPass : t.broken, "warning"];
   const button = (text: string, onPress: () => void, isPending = false): ReactNode => (
     <Button aria-label={`${text}: ${name}`} isPending={isPending} onPress={onPress}>
       {text}
@@ -103,15 +107,20 @@ function SheetRow({ sheet, onAsk }: { sheet: Sheet; onAsk: (change: SheetChange[
   );
   const title = (
     <>
-      {kind ? `${name}: ${sheetNames.kinds[kind]}` : name} <Badge tone={tone}>{label}</Badge>
+      {kind && !sheet.label ? `${name}: ${sheetNames.kinds[kind]}` : name} <Badge tone={tone}>{label}</Badge>
     </>
   );
   const detail = (
     <>
-      <p>{[created && sheetNames.made(date(created)), waitMs && t.wait(waitName(waitMs))].filter(Boolean).join(" · ")}</p>
+      <p>
+        {[sheet.label && kind && sheetNames.kinds[kind], created && sheetNames.made(date(created)), waitMs && t.wait(waitName(waitMs))]
+          .filter(Boolean)
+          .join(" · ")}
+      </p>
       <Remarks sheet={sheet} />
       {state !== "deleted" && (
         <div className="actions">
+          {sheet.lacksPass && button(t.repair, () => run(() => engine().sheets.tidy()), isRunning)}
           {successor && button(t.handedOver, () => onAsk("delete"))}
           {holdsKey && shouldBeReplaced && button(t.printSuccessor, () => go(`/protection/new-sheet/${number}`))}
           {state !== "stopped" && button(isSplit ? t.stopAll : t.stop, () => run(() => engine().sheetWatch.stop(sheet)), isRunning)}
@@ -135,6 +144,7 @@ function Remarks({ sheet }: { sheet: Sheet }): ReactNode {
     isClaimed(sheet) && until && (state === "waiting" ? t.opens : t.closes)(dateAndTime(until)),
     evaluatedByToken && t.opened(dateAndTime(evaluatedByToken)),
     evaluatedByLogin && t.openedByLogin(dateAndTime(evaluatedByLogin)),
+    sheet.lacksPass && t.noPassWhy,
     isLive && holdsKey === false && t.otherKey,
     isLive && onlyStoppedAt.length > 0 && t.onlyStoppedAt(list(onlyStoppedAt)),
     sheet.isStoppedInEffect && notStoppedAt.length > 0 && t.missing(list(notStoppedAt)),

@@ -28,8 +28,8 @@ type Phase =
 export function MakeSheet(): ReactNode {
   const [, , worn] = useRoute();
   const news = useTopic("sheets");
-  const { number, kind, waitMs } = liveSheets(news).find((sheet) => String(sheet.number) === worn) ?? {};
-  return worn && !news ? <Waiting /> : <Steps former={kind && waitMs && number ? { number, kind, waitMs } : undefined} />;
+  const { number, kind, waitMs, label } = liveSheets(news).find((sheet) => String(sheet.number) === worn) ?? {};
+  return worn && !news ? <Waiting /> : <Steps former={kind && waitMs && number ? { number, kind, waitMs, label } : undefined} />;
 }
 
 function Steps({ former }: { former: (Choice & { number: number }) | undefined }): ReactNode {
@@ -52,11 +52,11 @@ function Steps({ former }: { former: (Choice & { number: number }) | undefined }
     };
   }, []);
 
-  function begin({ kind, waitMs }: Choice): void {
+  function begin({ kind, waitMs, label }: Choice): void {
     setIsConfirmed(true);
     setPhase({ name: "choosing" });
     run(async () => {
-      const draft = await engine().sheetMaking.begin({ kind, waitMs, language, address: appAddress() });
+      const draft = await engine().sheetMaking.begin({ kind, waitMs, label, language, address: appAddress() });
       if ("obstacle" in draft) {
         setPhase({ name: "choosing", obstacle: draft });
       } else if (draft.notTelling.length > 0) {

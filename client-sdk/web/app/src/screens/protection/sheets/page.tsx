@@ -4,6 +4,7 @@ import { useFormats } from "../../../page/formats.js";
 import { useTexts } from "../../../page/language.js";
 import { useSite } from "../../../page/site.js";
 import { QrCode } from "../../../parts/sharing/qr-code.js";
+import { setupAddressOf } from "../../../settings/settings.js";
 import { Region } from "../../../ui/region.js";
 import "./page.css";
 import { useWaitName } from "./wait.js";
@@ -14,13 +15,20 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
   const { settings, user } = useSite();
   const { date } = useFormats();
   const waitName = useWaitName();
-  const { number, created, address, code, link, kind, waitMs, threshold, custodians } = draft;
+  const { number, created, address, code, link, kind, waitMs, label, set, threshold, custodians } = draft;
   return (
     <article className="sheet-page">
       <div>
-        <h2>{t.title}</h2>
+        <h2>
+          {t.title}
+          {label && (
+            <>
+              : <bdi>{label}</bdi>
+            </>
+          )}
+        </h2>
         <p>
-          {t.of(number, date(created))} <bdi>{user?.name}</bdi>
+          {t.of(number, date(created))} <bdi>{user?.name}</bdi>. {t.kinds[kind]}
         </p>
       </div>
       <p>{t.what(settings.name)}</p>
@@ -50,8 +58,10 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
         {kind === "drawer" && <p>{t.owner}</p>}
       </div>
       <div>
-        <h3>{t.custodians}</h3>
-        <p>{t.parts(threshold, custodians.length)}</p>
+        <h3>{t.noAddress}</h3>
+        <p>
+          {t.ask(settings.name, settings.help)} {t.askFor} <span className="code">{set}</span>. {t.parts(threshold, custodians.length)}
+        </p>
         <ul>
           {custodians.map(({ operator, region }, at) => (
             <li key={at}>
@@ -59,6 +69,12 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
             </li>
           ))}
         </ul>
+        <p>
+          {t.command}{" "}
+          <span className="code" translate="no">
+            custody sheet claim recovered --from {setupAddressOf(settings, address)}
+          </span>
+        </p>
       </div>
       <strong>{t.safe}</strong>
     </article>
