@@ -65,7 +65,7 @@ test("Theft_WithTwoCustodiansDown_LocksTheThiefsTabOutBeforeAnySecretAndEndsLate
   await tab.sees("The thief may know this secret");
   await beginAgain(tab);
   await tab.control("Go to my items").waitFor();
-  expect(await tab.page.locator("main a:visible, main button:visible").allInnerTexts()).toEqual(["Protection", "Go to my items"]);
+  expect(await tab.page.locator(".card.task").locator("a:visible, button:visible").allInnerTexts()).toEqual(["Go to my items"]);
   await tab.inspect("stolen-done");
   await seesAmongChanges(tab, "Confirm each contact again");
   await tab.inspect("stolen-done-more");

@@ -145,7 +145,7 @@ test("MakeSheet_AfterTheFirstThing_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGro
   const code = (await tab.page.locator(".sheet-code").textContent())!;
   await tab.inspect("sheet-print");
   const paper = await tab.page.locator(".sheet-page").innerText();
-  for (const words of ["Recovery sheet: In the <b>red</b> folder", "own drawer", realm.set.set_id, `--from ${APP}/setup/custodians.json`]) {
+  for (const words of ["In the <b>red</b> folder", "own drawer", realm.set.set_id, `--from ${APP}/setup/custodians.json`]) {
     expect(paper).toContain(words);
   }
   expect(await printAndScan(tab)).toBe(`${APP}/#sheet=${code.replaceAll("-", "")}`);

@@ -32,7 +32,8 @@ export function newsOf(
         stop: stop && { missing: named(stop.missing), isInEffect: stop.isInEffect, isLoginEnded: isLoginEnded(stop.nodes) },
       };
     }),
-    vaultProblem: vaultError && problemOf(vaultError),
+    // Tidying can always be repeated, so the person need not look first.
+    vaultProblem: vaultError && { ...problemOf(vaultError), mayHaveChanged: false },
     silent: named(list.silent),
     canMake: !hasPresent(list.silent, custodians),
     isLoginEnded: isLoginEnded(list.nodes),

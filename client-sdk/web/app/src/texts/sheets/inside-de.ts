@@ -181,7 +181,7 @@ export const sheetPage: typeof English.sheetPage = {
   ask: (service, help) => `Fragen Sie ${service}${help ? ` (${help})` : ""} oder einen der Verwahrer unten.`,
   askFor: "Fragen Sie nach der heutigen Adresse der Gruppe",
   parts: (threshold, all) => `Jeder Verwahrer hat einen Teil des Schlüssels. Das Blatt braucht ${threshold} der ${all}.`,
-  command: "Das Programm „custody“ arbeitet ohne die App. Es braucht keinen Fingerabdruck:",
+  command: "Das Programm „custody“ arbeitet ohne die App. Geben Sie ihm den Code, und drücken Sie bei anderen Fragen die Eingabetaste:",
   safe: "Hüten Sie diese Seite wie einen Schlüssel. Schicken Sie den Code niemandem, auch nicht dem Support.",
 };
 

@@ -173,7 +173,7 @@ export const sheetPage = {
   ask: (service: string, help: string | undefined) => `Ask ${service}${help ? ` (${help})` : ""}, or one of the custodians below.`,
   askFor: "Ask for today's address of the set",
   parts: (threshold: number, all: number) => `Each custodian keeps a part of the key. The sheet needs ${threshold} of the ${all}.`,
-  command: "The program “custody” works without the app. It needs no fingerprint:",
+  command: "The program “custody” works without the app. Give it the code, and press Enter at any other question:",
   safe: "Keep this page as safe as a key. Never send the code to anybody, not even to support.",
 };
 

@@ -19,14 +19,8 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
   return (
     <article className="sheet-page">
       <div>
-        <h2>
-          {t.title}
-          {label && (
-            <>
-              : <bdi>{label}</bdi>
-            </>
-          )}
-        </h2>
+        <h2>{t.title}</h2>
+        {label && <h3 dir="auto">{label}</h3>}
         <p>
           {t.of(number, date(created))} <bdi>{user?.name}</bdi>. {t.kinds[kind]}
         </p>
@@ -57,7 +51,7 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
         </ol>
         {kind === "drawer" && <p>{t.owner}</p>}
       </div>
-      <div>
+      <div className="sheet-fallback">
         <h3>{t.noAddress}</h3>
         <p>
           {t.ask(settings.name, settings.help)} {t.askFor} <span className="code">{set}</span>. {t.parts(threshold, custodians.length)}
