@@ -20,6 +20,7 @@ const Settings = v.strictObject({
     "#2f5fd0",
   ),
   help: v.optional(text(isHttps, "an https address")),
+  setup: v.optional(text(isHttps, "an https address")),
   levels: v.optional(
     v.pipe(v.array(v.picklist(LEVELS, '"service", "custodians" or "own"'), "a list"), v.nonEmpty("a list with at least one level")),
     ["custodians"],
@@ -59,6 +60,15 @@ function withLevelsChecked(settings: Settings): Settings {
     throw new FieldError("vault", "there: without it, the app has only custodians");
   }
   return settings;
+}
+
+/**
+ * The address for `custody setup` and `custody sheet claim --from`. The default is where `custody deployment make` publishes the files.
+ * @param app The app's own address.
+ */
+export function setupAddressOf({ setup }: Settings, app: string, set: "custodians" | "service"): string {
+  const custodians = new URL(setup ?? "/setup/custodians.json", app);
+  return (set === "service" ? new URL("service.json", custodians) : custodians).href;
 }
 
 export function trustOf({ trust, trial }: Settings): TrustOptions {
