@@ -126,6 +126,27 @@ public sealed class DeploymentCheckTests
     }
 
     [Fact]
+    public async Task FormerAddress_ThatLeadsElsewhereOrLacksThePublishedFiles_IsWrong()
+    {
+        const string path = "/setup/custodians.json";
+        ExpectedSite site = Site with { Files = Site.Files.Add(new(path, Site.Files[0].Sha256, [])) };
+
+        Finding[] good = await AskAsync(asked => asked == path ? Answer("/") : Answer("", ("Location", $"{App}/")));
+        Finding[] astray = await AskAsync(_ => Answer("", ("Location", "https://other.example/")));
+
+        Assert.Equal([Verdict.Ok, Verdict.Ok], good.Select(finding => finding.Verdict));
+        AssertWrong($"does not lead to {App};", astray[0]);
+        AssertWrong($"{path} has other bytes;", astray[1]);
+
+        async Task<Finding[]> AskAsync(Func<string, HttpResponseMessage> answer)
+        {
+            using Web web = new(answer);
+            using HttpClient http = new(web);
+            return await SiteCheck.OfFormerAsync(site, "https://old.example", http, default);
+        }
+    }
+
+    [Fact]
     public async Task Check_OfAFolderThatMakeHasNotWritten_NamesIt()
     {
         using TemporaryFolder folder = new();

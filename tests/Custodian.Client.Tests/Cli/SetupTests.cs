@@ -146,6 +146,7 @@ public sealed class SetupTests : IDisposable
 
     [Theory]
     [InlineData("another server", "/elsewhere", "the server sends us to another one, localhost")]
+    [InlineData("the other server's address", "/elsewhere", "if the file has moved there, use https://localhost:")]
     [InlineData("circles", "/circle", "the server sends us in circles")]
     [InlineData("too large", "/large", "it is larger than 1024 KiB")]
     [InlineData("missing", "/missing", "there is no such file")]

@@ -39,6 +39,7 @@ internal static class DeploymentCheckCommand
             if (deployment.Site is { } site)
             {
                 checks.Add((site.Origin, SiteCheck.RunAsync(site, browser, cancellation)));
+                checks.AddRange(site.Former.Select(former => (former, SiteCheck.OfFormerAsync(site, former, browser, cancellation))));
             }
 
             Report(reporter, [.. checks.Select(check => check.Place).Zip(await Task.WhenAll(checks.Select(check => check.Findings)))]);

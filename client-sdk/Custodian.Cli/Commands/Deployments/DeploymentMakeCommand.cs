@@ -51,7 +51,10 @@ internal sealed class DeploymentMakeCommand
             ? FormerDeployment.Read(file, isAdopted: output.FormerSetFile is null)
             : null;
         var deployment = Deployment.Of(description, former);
+        var addresses = AppAddresses.Of(description.App);
+        Warning[] ofMove = output.Former is { } version ? [.. addresses.WarningsAfter(AppAddresses.Read(version))] : [];
         Dictionary<string, byte[]> files = deployment.Files();
+        addresses.AddTo(files);
         if (description.App is { } app)
         {
             files[ServerBlock.FileName] = Encoding.UTF8.GetBytes(ServerBlock.Of(app, output.Next));
@@ -65,7 +68,7 @@ internal sealed class DeploymentMakeCommand
                 : $"this continues {former.File}"
         );
         reporter.Step(deployment.Custodians.Promise);
-        foreach (Warning warning in deployment.Warnings)
+        foreach (Warning warning in deployment.Warnings.Concat(ofMove))
         {
             reporter.Warn(warning.Message, warning.Hint);
         }
@@ -94,7 +97,7 @@ internal sealed class DeploymentMakeCommand
     private static void Report(Reporter reporter, Deployment deployment, OutputFolder output)
     {
         string fingerprint = deployment.Fingerprint().OfAll;
-        string? address = deployment.Description.App is { } app ? $"{app.Origin}{ServerBlock.SetupPath}{Deployment.SetName}" : null;
+        string? address = deployment.Description.App?.SetupAddress;
         string serve = address is null
             ? $"publish the files of {output.Current}/{Deployment.Published} in one folder of a web server with https"
             : $"include {output.Current}/{ServerBlock.FileName} in nginx's configuration, and reload nginx";

@@ -139,7 +139,11 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
                 : throw Unreadable(address, $"the server answered with status {(int)response.StatusCode}");
             if (!IsSameServer(address, next))
             {
-                throw Unreadable(address, $"the server sends us to another one, {next.Host}");
+                throw Unreadable(
+                    address,
+                    $"the server sends us to another one, {next.Host}",
+                    next.Scheme == Uri.UriSchemeHttps ? next : null
+                );
             }
         }
 
@@ -170,6 +174,12 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
     private static bool IsSameServer(Uri one, Uri other) =>
         one.GetLeftPart(UriPartial.Authority) == other.GetLeftPart(UriPartial.Authority);
 
-    private static CommandFailedException Unreadable(Uri address, string why) =>
-        new(ExitCode.Failed, "setup_unreadable", $"cannot read {address}: {why}", "check the address and your connection, and try again");
+    /// <param name="moved">Where the server says that the file is now.</param>
+    private static CommandFailedException Unreadable(Uri address, string why, Uri? moved = null) =>
+        new(
+            ExitCode.Failed,
+            "setup_unreadable",
+            $"cannot read {address}: {why}",
+            moved is null ? "check the address and your connection, and try again" : $"if the file has moved there, use {moved.AbsoluteUri}"
+        );
 }

@@ -16,6 +16,9 @@ function makeSite(settingsFile: string, folder: string): void {
   if (checked.settings.trial) {
     process.stderr.write("site: warning: with trial, the app takes plain http and requests from localhost; leave it out for real users\n");
   }
+  if (!checked.settings.setup) {
+    process.stderr.write("site: warning: without setup, printed sheets name /setup/custodians.json, which this site does not have\n");
+  }
   if (!checked.settings.log_keys) {
     process.stderr.write("site: warning: without log_keys, the app cannot verify the activity that it shows\n");
   }

@@ -5,7 +5,10 @@ import { get } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { chromium } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { onLoopback } from "../../sdk/test/harness/chromium.js";
+import { PROGRAMS } from "../../sdk/test/harness/repository.js";
 import { makeCertificates, run } from "../../sdk/test/harness/servers.js";
 import { openPorts } from "../src/http/ports.js";
 import { makeDeployment, writeCard, writeCards } from "./harness/deployment.js";
@@ -29,6 +32,7 @@ beforeAll(async () => {
     name: 'Åcme 🔑 "<&>\\\u2028\u00a0+',
     accent: "#AA00ff",
     help: "https://acme.example/help?a=1&b",
+    setup: "https://acme.example/custodians.json",
     levels: ["service", "custodians", "own"],
     login_origins: ["https://token.example/path", "https://login.acme.example"],
     stretching: { memory_kib: 65536, iterations: 3, parallelism: 1 },
@@ -52,22 +56,24 @@ test("MakeDeployment_AnySettings_GivesTheBytesOfMakeSite", async () => {
   expect((await run("find", ["out", "!", "-perm", "-o=r", "-o", "-type", "d", "!", "-perm", "-o=x"], { cwd: folder })).stdout).toBe("");
 });
 
-test("ServerBlock_InNginx_ServesTheAppAndThePublishedFilesAndNothingElse", async () => {
+test("ServerBlock_InNginx_ServesTheAppAndThePublishedFilesAndNothingElse_AlsoUnderFormerAddresses", async () => {
   const [free] = await openPorts(1);
   await free!.close();
   const { port } = new URL(free!.origin);
+  const [formerHost, formerPath] = [`https://127.0.0.1:${port}`, `https://localhost:${port}/vault`];
   const app = {
     ...description.app,
     address: `https://localhost:${port}`,
     listen: "127.0.0.1",
     tls_certificate: "tls.pem",
     tls_key: "tls.key",
+    former_addresses: [{ address: formerHost, tls_certificate: "tls.pem", tls_key: "tls.key" }, `${formerPath}/`],
   };
   await makeDeployment(folder, { ...description, app }, "app");
   onTestFinished(await startNginx(folder, "include out/current/server.conf;"));
 
   async function load(path: string) {
-    const request = get({ host: "127.0.0.1", port, path, ca: read("ca.pem"), servername: "localhost", agent: false });
+    const request = get({ host: "127.0.0.1", port, path, ca: read("ca.pem"), headers: { host: "localhost" }, agent: false });
     const [answer] = (await once(request, "response")) as [IncomingMessage];
     return { status: answer.statusCode, ...answer.headers, body: await text(answer) };
   }
@@ -83,5 +89,18 @@ test("ServerBlock_InNginx_ServesTheAppAndThePublishedFilesAndNothingElse", async
   });
   for (const path of ["/servers.json", "/setup/servers.json", "/nginx.conf"]) {
     expect(await load(path)).toMatchObject({ status: 404 });
+  }
+
+  // Without its script, the app calls none of the servers in its settings.
+  const browser = await chromium.launch(onLoopback());
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage({ ignoreHTTPSErrors: true, javaScriptEnabled: false });
+  const env = { ...process.env, SSL_CERT_FILE: join(folder, "ca.pem"), XDG_STATE_HOME: join(folder, "state") };
+  const custody = async (...words: string[]) => JSON.parse((await run(PROGRAMS.custody, [...words, "--json"], { env })).stdout);
+  const { fingerprint } = await custody("set", "fingerprint", join(folder, "out/current/published/custodians.json"));
+  for (const former of [formerHost, formerPath]) {
+    const answer = await page.goto(`${former}/#sheet=1ABC`);
+    expect([page.url(), answer?.status()]).toEqual([`${app.address}/#sheet=1ABC`, 200]);
+    expect(await custody("setup", `${former}/setup/custodians.json`, "--fingerprint", fingerprint)).toMatchObject({ vault_id: "vault" });
   }
 });

@@ -10,6 +10,9 @@ internal sealed record ExpectedFile(string Path, string Sha256, ImmutableDiction
 /// <summary>The files that the app's host must give out: the app, and the published files under <c>/setup/</c>.</summary>
 internal sealed partial record ExpectedSite(string Origin, ImmutableArray<ExpectedFile> Files)
 {
+    /// <summary>The app's former addresses, without a last slash.</summary>
+    internal ImmutableArray<string> Former { get; init; } = [];
+
     /// <summary>Whether the policy of the first page names an origin.</summary>
     internal bool MayCall(string origin) =>
         Files.Any(file =>
@@ -39,8 +42,9 @@ internal sealed partial record ExpectedSite(string Origin, ImmutableArray<Expect
             .GetFiles(Path.Combine(folder, Deployment.Published))
             .Order(StringComparer.Ordinal)
             .Select(file => new ExpectedFile(ServerBlock.SetupPath + Path.GetFileName(file), HashOf(file), []));
-        string origin = (string)JsonNode.Parse(File.ReadAllText(Path.Combine(folder, Deployment.ServersName)))!["origins"]![0]!;
-        return new ExpectedSite(origin, [.. app, .. published]);
+        var addresses = AppAddresses.Read(folder);
+        string origin = addresses.Present ?? throw new IOException($"its {Deployment.ServersName} names no origin");
+        return new ExpectedSite(origin, [.. app, .. published]) { Former = addresses.Former };
     }
 
     private static string HashOf(string file) => Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(file)));

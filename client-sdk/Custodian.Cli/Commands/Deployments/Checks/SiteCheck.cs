@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Custodian.Cli.Commands.Deployments.Making;
 
 namespace Custodian.Cli.Commands.Deployments.Checks;
 
@@ -25,6 +26,30 @@ internal static class SiteCheck
             Summarise("files", faults.Select(fault => fault.OfContent), $"all {faults.Length} have their hashes"),
             Summarise("headers", faults.Select(fault => fault.OfHeaders), "each file that was served has its headers"),
         ];
+    }
+
+    /// <summary>Nobody notices that a former address has lost its name or its certificate, until an heir needs it.</summary>
+    internal static async Task<Finding[]> OfFormerAsync(
+        ExpectedSite site,
+        string former,
+        HttpClient browser,
+        CancellationToken cancellation
+    )
+    {
+        WebAnswer page = await WebAnswer.OfAsync(browser, new Uri($"{former}/"), cancellation);
+        if (page.Failure is { } failure)
+        {
+            return [Finding.Wrong("redirect", $"not reached: {failure}")];
+        }
+
+        List<string?> faults = [];
+        foreach (ExpectedFile file in site.Files.Where(file => file.Path.StartsWith(ServerBlock.SetupPath, StringComparison.Ordinal)))
+        {
+            faults.Add(FaultsOf(file, await WebAnswer.OfAsync(browser, new Uri(former + file.Path), cancellation)).OfContent);
+        }
+
+        string? astray = page.Header("Location") == $"{site.Origin}/" ? null : $"it does not lead to {site.Origin}";
+        return [Summarise("redirect", [astray], $"it leads to {site.Origin}"), Summarise("files", faults, "it has the published files")];
     }
 
     private static (string? OfContent, string? OfHeaders) FaultsOf(ExpectedFile file, WebAnswer answer) =>

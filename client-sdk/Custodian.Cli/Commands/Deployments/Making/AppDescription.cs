@@ -4,38 +4,38 @@ using Custodian.Protocol.Sets;
 namespace Custodian.Cli.Commands.Deployments.Making;
 
 /// <summary>The field <c>app</c> of <c>deployment.json</c>.</summary>
-/// <param name="Origin">The app's address as browsers send it.</param>
-/// <param name="Listen">The one address of nginx; null for all addresses of its machine.</param>
 /// <param name="Settings">The fields that go into the app's <c>settings.json</c> unchanged.</param>
 internal sealed record AppDescription(
-    string Origin,
-    IPEndPoint? Listen,
-    string Certificate,
-    string Key,
+    WebHost Host,
+    ImmutableArray<FormerAddress> Former,
     JsonObject Settings,
     ImmutableArray<string> LoginOrigins,
     SetDescription? Service
 )
 {
-    private static readonly string[] s_settings = ["name", "accent", "help", "levels", "login_origins", "stretching", "timeout_s"];
+    private static readonly string[] s_settings = ["name", "accent", "help", "setup", "levels", "login_origins", "stretching", "timeout_s"];
+
+    /// <summary>The app's address as browsers send it.</summary>
+    internal string Origin => Host.Origin;
+
+    /// <summary>The address for <c>custody setup</c>. The app has the same default, in <c>settings.ts</c>.</summary>
+    internal string SetupAddress => (string?)Settings["setup"] ?? $"{Origin}{ServerBlock.SetupPath}{Deployment.SetName}";
 
     /// <param name="read">Gives the text of a card.</param>
     internal static AppDescription Read(Section app, bool hasVault, Func<string, string> read)
     {
-        app.Only(["address", "listen", "tls_certificate", "tls_key", "service", .. s_settings]);
+        app.Only(["address", FormerAddress.Field, "listen", "tls_certificate", "tls_key", "service", .. s_settings]);
         string origin = WebOrigin.Of(
             app.RequiredText("address", "an https address without a path, such as https://app.acme.example", text =>
                 WebOrigin.Of(text) is not null && SetRules.IsAddress(new Uri(text))
             )
         )!;
-        Uri address = new(origin);
         CheckSettings(app);
         CheckLevels(app, hasVault);
+        WebHost host = WebHost.WithCertbot(origin, ReadListen(app, new Uri(origin).Port)).WithTlsOf(app);
         return new AppDescription(
-            origin,
-            ReadListen(app, address.Port),
-            ReadTlsFile(app, "tls_certificate", "tls_key") ?? $"/etc/letsencrypt/live/{address.Host}/fullchain.pem",
-            ReadTlsFile(app, "tls_key", "tls_certificate") ?? $"/etc/letsencrypt/live/{address.Host}/privkey.pem",
+            host,
+            FormerAddress.ReadAll(app, host),
             app.Copy(s_settings),
             app.Texts("login_origins", WebOrigin.Form, text => WebOrigin.Of(text) is not null),
             app.Part("service") is { } service ? ReadService(service, read) : null
@@ -50,6 +50,7 @@ internal sealed record AppDescription(
         );
         app.Text("accent", "a colour such as #2f5fd0", text => text is ['#', .. { Length: 6 } digits] && digits.All(char.IsAsciiHexDigit));
         app.Text("help", WebOrigin.Form, text => WebOrigin.Of(text) is not null);
+        app.Text("setup", WebOrigin.Form, text => WebOrigin.Of(text) is not null);
         app.Number("timeout_s", 1, 600);
         if (app.Part("stretching")?.Only("memory_kib", "iterations", "parallelism") is { } stretching)
         {
@@ -107,9 +108,4 @@ internal sealed record AppDescription(
         IPEndPoint? listen = text is null ? null : IPEndPoint.Parse(text);
         return listen is { Port: 0 } ? new IPEndPoint(listen.Address, port) : listen;
     }
-
-    private static string? ReadTlsFile(Section app, string field, string other) =>
-        app.Text(field, $"a file {ServerBlock.PathForm}", name => ServerBlock.Takes(app.PathOf(name))) is { } file ? app.PathOf(file)
-        : app.Json.ContainsKey(other) ? throw app.Wrong(field, $"there, because {other} is")
-        : null;
 }

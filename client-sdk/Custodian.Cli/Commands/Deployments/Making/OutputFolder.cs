@@ -15,16 +15,14 @@ internal sealed record OutputFolder(string Root, int Last)
     /// <summary>The folder that <see cref="Write"/> makes.</summary>
     internal string Next => Path.Combine(Root, $"{Last + 1L}");
 
-    /// <summary>The set file in use; null if nothing was made here. A copy of the folder may have lost the link.</summary>
-    internal string? FormerSetFile =>
-        (
-            Path.Exists(Current) ? Current
-            : Last > 0 ? Path.Combine(Root, $"{Last}")
-            : null
-        )
-            is { } version
-            ? Path.Combine(version, Deployment.Published, Deployment.SetName)
-            : null;
+    /// <summary>The version in use; null if nothing was made here. A copy of the folder may have lost the link.</summary>
+    internal string? Former =>
+        Path.Exists(Current) ? Current
+        : Last > 0 ? Path.Combine(Root, $"{Last}")
+        : null;
+
+    /// <summary>The set file of that version.</summary>
+    internal string? FormerSetFile => Former is { } version ? Path.Combine(version, Deployment.Published, Deployment.SetName) : null;
 
     /// <summary>Looks at the folder, which need not exist.</summary>
     /// <exception cref="CommandFailedException">It cannot be used.</exception>

@@ -46,6 +46,16 @@ internal sealed record Section(string File, string Prefix, JsonObject Json)
 
     internal Section RequiredPart(string field) => Part(field) ?? throw Wrong(field, "an object");
 
+    /// <summary>A list of objects; empty if the field is missing.</summary>
+    /// <param name="shortFor">Any other entry stands for an object with only this field.</param>
+    internal IEnumerable<Section> Parts(string field, string shortFor) =>
+        !Json.ContainsKey(field) ? []
+        : Json[field] is JsonArray list
+            ? list.Select(
+                (item, i) => new Section(File, $"{Prefix}{field}[{i}].", item as JsonObject ?? new() { [shortFor] = item?.DeepClone() })
+            )
+        : throw Wrong(field, "a list");
+
     internal string? Text(string field, string expected, Predicate<string>? fits = null) =>
         Json.ContainsKey(field) ? Fitting(Json[field], fits) ?? throw Wrong(field, expected) : null;
 

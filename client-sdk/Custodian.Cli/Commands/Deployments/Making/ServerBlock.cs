@@ -1,6 +1,6 @@
 namespace Custodian.Cli.Commands.Deployments.Making;
 
-/// <summary>nginx's server block for the site and the published files.</summary>
+/// <summary>nginx's server blocks: one for the site and the published files, and one for each former host.</summary>
 internal static class ServerBlock
 {
     internal const string FileName = "server.conf";
@@ -23,29 +23,62 @@ internal static class ServerBlock
             throw CommandFailedException.Usage($"for nginx, --out should be a folder {PathForm}");
         }
 
-        Uri address = new(app.Origin);
-        string[] listen = app.Listen is { } one ? [one.ToString()] : [$"{address.Port}", $"[::]:{address.Port}"];
+        string site = $"""
+                root "{folder}/{Site.Folder}/public";
+                include "{folder}/{Site.Folder}/nginx.conf";
+
+            {Published("", folder)}
+            """;
+
+        // The app's block comes first, so that it stays nginx's default.
+        IEnumerable<string> blocks = app
+            .Former.Select(former => (former.Host, Inside: Redirect(former.Path, app.Origin, folder)))
+            .Prepend((app.Host, Inside: site))
+            .GroupBy(part => part.Host, part => part.Inside)
+            .Select(parts => Server(parts.Key, string.Join("\n\n", parts)));
+        return "# Made by \"custody deployment make\"; see docs/operators/deployment.md. Include it in the http block.\n"
+            + string.Join('\n', blocks);
+    }
+
+    private static string Server(WebHost host, string inside)
+    {
+        Uri address = new(host.Origin);
+        string[] listen = host.Listen is { } one ? [one.ToString()] : [$"{address.Port}", $"[::]:{address.Port}"];
         return $$"""
-            # Made by "custody deployment make"; see docs/operators/deployment.md. Include it in the http block.
             server {
             {{string.Join('\n', listen.Select(place => $"    listen {place} ssl;"))}}
                 server_name {{address.Host}};
-                ssl_certificate "{{app.Certificate}}";
-                ssl_certificate_key "{{app.Key}}";
+                ssl_certificate "{{host.Certificate}}";
+                ssl_certificate_key "{{host.Key}}";
                 ssl_protocols TLSv1.2 TLSv1.3;
 
-                root "{{folder}}/{{Site.Folder}}/public";
-                include "{{folder}}/{{Site.Folder}}/nginx.conf";
+            {{inside}}
+            }
 
-                location {{SetupPath}} {
+            """;
+    }
+
+    /// <summary>
+    /// A browser takes the <c>#sheet=</c> of a printed link along. It would remember a 301 for ever, and then go in circles if the app
+    /// moves back. The published files stay, because <c>custody</c> follows no redirect to another server.
+    /// </summary>
+    private static string Redirect(string path, string origin, string folder) =>
+        $$"""
+                location {{(path.Length == 0 ? "/" : path)}} {
+                    return 302 {{origin}}/;
+                }
+
+            {{Published(path, folder)}}
+            """;
+
+    private static string Published(string path, string folder) =>
+        $$"""
+                location {{path}}{{SetupPath}} {
                     alias "{{folder}}/{{Deployment.Published}}/";
                     types { application/json json; }
                     default_type text/plain;
                     add_header Cache-Control "no-cache";
                     add_header X-Content-Type-Options "nosniff";
                 }
-            }
-
             """;
-    }
 }

@@ -1,9 +1,10 @@
 /** Starts the Chromium on the PATH. It reaches only loopback, and trusts the certificate of the test's servers. */
 import { createHash, X509Certificate } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { mkdtemp } from "node:fs/promises";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
 import { type BrowserContext, chromium, type LaunchOptions } from "playwright-core";
+import { onLoopback } from "./chromium.js";
 import { APP } from "./servers.js";
 import { realm } from "./user.js";
 import type { Site } from "./web-project.js";
@@ -22,25 +23,5 @@ export async function startBrowser(site: Site, ...flags: string[]): Promise<Brow
 export function launchOptions(site: Site, ...flags: string[]): LaunchOptions {
   const key = new X509Certificate(readFileSync(join(realm.folder, "tls.pem"))).publicKey.export({ type: "spki", format: "der" });
   const maps = [APP, OTHER_ORIGIN].map((origin) => `MAP ${new URL(origin).host} 127.0.0.1:${site.port}`);
-  return {
-    executablePath: findChromium(),
-    timeout: 0,
-    args: [
-      ..."--disable-gpu --disable-quic --disable-background-networking --disable-component-update --disable-sync".split(" "),
-      `--host-resolver-rules=${maps.join(", ")}, MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`,
-      `--ignore-certificate-errors-spki-list=${createHash("sha256").update(key).digest("base64")}`,
-      ...flags,
-    ],
-  };
-}
-
-function findChromium(): string {
-  const found = process.env
-    .PATH!.split(delimiter)
-    .map((folder) => join(folder, "chromium"))
-    .find(existsSync);
-  if (!found) {
-    throw new Error("chromium is not on the PATH; tests/run.sh installs it for root");
-  }
-  return found;
+  return onLoopback(maps, [`--ignore-certificate-errors-spki-list=${createHash("sha256").update(key).digest("base64")}`, ...flags]);
 }
