@@ -42,8 +42,10 @@ internal static class KitPage
         SheetPage.CodeBox(
             sheet,
             $"""
-            <b>Keep this page locked away.</b> With your login, this code gives your key at once; without it, after {SheetPage.Wait(sheet)}.
-            If you forgot your secret, type this in step 4: <code>custody sheet claim recovered{Text(Tokens(kit))}</code>
+            <b>It is for your own drawer: keep this page locked away.</b>
+            With your login, this code gives your key at once; without it, after {SheetPage.Wait(sheet)}.
+            If you forgot your secret, type this in step 4: <code>custody sheet claim recovered{Text(Tokens(kit))}</code><br>
+            Without the login, or if step 3 fails: <code>{Text(SheetPage.ClaimCommand(kit.Content))}</code>
             """
         );
 
@@ -89,9 +91,9 @@ internal static class KitPage
 
     private static string Custodians(RecoveryKit kit) =>
         $"""
-            <h2>Your custodians</h2>
+            <h2>Your custodians: the set {Text(kit.Set.Id.Value)}</h2>
             <p>Any {Number(kit.Set.Threshold)} of these {Number(kit.Set.Participants.Length)} and your secret give the key back:
-            {Operators(kit.Set)}.</p>
+            {Operators(kit.Set)}. If they or your vault no longer answer, ask one of them for today's address and fingerprint.</p>
             <p>Made on <b>{Day(kit.Made)}</b>. When <code>custody setup</code> says that this page is
             out of date, print a new one.</p>
             <p class="form">I tried my secret with <code>custody check</code> on {string.Concat(Enumerable.Repeat(OrLine(null), 5))}</p>

@@ -12,7 +12,7 @@ internal static class PageParts
         body { font: 9.5pt/1.3 sans-serif; color: #000; background: #fff; max-width: 184mm; margin: auto }
         @media screen { body { padding: 8mm 5mm } }
         h1 { font-size: 18pt; margin: 0 0 1mm }
-        h2 { font-size: 11pt; margin: 3.5mm 0 1.2mm; padding-top: 1.5mm; border-top: .2mm solid #888; break-after: avoid }
+        h2 { font-size: 11pt; margin: 2.2mm 0 1mm; padding-top: 1.2mm; border-top: .2mm solid #888; break-after: avoid }
         p, ol { margin: 1mm 0 }
         ol { padding-left: 6mm }
         li { margin: 1.2mm 0 }
@@ -31,7 +31,6 @@ internal static class PageParts
         .sheet svg { flex: none; width: 30mm; height: 30mm }
         body:has(.sheet) { line-height: 1.2 }
         body:has(h1 + .sheet), body:has(h1 + .sheet) code:not([class]), body:has(h1 + .sheet) .type { font-size: 8.5pt }
-        body:has(h1 + .sheet) h2 { margin-top: 2mm }
         """;
 
     /// <summary>A whole page.</summary>

@@ -16,7 +16,7 @@ internal static class SheetPage
         return Page(
             $"Recovery sheet {Number(sheet.Code.Number)}",
             $"""
-            <h1>Recovery sheet</h1>
+            <h1>Recovery sheet {(sheet.Kind == SheetKind.Drawer ? "for the owner's own drawer" : "for somebody the owner trusts")}</h1>
             <p class="form">This sheet gives you {what} of {OrLine(null)}</p>
             <p>Use it if that person, the owner, has forgotten their secret, has lost their login, or has died. You need no account.
             It opens <b>{Wait(sheet)}</b> after you ask. Until then, the owner can stop it.
@@ -24,12 +24,8 @@ internal static class SheetPage
             {CodeBox(sheet, $"<b>Keep this page locked away.</b> Take no photo of it, and tell the code to nobody.{where}")}
             {InBrowser(sheet)}
             {WithCommand(sheet, content, hasVault)}
-            <h2>Who keeps the waiting time</h2>
-            <p>These custodians each keep a part of the key, and each counts the time on its own. Any {Number(set.Threshold)} of the
-            {Number(set.Participants.Length)} are enough: {Operators(set)}.</p>
-            <p>Made on <b>{Day(made)}</b>, {(
-                sheet.Kind == SheetKind.Drawer ? "for the owner's own drawer" : "for somebody the owner trusts"
-            )}.
+            {Custodians(set)}
+            <p>Made on <b>{Day(made)}</b>.
             If this page is lost, the owner stops it with <code>custody sheet stop {Number(sheet.Code.Number)}</code></p>
             {Codes(content)}
             """
@@ -47,6 +43,9 @@ internal static class SheetPage
             {QrCode(sheet.App is { } app ? sheet.Code.ToLink(app) : sheet.Code.ToGroups())}
             </section>
             """;
+
+    /// <summary>The command for somebody who has only the page.</summary>
+    internal static string ClaimCommand(KitContent content) => $"custody sheet claim recovered --from {content.Source ?? "scan.txt"}";
 
     internal static string Wait(PrintedSheet sheet) => Wording.Duration(sheet.Wait);
 
@@ -74,14 +73,25 @@ internal static class SheetPage
                     : ""
             )}</li>
             <li>Type this in a terminal, to start the waiting time:
-            {ToType($"custody sheet claim recovered --from {content.Source ?? "scan.txt"}")}
+            {ToType(ClaimCommand(content))}
             It asks for this fingerprint, and then for the code: <code class="fingerprint">{Text(
                 content.Copy.Fingerprint().OfAll
-            )}</code></li>
+            )}</code><br>The fingerprint changes over the years. If it no longer fits, press Enter and go on.</li>
             <li>After {Wait(sheet)}, type the same again, within 30 days. The folder <b>recovered</b> then has the key{(
                 hasVault ? " and all that is in the vault" : ""
             )}.</li>
             </ol>
+            """;
+
+    /// <summary>An operator's name alone may be hard to find in ten years. The host of its node shows its domain.</summary>
+    private static string Custodians(CustodianSet set) =>
+        $"""
+            <h2>Whom to ask</h2>
+            <p>These custodians each keep a part of the key, and each counts the time on its own. Any {Number(set.Threshold)} of the
+            {Number(set.Participants.Length)} are enough:
+            {string.Join("; ", set.Participants.Select(node => Text($"{node.Operator} ({node.Region}), {node.Address.Host}")))}.</p>
+            <p>If nothing on this page works, ask one of them for today's address for <code>custody setup</code> of the set
+            <code>{Text(set.Id.Value)}</code>. Type it after <code>--from</code>. <b>They never need the code.</b></p>
             """;
 
     private static string Codes(KitContent content) =>
@@ -89,8 +99,8 @@ internal static class SheetPage
             content.Source is null
                 ? "<h2>Where the custodians are</h2>\n"
                 : """
-                    <h2>If the program refuses the address or the fingerprint</h2>
-                    <p>Scan the squares below with a phone, save their texts in one file, scan.txt, and type <code>--from scan.txt</code> instead.</p>
+                    <h2>If the program cannot read the address</h2>
+                    <p>Scan these squares with a phone, save their texts in one file, scan.txt, and use <code>--from scan.txt</code></p>
 
                     """
         ) + Figures(content.ToParts());

@@ -145,6 +145,28 @@ public sealed class SheetClaimTests : DeviceWithSheetsTests
         Assert.DoesNotContain(code[..9], screen, StringComparison.Ordinal);
     }
 
+    /// <summary>The app's paper has no fingerprint.</summary>
+    [Fact]
+    public async Task Check_WithoutAFingerprint_WorksAndWarns_AndWithTheRightOneDoesNotWarn()
+    {
+        await BeginAsync();
+        string page = await MakeAsync();
+        using CustodyAtHome holder = new();
+        string[] words = HolderWords(holder, page, "check", "--code-file", holder.Folder.Write("code.txt", CodeOn(page)));
+
+        AssertSays(ExitCode.Done, "no fingerprint confirms", await holder.RunAsync(words[..^2]));
+        foreach (string typed in new[] { "", words[^1] })
+        {
+            using PseudoTerminal terminal = new();
+            var running = holder.RunAsync(words[..^2], terminal.Path);
+            await terminal.SeeAsync("fingerprint: ");
+            terminal.Type($"{typed}\n");
+
+            AssertSays(ExitCode.Done, "it works", await running);
+            Assert.Equal(typed.Length == 0, (await running).Messages.Contains("no fingerprint confirms", StringComparison.Ordinal));
+        }
+    }
+
     [Fact]
     public async Task Check_WrongFingerprintOrNoCustodians_AsksNoCustodian()
     {

@@ -25,7 +25,8 @@ public sealed class SheetMakeTests : DeviceWithSheetsTests
         );
         Assert.Null(result["warnings"]);
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(PageFile));
-        Assert.Contains("operator-4 (region-4)", page, StringComparison.Ordinal);
+        Assert.Contains("<h1>Recovery sheet for somebody the owner trusts</h1>", page, StringComparison.Ordinal);
+        Assert.Matches(@"(?s)Whom to ask.*operator-4 \(region-4\), \S+.*custody setup</code> of the set\s<code>[^<]+</code>", page);
         Assert.All([made.Output, made.Messages, .. Device.State("*").Select(File.ReadAllText)], text =>
             Assert.DoesNotContain(bare, text.Replace("-", "", StringComparison.Ordinal), StringComparison.Ordinal)
         );
@@ -139,6 +140,7 @@ public sealed class SheetMakeTests : DeviceWithSheetsTests
         string kit = Device.Folder["kit.html"];
         await Device.DoAsync("", "kit", kit, "--sheet");
         Assert.StartsWith("1", CodeOn(await File.ReadAllTextAsync(kit)), StringComparison.Ordinal);
+        Assert.Contains("custody sheet claim recovered --from scan.txt<", await File.ReadAllTextAsync(kit), StringComparison.Ordinal);
         AssertSays(ExitCode.Output, "exists already", await Device.ScriptAsync("", "kit", kit, "--sheet"));
         AssertSays(ExitCode.Usage, "without --sheet", await Device.ScriptAsync("", "kit", kit));
         using PseudoTerminal terminal = new();

@@ -21,7 +21,9 @@ public sealed partial class SheetStoryTests
             vault.StartAsync(settings: mail.Settings),
             .. realm.Nodes.Select(node => node.StartAsync([.. mail.Settings, "sheets:shortest_wait_s=1"])),
         ]);
-        Family family = new(realm, await TokensAsync(realm, vault));
+        await using FileHost host = await FileHost.StartAsync(realm);
+        Family family = new(realm, await TokensAsync(realm, vault), host);
+        host.Publish(realm.SetFile, realm.CaFile, family["vault.json"]);
         await family.SetUpAsync("laptop");
         await File.WriteAllTextAsync(family["passport.txt"], Passport);
         await family.AnnaAsync("laptop", "the first secret", "enroll", "--new-key", family["key.pem"]);
@@ -50,23 +52,44 @@ public sealed partial class SheetStoryTests
         await family.AnnaAsync("new", null, "sheet", "stop", "2");
         Expect.ExitCode(8, await family.HolderAsync(found, "stolen"));
 
-        // Her brother has no login, and two custodians are down.
-        await Task.WhenAll(realm.Nodes[1].StopAsync(), realm.Nodes[3].StopAsync());
-        ProcessOutcome? claimed = null;
-        await Eventually.HoldsAsync(async () => (claimed = await family.HolderAsync(heir, "inherited")).ExitCode != 4);
-        Expect.Success(claimed!);
-        Assert.Contains(Passport, Directory.GetFiles(family["inherited/vault"], "*", SearchOption.AllDirectories).Select(File.ReadAllText));
+        // Years pass. One custodian has closed, another is down, the vault has moved, and there is a login server.
+        await Task.WhenAll(realm.Nodes[1].StopAsync(), realm.Nodes[3].StopAsync(), vault.StopAsync());
+        await vault.StartAsync(settings: mail.Settings);
+        await WritePlaceAsync(realm, vault);
+        string[] change = ["set", "make", "--from", realm.SetFile, "--gone", realm.Nodes[1].NodeId, "--out", realm.SetFile, "--force"];
+        Expect.Success(await ChildProcess.RunAsync(Programs.Custody, change));
+        host.Publish(realm.SetFile, family["vault.json"], vault.KeysFile);
+        host.Files["login.json"] = """{ "issuer": "https://127.0.0.1:9", "client_id": "custodian", "bound": true }""";
+
+        // Her brother has no login, and types what his page says.
+        await using PersonAtTerminal brother = await PersonAtTerminal.StartAsync(family["brother"], "nobody");
+        string command = $"SSL_CERT_FILE={realm.CaFile} {Command().Match(heir).Value}";
+        (string, string)[] answers =
+        [
+            ("fingerprint: ", Fingerprint().Match(heir).Value),
+            ("fingerprint: ", ""),
+            ("code: ", Code().Match(heir).Value),
+        ];
+        string screen = "";
+        await Eventually.HoldsAsync(async () =>
+            !(screen = await brother.RunAsync(command, answers)).Contains("the wait has begun", StringComparison.Ordinal)
+        );
+        Assert.Matches("(?s)not today's fingerprint.*no fingerprint confirms.*all that is in the vault", screen);
+        Assert.Contains(
+            Passport,
+            Directory.GetFiles(brother["recovered/vault"], "*", SearchOption.AllDirectories).Select(File.ReadAllText)
+        );
 
         // The history ends at the log's newest checkpoint.
+        string[] open = ["--vault", family["vault.json"], "--root", family["key.pem"]];
         await Eventually.HoldsAsync(async () =>
-            (await family.AnnaAsync("new", null, "vault", "history")).Output.Contains(
+            (await family.AnnaAsync("new", null, ["vault", "history", .. open])).Output.Contains(
                 "recovery sheet 3 read passport.txt",
                 StringComparison.Ordinal
             )
         );
 
         family.Program = Environment.GetEnvironmentVariable("TESTS_RELEASED_CUSTODY") ?? Programs.Custody;
-        string[] open = ["--vault", family["vault.json"], "--root", family["key.pem"]];
         foreach (string device in new[] { "laptop", "empty" })
         {
             Expect.Says(Passport, await family.AnnaAsync(device, null, ["vault", "get", "passport.txt", "--out", "-", .. open]));
@@ -88,15 +111,23 @@ public sealed partial class SheetStoryTests
             tokens.Replace("{node_id}", WitnessedVault.Name, StringComparison.Ordinal),
             await vault.OptionsFor("anna").Token(default)
         );
+        await WritePlaceAsync(realm, vault);
+        return tokens;
+    }
+
+    private static Task WritePlaceAsync(Realm realm, WitnessedVault vault)
+    {
         JsonObject place = new()
         {
             ["vault_id"] = WitnessedVault.Name,
             ["address"] = vault.Address,
             ["ca_file"] = "ca.pem",
         };
-        await File.WriteAllTextAsync(Path.Combine(realm.Folder, "vault.json"), place.ToJsonString());
-        return tokens;
+        return File.WriteAllTextAsync(Path.Combine(realm.Folder, "vault.json"), place.ToJsonString());
     }
+
+    [GeneratedRegex("custody sheet claim [^<]+")]
+    private static partial Regex Command();
 
     [GeneratedRegex("(?<=class=\"secret\">)[^<]+")]
     private static partial Regex Code();
@@ -105,7 +136,7 @@ public sealed partial class SheetStoryTests
     private static partial Regex Fingerprint();
 
     /// <summary>The devices of Anna, and of those who hold her sheets.</summary>
-    private sealed class Family(Realm realm, string tokens)
+    private sealed class Family(Realm realm, string tokens, FileHost host)
     {
         private string? _fingerprint;
 
@@ -117,7 +148,7 @@ public sealed partial class SheetStoryTests
         {
             _fingerprint ??= (string?)
                 JsonNode.Parse((await OnAsync(device, null, "set", "fingerprint", realm.SetFile, "--json")).Output)!["fingerprint"];
-            Expect.Success(await OnAsync(device, null, "setup", realm.SetFile, "--fingerprint", _fingerprint!));
+            Expect.Success(await OnAsync(device, null, "setup", host.SetAddress, "--fingerprint", _fingerprint!));
         }
 
         internal Task<ProcessOutcome> RunAsync(string device, string? secret, params string[] words) =>
@@ -143,6 +174,11 @@ public sealed partial class SheetStoryTests
         }
 
         private Task<ProcessOutcome> OnAsync(string device, string? input, params string[] words) =>
-            ChildProcess.RunAsync(Program, words, new Dictionary<string, string> { ["XDG_STATE_HOME"] = this[$"devices/{device}"] }, input);
+            ChildProcess.RunAsync(
+                Program,
+                words,
+                new Dictionary<string, string> { ["XDG_STATE_HOME"] = this[$"devices/{device}"], ["SSL_CERT_FILE"] = realm.CaFile },
+                input
+            );
     }
 }

@@ -18,7 +18,7 @@ internal sealed class HolderOptions
 
     private readonly Option<string> _fingerprint = new("--fingerprint")
     {
-        Description = "with --from: the fingerprint on the sheet, in place of typing it when asked",
+        Description = "with --from: take only files with this fingerprint. The one on the sheet fits until a file changes",
         HelpName = "TEXT",
     };
 
@@ -120,6 +120,10 @@ internal sealed class HolderOptions
         return (setup.Current.Parse().Set, SavedVault.Find(environment)?.Place);
     }
 
+    /// <summary>
+    /// A sheet outlives the files of its day, so it works without their fingerprint. False servers get signatures and blinded values, and
+    /// the code has too many bits to guess from these. See docs/threats/levels.md for what they can do.
+    /// </summary>
     private async Task<(CustodianSet Set, VaultPlace? Vault)> ReadPageAsync(Caller caller, string source, CancellationToken cancellation)
     {
         string place =
@@ -129,17 +133,34 @@ internal sealed class HolderOptions
         {
             IsOfSheet = true,
         };
-        Coverage covered = caller.Parsed.GetValue(_fingerprint) is { } given
-            ? question.Check(given)
-            : await question.RequireAsync(cancellation);
-        if (covered != Coverage.All && copy.CompanionsOrNone.Vault is not null)
+        if (caller.Parsed.GetValue(_fingerprint) is { } given)
+        {
+            return (copy.Parse().Set, CoveredVault(caller.Reporter, copy, question.Check(given)));
+        }
+
+        if (await question.OfferAsync(cancellation) != Coverage.All)
         {
             caller.Reporter.Warn(
-                "the fingerprint does not cover the vault at this address, so the vault is left out",
-                "to read it, get the newest fingerprint from the makers of the app"
+                "no fingerprint confirms the servers that these files name",
+                "false servers cannot learn the code, the key or the content of the vault, but they can hide the sheet or items. If "
+                    + "something is missing, ask a custodian on the sheet for today's address and fingerprint"
             );
         }
 
-        return (copy.Parse().Set, covered == Coverage.All ? copy.CompanionsOrNone.Place : null);
+        return (copy.Parse().Set, copy.CompanionsOrNone.Place);
+    }
+
+    private static VaultPlace? CoveredVault(Reporter reporter, SetCopy copy, Coverage covered)
+    {
+        if (covered == Coverage.All || copy.CompanionsOrNone.Vault is null)
+        {
+            return copy.CompanionsOrNone.Place;
+        }
+
+        reporter.Warn(
+            "the fingerprint does not cover the vault at this address, so the vault is left out",
+            "to read it, leave --fingerprint out, or get the newest fingerprint from the makers of the app"
+        );
+        return null;
     }
 }

@@ -17,11 +17,20 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
         "type the fingerprint of these custodians: 20 letters and digits; they are on the page that you printed, or the makers of the app "
         + "gave them to you separately from the address\n";
 
-    private const string OfSheet = "type the fingerprint from the sheet: 20 letters and digits. This is not the code yet\n";
+    private const string OfSheet =
+        "type the fingerprint from the sheet: 20 letters and digits. This is not the code yet\nif the sheet has none, press Enter\n";
+
+    private const string Other = "that is not the fingerprint of these custodians\n";
+
+    private const string OtherThanSheet =
+        "that is not today's fingerprint. This is usual for an older sheet, and your code stays safe without it\n"
+        + "press Enter to go on, or type it again\n";
 
     private const string Changed =
         "your custodians have changed much since you last typed their fingerprint; if they are false, they could guess your secret\n"
         + "type the new fingerprint: 20 letters and digits that the makers of the app gave you\n";
+
+    private const string AskFirst = "if all is right, ask the makers of the app before you go on";
 
     private const string Offer =
         "there are new files for your vault or for checking your history; to take them, type the newest fingerprint that the makers of "
@@ -44,15 +53,11 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
         }
 
         using Terminal terminal = Terminal.Open(environment.TerminalPath, "add the fingerprint with --fingerprint");
-        terminal.Write(
-            IsOfSheet ? OfSheet
-            : isFirst ? First
-            : Changed
-        );
+        terminal.Write(isFirst ? First : Changed);
         return await AskAsync(terminal, maySkip: false, cancellation);
     }
 
-    /// <summary>Asks for the fingerprint of new companion files, if somebody can be asked.</summary>
+    /// <summary>Asks for the fingerprint of new companion files or of a sheet, if somebody can be asked. They may go on without.</summary>
     /// <exception cref="CommandFailedException">It is wrong.</exception>
     internal async Task<Coverage> OfferAsync(CancellationToken cancellation)
     {
@@ -62,7 +67,7 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
             return Coverage.Nothing;
         }
 
-        terminal.Write(Offer);
+        terminal.Write(IsOfSheet ? OfSheet : Offer);
         return await AskAsync(terminal, maySkip: true, cancellation);
     }
 
@@ -77,7 +82,7 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
                 return covered;
             }
 
-            terminal.Write("that is not the fingerprint of these custodians\n");
+            terminal.Write(IsOfSheet ? OtherThanSheet : Other);
         }
 
         throw Wrong();
@@ -91,12 +96,11 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
             "the fingerprint is not that of these custodians; nothing was changed",
             "compare it character by character, and the address too; "
                 + (
-                    IsOfSheet ? "the custodians may have changed since the sheet was printed: then use its large QR codes, as it says; "
+                    IsOfSheet ? "the custodians may have changed since the sheet was printed: then run this again, and give no fingerprint"
                     : isFirst
                         ? "if it is from a page that you printed, your custodians may have changed since then: run custody setup kit.html with the "
-                            + "page's file, or with a file of its codes, and then custody setup; "
-                    : ""
+                            + $"page's file, or with a file of its codes, and then custody setup; {AskFirst}"
+                    : AskFirst
                 )
-                + "if all is right, ask the makers of the app before you go on"
         );
 }
