@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { createRoot } from "react-dom/client";
+import { carryProblems } from "./bridge/carry-problems.js";
 import { type Problem, problemOf } from "./bridge/problem.js";
 import { accentsOf } from "./page/accent.js";
 import { missingParts } from "./page/browser.js";
@@ -52,6 +53,7 @@ async function start(): Promise<ReactNode> {
   document.documentElement.style.setProperty("--accent-on-dark", dark);
 
   const login = new Login(settings);
+  carryProblems(({ isLoginRefused }) => isLoginRefused && void login.noteRefusal());
   const { isAnswered } = login;
   const refusal: Problem | undefined = isAnswered ? await login.finish().then(() => undefined, problemOf) : undefined;
   const user = await login.user();

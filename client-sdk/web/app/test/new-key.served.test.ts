@@ -118,7 +118,7 @@ longTest("ForgottenSecret_WithASpareKey_NeedsNoNumber", async () => {
   expect(await tab.page.locator(".option").first().innerText()).toMatch(/^I forgot my secret/);
   await tab.press(/^I forgot my secret/);
   await tab.sees("Nobody can tell you your secret");
-  await tab.inspect("forgot-secret");
+  await tab.inspect("forgot-secret-ways");
   await tab.press(/I have my key as a file/);
   await choose(tab, "Choose the key file", keyFile(root));
   await tab.chooseSecret(NEW_SECRET, "Keep my key");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { bannerOf, DAY_MS, firstWait, needsCare, waitsFrom } from "../src/bridge/sheets.js";
 import { entriesOf, withSheets } from "../src/engine/activity/entries.js";
-import { newsOf, sheetsLeftOf } from "../src/engine/sheets/news.js";
+import { newsOf, sheetsLeftOf, withUnanswered } from "../src/engine/sheets/news.js";
 
 const NODES: any[] = ["Alder", "Birch", "Cedar"].map((operator) => ({ id: operator[0], operator }));
 
@@ -18,7 +18,8 @@ function listed(all: object[], known = {}) {
     shouldBeReplaced: false,
   };
   const list: any = { sheets: all.map((changes) => ({ ...sheet, ...changes })), silent: [], tooOld: [], nodes: new Map() };
-  return newsOf(list, { stops: new Map(), labels: new Map(), withoutPass: [], vaultError: undefined, ...known }, NODES).sheets;
+  return newsOf(list, { stops: new Map(), labels: new Map(), hasSheets: true, withoutPass: [], vaultError: undefined, ...known }, NODES)
+    .sheets;
 }
 
 const shown = (changes: object) => listed([changes])[0]!;
@@ -41,6 +42,18 @@ test("SheetNews_RowsOfOneNumber_GetNamesThatDiffer", () => {
 test("SheetNews_WithoutTheKeyAndWithoutAPass_HasTheNotedLabelAndNeedsCare", () => {
   const [sheet, stopped] = listed([{}, { state: "stopped" }], { labels: new Map([["1", "For Erik"]]), withoutPass: ["1"] });
   expect([sheet!.label, needsCare(sheet!), needsCare(stopped!)]).toEqual(["For Erik", true, false]);
+});
+
+test.each([
+  ["most are silent, and one hides it", ["A", "B"], [], ["waiting"]],
+  ["most are silent, and one calls it idle", ["A", "B"], ["idle"], ["waiting"]],
+  ["most are silent, and one calls it open", ["A", "B"], ["open"], ["open"]],
+  ["most answer without it", ["A"], [], []],
+  ["most call it stopped", ["A"], ["stopped"], ["stopped"]],
+])("ShownClaim_%s_EndsOnlyOnTheWordOfMost", (_, silent, states, expected) => {
+  const sheetIn = (state: string): any => ({ id: "1", number: 1, state, nodes: ["A", "B", "C"] });
+  const { sheets } = withUnanswered({ sheets: states.map(sheetIn), silent } as any, [sheetIn("waiting")]);
+  expect(sheets.map(({ state }) => state)).toEqual(expected);
 });
 
 const OPENED = { holdsKey: true, state: "open", claimed: new Date(1), evaluatedByToken: new Date(5) };

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
+import { lockOut, makeRoot } from "../../sdk/src/new-key/index.js";
 import { listSheets, type NewSheetOptions } from "../../sdk/src/sheets/index.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
 import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
@@ -259,6 +259,42 @@ test("Claim_WhileTheVaultIsOpen_ShowsWithItsLabelAndStaysInActivity", async () =
   }
   await tab.inspect("sheet-activity");
 });
+
+test("OpenTab_WhoseLoginIsTooOld_StaysUnlockedAndSaysThatItSeesNoClaims", async () => {
+  const { person, vault, print } = await settle();
+  await vault.put("C01X00T47", { name: "Passport" });
+  await print();
+  const tab = await (await app.newDevice()).enter(person, "#/protection/sheets");
+  await tab.sees("Sheet 1");
+  await tab.press("My items");
+
+  // Servers refuse an old login as they refuse an ended one. Only its age tells the two apart.
+  await tab.page.evaluate(ageLoginByADay);
+  await person.loseLogin();
+  await lockOut({ custodians: await person.custody(), vault: await person.vaultOptions() });
+  await tab.comeBack();
+
+  await tab.sees("Sign in again to see whether somebody is using a recovery sheet");
+  await tab.inspect("sheet-unwatched");
+  await tab.press(/^Passport/);
+  await tab.sees("Your sign-in has ended");
+  await tab.visit("#/things");
+  await tab.control(/^Passport/).waitFor();
+});
+
+function ageLoginByADay(): Promise<unknown> {
+  return new Promise((resolve) => {
+    const opening = indexedDB.open("custodian-login");
+    opening.onsuccess = () => {
+      const reading = opening.result.transaction("logins", "readwrite").objectStore("logins").openCursor();
+      reading.onsuccess = () => {
+        const saved = reading.result!.value;
+        reading.result!.update({ ...saved, present: { ...saved.present, since: saved.present.since - 86_400_000 } });
+        reading.transaction!.oncomplete = () => resolve(0);
+      };
+    };
+  });
+}
 
 test("Unlock_TheVaultDoesNotTakeAMissingPass_ShowsTheSheetAndRepairsIt", async () => {
   const { person, print, passes } = await settle();

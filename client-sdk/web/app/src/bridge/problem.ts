@@ -36,8 +36,8 @@ export interface Problem {
   readonly hints?: readonly (SecretHint | LookAlike)[];
   /** The vault's answer was lost, and it may have made the change. */
   readonly mayHaveChanged?: boolean;
-  /** The vault refuses a login whose life is not over. So another device has signed this one out. */
-  readonly isSignedOut?: boolean;
+  /** The vault has refused the login: it is too old, or another device has ended it. */
+  readonly isLoginRefused?: boolean;
   /** The person's connection works, so only the operator can help. */
   readonly isServersFault?: boolean;
 }
@@ -112,8 +112,8 @@ export function problemOf(thrown: unknown): Problem {
   }
   const { attemptsLeft, delayMs, mayHaveChanged, outcome } = thrown as Error &
     Partial<Pick<WrongSecretError, "attemptsLeft" | "delayMs"> & Pick<VaultError, "mayHaveChanged" | "outcome">>;
-  const [kind, isSignedOut] = [kindOf(thrown), outcome?.refusal?.isLoginEnded];
-  return { kind, detail: `${thrown.name}: ${thrown.message}`, attemptsLeft, waitMs: delayMs, mayHaveChanged, isSignedOut };
+  const [kind, isLoginRefused] = [kindOf(thrown), outcome?.refusal?.isLoginEnded];
+  return { kind, detail: `${thrown.name}: ${thrown.message}`, attemptsLeft, waitMs: delayMs, mayHaveChanged, isLoginRefused };
 }
 
 function kindOf(error: Error): ProblemKind {

@@ -30,6 +30,8 @@ export interface SheetNews {
   readonly canMake: boolean;
   /** The custodians take the login no longer. */
   readonly isLoginEnded: boolean;
+  /** The person has sheets, and will see no new claim until they sign in again. */
+  readonly isUnwatched: boolean;
   /** False if a present custodian is too old for sheets. */
   readonly isSupported: boolean;
   readonly shortestWaitMs: number;

@@ -2,7 +2,6 @@
 import type { OpenIdUser } from "@custodian/client/login";
 import { type Remote, transfer, wrap } from "comlink";
 import { useSyncExternalStore } from "react";
-import { carryProblems } from "../bridge/carry-problems.js";
 import { problemOf } from "../bridge/problem.js";
 import { AT_FIRST, type Topics } from "../bridge/topics.js";
 import type { Engine } from "../engine/engine.js";
@@ -22,11 +21,6 @@ export const topics = new Store(AT_FIRST);
 let running: { readonly remote: RemoteEngine; stop(): Promise<void> | undefined; restart(): void } | undefined;
 /** If the tab stayed unlocked, this settles when the vault has deleted its half, or after a few seconds. */
 export let stopping: Promise<void> | undefined;
-
-/** It becomes true whenever the vault says that another device has signed this one out. */
-export const signedOut = new Store(false);
-
-carryProblems(({ isSignedOut }) => isSignedOut && signedOut.set(true));
 
 /** Every call is a promise, and fails with a `ProblemError`. Only `entrance`, the ways in and `rescue` are there before the key is back. */
 export function engine(): RemoteEngine {

@@ -1,7 +1,8 @@
 /** What the app does by itself while a person is signed in. */
 import { useEffect, useEffectEvent } from "react";
 import { hasDraft } from "./drafts.js";
-import { countUnkept, IDLE_MS, lock, onLockInOtherTab, signedOut, useTopic } from "./engine.js";
+import { countUnkept, IDLE_MS, lock, onLockInOtherTab, useTopic } from "./engine.js";
+import { useSite } from "./site.js";
 import { notedLastInput, noteLastInput, tabRecord } from "./tab-record.js";
 
 const SIGNS_OF_LIFE = ["pointerdown", "keydown", "wheel", "click", "focusin"];
@@ -20,6 +21,7 @@ export function lockTime(): number {
  */
 export function useAutomaticLock(hasKey: boolean): void {
   const isBusy = useTopic("busy") > 0;
+  const { isEndedByOther } = useSite().login;
   const lockUnlessBusy = useEffectEvent(() => (isBusy ? undefined : lock()));
   useEffect(() => {
     if (!hasKey) {
@@ -52,7 +54,7 @@ export function useAutomaticLock(hasKey: boolean): void {
     }
     const ended = new AbortController();
     onLockInOtherTab(noteOtherLock, ended.signal);
-    ended.signal.onabort = signedOut.subscribe(noteOtherLock);
+    ended.signal.onabort = isEndedByOther.subscribe(() => isEndedByOther.get() && noteOtherLock());
     SIGNS_OF_LIFE.forEach((name) => addEventListener(name, noteInput, { capture: true, passive: true, signal: ended.signal }));
     document.addEventListener("visibilitychange", check, { signal: ended.signal });
     const timer = setInterval(check, 5000);
@@ -60,7 +62,7 @@ export function useAutomaticLock(hasKey: boolean): void {
       ended.abort();
       clearInterval(timer);
     };
-  }, [hasKey]);
+  }, [hasKey, isEndedByOther]);
 }
 
 /** Makes the browser ask before it leaves the page while work is running or unsaved, or while it may have the only copy of the key. */

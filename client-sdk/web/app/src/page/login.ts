@@ -1,6 +1,7 @@
 /** Signing in and out. All tabs share one login. */
 import { OpenIdTokens, type OpenIdUser } from "@custodian/client/login";
 import { loginOf, type Settings } from "../settings/settings.js";
+import { Store } from "./store.js";
 
 /** A tab with this fragment signs in for another tab, which keeps its keys and what the person has typed. */
 export const FOR_OTHER_TAB = "#/sign-in-again";
@@ -21,12 +22,15 @@ export function appAddress(): string {
 }
 
 export class Login {
+  /** Whether another device has signed this one out. */
+  readonly isEndedByOther = new Store(false);
   readonly #tokens: OpenIdTokens;
   readonly #otherTabs = new BroadcastChannel("login");
   readonly #address = appAddress();
 
   constructor(settings: Settings) {
     this.#tokens = new OpenIdTokens(loginOf(settings), { redirectUri: this.#address });
+    this.onChange(() => this.isEndedByOther.set(false));
   }
 
   /** Whether the provider has just sent the person back. */
@@ -66,6 +70,11 @@ export class Login {
   /** The custodians take a login for a shorter time than the vault. Ask this before the person types a secret. */
   async isTooOldForSecret(): Promise<boolean> {
     return this.#tokens.isAboutToEnd("custody");
+  }
+
+  /** The vault has refused the login. If that is still young, only another device can have ended it. */
+  async noteRefusal(): Promise<void> {
+    this.isEndedByOther.set(!(await this.#tokens.isAboutToEnd("vault")));
   }
 
   async end(): Promise<void> {

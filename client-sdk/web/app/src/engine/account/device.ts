@@ -9,6 +9,8 @@ interface Notes extends AccountNotes, SafetyNotes {
   readonly practicePutOff?: number;
   /** When recovery sheets were opened by somebody whom the person knows, in Unix ms. */
   readonly sheetOpenings?: readonly number[];
+  /** Whether the person had a recovery sheet that works when the custodians last said so. */
+  readonly hasSheets?: boolean;
   /** The labels of recovery sheets, by their ids. So a claim has its label before the vault is open. */
   readonly sheetLabels?: readonly (readonly [string, string])[];
   /** The ids of the shares, asks and introductions that need no banner any more. */

@@ -2,18 +2,28 @@
 import type { CustodianNode, NodeOutcome } from "@custodian/client/custody";
 import type { OwnSheet, SheetChange, SheetList, TidiedSheets } from "@custodian/client/sheets";
 import { problemOf } from "../../bridge/problem.js";
-import type { SheetNews, SheetsLeft } from "../../bridge/sheets.js";
+import { isClaimed, type SheetNews, type SheetsLeft } from "../../bridge/sheets.js";
 
 /** What the worker knows beside the custodians' last list. */
 export interface Known extends Pick<TidiedSheets, "withoutPass" | "vaultError"> {
   /** The last outcome of each Stop, by the sheet's id. */
   readonly stops: ReadonlyMap<string, SheetChange>;
   readonly labels: ReadonlyMap<string, string>;
+  readonly hasSheets: boolean;
+}
+
+/** An ended login or a broken connection must not make a claim disappear. So a sheet stays as it was while most of its nodes are silent. */
+export function withUnanswered(list: SheetList, before: readonly OwnSheet[]): SheetList {
+  const isUnanswered = ({ nodes }: OwnSheet): boolean => 2 * nodes.filter((id) => list.silent.includes(id)).length > nodes.length;
+  const hasAlarm = ({ id }: OwnSheet): boolean => list.sheets.some((now) => now.id === id && isClaimed(now));
+  const kept = before.filter((sheet) => isUnanswered(sheet) && !hasAlarm(sheet));
+  const sheets = [...kept, ...list.sheets.filter((now) => !kept.some(({ id }) => id === now.id))];
+  return { ...list, sheets: sheets.sort((one, other) => one.number - other.number) };
 }
 
 export function newsOf(
   list: SheetList,
-  { stops, labels, withoutPass, vaultError }: Known,
+  { stops, labels, hasSheets, withoutPass, vaultError }: Known,
   custodians: readonly CustodianNode[],
 ): SheetNews {
   const named = (ids: readonly string[]): string[] => operatorsOf(ids, custodians);
@@ -37,6 +47,7 @@ export function newsOf(
     silent: named(list.silent),
     canMake: !hasPresent(list.silent, custodians),
     isLoginEnded: isLoginEnded(list.nodes),
+    isUnwatched: hasSheets && isLoginEnded(list.nodes),
     isSupported: !hasPresent(list.tooOld, custodians),
     shortestWaitMs: list.shortestWaitMs,
   };

@@ -3,7 +3,7 @@ import { listSheets, type SheetChange, type SheetList, type SheetName, stopSheet
 import { isClaimed } from "../../bridge/sheets.js";
 import type { Account } from "../account/account.js";
 import type { HeldKey } from "../account/session.js";
-import { newsOf } from "./news.js";
+import { newsOf, withUnanswered } from "./news.js";
 
 const FIRST_PAUSE_MS = 2000;
 const LONGEST_PAUSE_MS = 60_000;
@@ -17,6 +17,7 @@ export class SheetWatch {
   readonly labels = new Map<string, string>();
   #list: SheetList | undefined;
   #passes: Pick<TidiedSheets, "withoutPass" | "vaultError"> = { withoutPass: [], vaultError: undefined };
+  #hasSheets = false;
   #key: HeldKey | undefined;
   #onStopped: (() => void) | undefined;
   #begun = 0;
@@ -46,15 +47,13 @@ export class SheetWatch {
     }
     const turn = ++this.#begun;
     const list = await read(firstCustody);
-    // A label is no reason to hide a claim.
-    await this.#rememberLabels(list).catch(() => undefined);
+    // A browser that cannot keep notes must still show a claim.
+    await this.#remember(list).catch(() => undefined);
     if ("withoutPass" in list) {
       this.#passes = { withoutPass: list.withoutPass, vaultError: list.vaultError };
     }
     if (turn > this.#shown) {
-      // A login that has ended, or a broken connection, must not make a claim disappear.
-      const isUnanswered = list.silent.length === list.nodes.size;
-      [this.#shown, this.#list] = [turn, isUnanswered ? { ...list, sheets: this.#list?.sheets ?? [] } : list];
+      [this.#shown, this.#list] = [turn, withUnanswered(list, this.#list?.sheets ?? [])];
       // Somebody has resumed these sheets since they were stopped, and may have claimed them again.
       list.sheets
         .filter((sheet) => this.#stops.get(sheet.id)?.isComplete && (isClaimed(sheet) || sheet.stoppedAt.length === 0))
@@ -96,19 +95,24 @@ export class SheetWatch {
     }
   }
 
-  async #rememberLabels({ sheets }: SheetList): Promise<void> {
+  /** Keeps what the page needs while it lacks the key, or while the custodians refuse the login. */
+  async #remember({ sheets, silent }: SheetList): Promise<void> {
     const { device } = this.account;
-    const noted = new Map((await device.read()).sheetLabels);
-    const unnoted = sheets.flatMap(({ id, label }) => (label && !noted.has(id) ? [[id, label] as const] : []));
-    [...noted, ...unnoted].forEach(([id, label]) => this.labels.set(id, label));
-    if (unnoted.length > 0) {
-      await device.note({ sheetLabels: [...noted, ...unnoted].slice(-MOST_LABELS) });
+    const { sheetLabels = [], hasSheets = false } = await device.read();
+    const unnoted = sheets.flatMap(({ id, label }) =>
+      label && !sheetLabels.some(([noted]) => noted === id) ? [[id, label] as const] : [],
+    );
+    const all = [...sheetLabels, ...unnoted];
+    all.forEach(([id, label]) => this.labels.set(id, label));
+    this.#hasSheets = sheets.some(({ state }) => state !== "stopped" && state !== "deleted") || (hasSheets && silent.length > 0);
+    if (unnoted.length > 0 || this.#hasSheets !== hasSheets) {
+      await device.note({ sheetLabels: all.slice(-MOST_LABELS), hasSheets: this.#hasSheets });
     }
   }
 
   #publish(): void {
     const { account, labels } = this;
-    const known = { ...this.#passes, stops: this.#stops, labels };
+    const known = { ...this.#passes, stops: this.#stops, labels, hasSheets: this.#hasSheets };
     account.publish("sheets", this.#list && newsOf(this.#list, known, account.servers.custodians?.nodes ?? []));
   }
 }

@@ -1,7 +1,6 @@
 import { CircleCheck, EyeOff, Handshake, LifeBuoy, LogIn, ScrollText } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent } from "react";
 import type { Problem } from "../../bridge/problem.js";
-import { signedOut } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import { useSite } from "../../page/site.js";
@@ -24,7 +23,7 @@ export function SignIn({ refusal }: { refusal?: Problem }): ReactNode {
   return (
     <Gate
       {...(user
-        ? { icon: LogIn, title: t.again, lead: signedOut.get() ? t.byOther : t.ended }
+        ? { icon: LogIn, title: t.again, lead: login.isEndedByOther.get() ? t.byOther : t.ended }
         : { title: settings.vault ? t.vault : t.key })}
     >
       {!user && <Points points={points} />}

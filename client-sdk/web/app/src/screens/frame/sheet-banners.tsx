@@ -38,7 +38,7 @@ export function SheetBanners(): ReactNode {
     <>
       {sheets.map(banner)}
       <UnfinishedPage />
-      <NeedsCare sheets={isAt("sheets", "new-sheet", "stolen", "move", "delete") ? [] : calm} />
+      <NeedsCare sheets={calm} isShown={!isAt("sheets", "new-sheet", "stolen", "move", "delete")} />
       <AddressBanner />
       {toDelete && <SheetDialog change="delete" sheet={toDelete} onClose={() => setToDelete(undefined)} />}
     </>
@@ -89,18 +89,18 @@ function UnfinishedPage(): ReactNode {
 }
 
 /** The most urgent of the smaller worries about these sheets. */
-function NeedsCare({ sheets }: { sheets: readonly Sheet[] }): ReactNode {
+function NeedsCare({ sheets, isShown }: { sheets: readonly Sheet[]; isShown: boolean }): ReactNode {
   const { sheetBanners: t, problemNotice } = useTexts();
   const which = useWhich();
   const [isPutOff, setIsPutOff] = useState(false);
-  const { isLoginEnded, vaultProblem } = useTopic("sheets") ?? {};
-  const working = sheets.filter(({ state }) => state !== "stopped");
-  const sheet = sheets.find(({ lacksPass }) => lacksPass) ?? sheets.find(needsCare) ?? (vaultProblem && working[0]);
+  const { isUnwatched, vaultProblem } = useTopic("sheets") ?? {};
+  const working = sheets.find(({ state }) => state !== "stopped");
+  const sheet = sheets.find(({ lacksPass }) => lacksPass) ?? sheets.find(needsCare) ?? (vaultProblem && working);
   const later = <Button onPress={() => setIsPutOff(true)}>{t.later}</Button>;
-  if (isPutOff) {
+  if (isPutOff || !isShown) {
     return null;
   }
-  if (isLoginEnded && working.length > 0) {
+  if (isUnwatched) {
     const signIn = (
       <LinkButton href={FOR_OTHER_TAB} target="_blank">
         {problemNotice.signIn}
