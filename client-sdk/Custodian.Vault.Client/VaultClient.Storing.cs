@@ -155,6 +155,14 @@ public sealed partial class VaultClient
         new ExportFlow(_session, _storing, _sharing, _reading, _history, Receipts).WriteAsync(folder, progress, cancellation);
 
     /// <summary>
+    /// Writes the plain download, for people: the newest version of each item, in its folder and under its name. It has no earlier versions
+    /// and no trash, and cannot be imported. Tell the user so.
+    /// </summary>
+    /// <inheritdoc cref="ExportAsync"/>
+    public Task ExportPlainAsync(string folder, IProgress<VaultProgress>? progress = null, CancellationToken cancellation = default) =>
+        new ExportFlow(_session, _storing, _sharing, _reading, _history, Receipts).WritePlainAsync(folder, progress, cancellation);
+
+    /// <summary>
     /// Stores the attributes of an export, with their versions, folders and names. It leaves out what the account has already, so after a
     /// failure, call it again. Grants, contacts and the history are not imported.
     /// </summary>

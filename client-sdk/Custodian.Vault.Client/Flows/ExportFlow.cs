@@ -60,6 +60,28 @@ internal sealed class ExportFlow(
         }
     }
 
+    /// <summary>Writes the plain download. It takes and throws the same as the export.</summary>
+    internal async Task WritePlainAsync(string path, IProgress<VaultProgress>? progress, CancellationToken cancellation)
+    {
+        (ExportFolder folder, PlainPaths paths, VaultFolders folders) = (new(path), new(), new(session));
+        await TryAsync(_list.Missing, Index, () => ReadIndexAsync(folders, cancellation), cancellation).ConfigureAwait(false);
+        Array.ForEach([.. folders.ListFolders().Order(StringComparer.Ordinal).Prepend("").Select(paths.OfFolder)], folder.Make);
+        foreach (VaultItem item in folders.List().OrderBy(one => one.Changed).ThenBy(one => one.Id.ToString(), StringComparer.Ordinal))
+        {
+            string name = paths.OfItem(item.Folder, item.Card.Name, item.Card.Type, item.Card.File);
+            Task WriteItemAsync() => folder.WriteAsync(name, file => storing.GetAsync(item, file, progress, cancellation));
+            await TryAsync(_list.Missing, name, WriteItemAsync, cancellation).ConfigureAwait(false);
+        }
+
+        if (_list.Missing.Count > 0)
+        {
+            string lines = string.Concat(_list.Missing.Select(failure => $"{failure.Name}: {failure.Reason.Message}\n"));
+            string note = $"These could not be read from the vault, and are missing here:\n{lines}";
+            await folder.WriteAsync(paths.OfItem("", "MISSING", "text/plain", null), note, cancellation).ConfigureAwait(false);
+            throw VaultException.OfSome("missing in the folder", _list.Missing);
+        }
+    }
+
     private static async Task ReadIndexAsync(VaultFolders folders, CancellationToken cancellation)
     {
         await folders.RefreshAsync(cancellation).ConfigureAwait(false);

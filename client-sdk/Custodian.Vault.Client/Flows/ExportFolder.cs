@@ -7,7 +7,7 @@ namespace Custodian.Vault.Flows;
 internal sealed class ExportFolder(string path)
 {
     /// <summary>The file that is being written. Only a crash leaves it behind.</summary>
-    private const string Unfinished = "unfinished.part";
+    internal const string Unfinished = "unfinished.part";
 
     /// <summary>Makes a folder in it.</summary>
     internal void Make(string folder) => OwnerFile.MakeFolder(Path.Combine(path, folder));

@@ -11,14 +11,14 @@ namespace Custodian.Vault.Flows;
 internal static class ExportName
 {
     /// <summary>With this, the whole path usually stays below the 260 characters of Windows.</summary>
-    private const int MostCharacters = 100;
+    internal const int MostCharacters = 100;
 
     /// <summary>Linux and macOS count the bytes of UTF-8.</summary>
     private const int MostBytes = 255;
 
     private const int LongestExtension = 16;
-    private const int LongestDirectory = 60;
-    private const int LongestDirectoryPath = 120;
+    internal const int LongestDirectory = 60;
+    internal const int LongestDirectoryPath = 120;
 
     private static readonly SearchValues<char> Reserved = SearchValues.Create("/\\:*?\"<>|");
     private static readonly string[] Devices = ["CON", "PRN", "AUX", "NUL", "CONIN$", "CONOUT$"];
@@ -48,10 +48,13 @@ internal static class ExportName
             .TakeWhile(name => (length += 1 + name.Length) <= LongestDirectoryPath);
     }
 
-    private static string OfDirectory(string text)
+    internal static string OfDirectory(string text) => Fitted(text, "", LongestDirectory);
+
+    /// <summary>A name without an id. Its <paramref name="end"/> is ASCII, and is never cut.</summary>
+    internal static string Fitted(string text, string end, int characters)
     {
-        string name = Cut(Harmless(Plain(text).TrimStart(' ', '.')), LongestDirectory, MostBytes).TrimEnd(' ', '.');
-        return name.Length == 0 || IsDevice(name.ToUpperInvariant()) ? $"_{name}" : name;
+        string name = Cut(Harmless(Plain(text).TrimStart(' ', '.')), characters - end.Length, MostBytes - end.Length).TrimEnd(' ', '.');
+        return (name.Length == 0 || IsDevice(name.ToUpperInvariant()) ? $"_{name}" : name) + end;
     }
 
     private static string Plain(string text) => string.Concat(text.EnumerateRunes().Select(rune => IsPlain(rune) ? $"{rune}" : "_"));

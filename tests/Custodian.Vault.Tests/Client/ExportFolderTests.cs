@@ -28,6 +28,27 @@ public sealed class ExportFolderTests : VaultUserTests, IDisposable
     }
 
     [Fact]
+    public async Task ExportPlain_WithVersionsTrashAndADamagedContent_WritesTheNewestAndNamesTheMissing()
+    {
+        VaultItem film = await _anna.PutAsync(new MemoryStream("long"u8.ToArray()), new VaultCard("Film", File: "a.mp4"));
+        VaultItem scan = await _anna.PutAsync(new MemoryStream("one"u8.ToArray()), new VaultCard("Passport", File: "scan.jpg"));
+        VaultItem bill = await People.PutAsync(_anna, "Bill", "paid");
+        await _anna.PutVersionAsync(scan.Id, new MemoryStream("two"u8.ToArray()), scan.Card);
+        VaultFolders folders = await VaultFolders.OpenAsync(_anna);
+        await folders.EditAsync([FolderEdit.Move([scan.Id], "Papers/Mine"), FolderEdit.Trash([bill.Id])]);
+        _people.Vault.Script.Read = (start, content) =>
+            Manifest.ReadKnown(start.Manifest).Attribute == film.Id ? [.. content.Reverse()] : content;
+
+        VaultException missing = await Assert.ThrowsAsync<VaultException>(() => _anna.ExportPlainAsync(_folder));
+
+        (string note, string passport) = (Path.Combine(_folder, "MISSING.txt"), Path.Combine(_folder, "Papers", "Mine", "Passport.jpg"));
+        Assert.True(missing.IsPartial);
+        Assert.Equal([note, passport], Directory.GetFiles(_folder, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal));
+        Assert.Contains("\nFilm.mp4: ", await File.ReadAllTextAsync(note), StringComparison.Ordinal);
+        Assert.Equal("two", await File.ReadAllTextAsync(passport));
+    }
+
+    [Fact]
     public async Task Export_CancelledInTheMiddleOfAFile_LeavesNoPartOfIt()
     {
         await _anna.PutAsync(new MemoryStream(new byte[1_200_000]), new VaultCard("Film"));

@@ -26,6 +26,21 @@ public sealed class ExportScenarioTests
     }
 
     [Fact]
+    public void PlainPaths_OfEachScenario_AreAsExpected()
+    {
+        foreach (JsonNode row in Rows("plain"))
+        {
+            PlainPaths paths = new();
+            Assert.All(row["folders"]!.AsArray(), pair => Assert.Equal((string?)pair![1], paths.OfFolder((string)pair[0]!)));
+            foreach (JsonNode? item in row["items"]!.AsArray())
+            {
+                (string folder, string type) = ((string?)item!["folder"] ?? "", (string?)item["type"] ?? "application/octet-stream");
+                Assert.Equal((string?)item["expected"], paths.OfItem(folder, (string)item["name"]!, type, (string?)item["file"]));
+            }
+        }
+    }
+
+    [Fact]
     public void List_OfEachScenario_IsRefusedWithItsField() => Assert.All(Rows("refused"), row =>
         {
             JsonObject list = With(

@@ -24,7 +24,7 @@ test("Import_OfTheAppsExportIntoASecondAccount_GivesTheSameFoldersOnce", async (
   const [zip, repacked] = [join(realm.folder, anna.name, "vault-2026-12-28.zip"), join(realm.folder, anna.name, "again")];
   const giver = await (await app.newDevice()).enter(anna, "#/protection/export");
   await giver.page.evaluate("window.showSaveFilePicker = undefined");
-  const [download] = await Promise.all([giver.page.waitForEvent("download"), giver.press("Save the zip file")]);
+  const [download] = await Promise.all([giver.page.waitForEvent("download"), giver.press("Save the export")]);
   await download.saveAs(zip);
   await run("python3", ["-c", REPACK, zip, repacked]);
 

@@ -312,7 +312,7 @@ test("Protection_TheServiceKeepsTheKey_OffersNoPasskey", async () => {
   Object.assign(app.settings, ALL_LEVELS);
   const tab = await enterAs(await Owner.at("service"), await app.newDevice(), "#/protection");
 
-  await tab.sees("Export everything");
+  await tab.sees("Download everything");
   expect(await tab.page.getByText(/passkey/i).count()).toBe(0);
   await tab.visit("#/protection/passkey");
   await tab.sees("a passkey would add nothing");

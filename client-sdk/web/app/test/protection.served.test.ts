@@ -74,19 +74,25 @@ test("ExportAndDelete_WithBreaks_GiveEverythingAndLeaveNothing", async () => {
 
   await tab.page.evaluate("window.showSaveFilePicker = undefined");
   await profile.route("**/Read", (route) => route.abort());
-  await downloaded(tab, () => tab.press("Save the zip file"));
-  await tab.sees("3 files are missing in your export");
+  await downloaded(tab, () => tab.press("Save the export"));
+  await tab.sees("3 files are missing in your zip file");
   await tab.sees("Address, version 1: Your vault does not answer");
   await tab.inspect("export-incomplete");
+  const lacking = await unzip(await downloaded(tab, () => tab.press("Save the documents")));
+  await tab.sees("2 files are missing in your zip file");
+  await tab.sees("Its file MISSING.txt lists");
+  expect(lacking).toEqual({ "MISSING.txt": expect.stringMatching(/\nAddress\.txt: .*\n_Scan\.pdf: /) });
   await profile.unrouteAll();
-  const zip = await downloaded(tab, () => tab.press("Save the zip file"));
+  const plain = await unzip(await downloaded(tab, () => tab.press("Save the documents")));
+  expect(plain).toEqual({ "Address.txt": "New Street 2", "_Scan.pdf": large });
+  const zip = await downloaded(tab, () => tab.press("Save the export"));
   expect(await unzip(zip)).toEqual(whole);
 
   await tab.page.evaluate(`navigator.storage.getDirectory().then(async (folder) => {
     window.picked = await folder.getFileHandle("picked", { create: true });
     window.showSaveFilePicker = async () => picked;
   })`);
-  await tab.press("Save the zip file");
+  await tab.press("Save the export");
   const sizeOfPicked = "picked.getFile().then(({ size }) => size, () => 0)";
   await expect.poll(() => tab.page.evaluate(sizeOfPicked), { timeout: 200_000 }).toBeGreaterThan(0);
   const picked = "picked.getFile().then(async (file) => (await file.bytes()).toBase64())";

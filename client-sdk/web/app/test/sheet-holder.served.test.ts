@@ -11,7 +11,7 @@ import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, keyFile } from "./harness/levels.js";
 import { longTest } from "./harness/long.js";
-import { exportAll, giveCode, START } from "./harness/sheet-holder.js";
+import { downloadPlain, exportAll, giveCode, START } from "./harness/sheet-holder.js";
 import type { Tab } from "./harness/tab.js";
 import { choose, contentsOf, downloaded, eventually, open, rowsOf } from "./harness/things.js";
 
@@ -61,7 +61,7 @@ async function storedBy({ page }: Tab): Promise<string> {
 }
 
 test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async () => {
-  const { vault, address, code, link, state } = await ownerWithSheet("trusted", 2000);
+  const { key, vault, address, code, link, state } = await ownerWithSheet("trusted", 2000);
   await vault.putVersion(address.id, "2 Side Road", address.card);
   await (await VaultFolders.open(vault)).edit([{ kind: "makeFolder", path: "Will/Copies" }]);
   const tab = await app.newDevice();
@@ -86,7 +86,14 @@ test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async 
   await tab.press(START);
   await tab.seesHeading("The waiting time is over");
   await tab.inspect("holder-ready");
+  await tab.page.context().route(`${realm.vault.address}/**`, (route) => route.abort("connectionrefused"));
   await tab.press("Open the sheet");
+  await tab.seesHeading("You have the key, but the vault does not open");
+  await tab.sees("vault does not answer");
+  await tab.inspect("holder-vault-fails");
+  expect((await downloaded(tab, "Download the key")).content).toEqual(Buffer.from(key));
+  await tab.page.context().unrouteAll();
+  await tab.press("Try again");
   await eventually(() => rowsOf(tab, "Stored items")).toEqual(["Will", "Address"]);
   await tab.inspect("holder-things");
   await open(tab, "Will", "Stored items");
@@ -101,8 +108,10 @@ test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async 
     .evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
   expect(offered).toEqual(["Download", "Copy", "Show version 1", "Download version 1"]);
   expect(String((await downloaded(tab, "Download version 1")).content)).toBe(ADDRESS);
-  await tab.press("Export everything");
+  await tab.press("Download everything");
   await tab.inspect("holder-export");
+  expect(await downloadPlain(tab)).toEqual({ "Address.txt": "2 Side Road" });
+  expect((await downloaded(tab, "Download the key")).content).toEqual(Buffer.from(key));
   expect(await exportAll(tab)).toMatchObject({ "attributes/Address v2": "2 Side Road", "attributes/Address v1": ADDRESS });
 
   expect(await storedBy(tab)).toBe(before);
@@ -244,8 +253,7 @@ longTest("Owner_WithASheetOfAnotherKey_GetsNoNewSecretAndNoVault", async () => {
   await giveCode(tab, code);
   await tab.press("Open the sheet");
 
-  await tab.seesHeading("The vault does not let this sheet in");
-  await tab.inspect("holder-no-pass");
+  await tab.sees("The vault does not let this sheet in");
   await tab.press("Close");
   await tab.unlock(SECRET);
 });

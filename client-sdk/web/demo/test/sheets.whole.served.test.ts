@@ -132,7 +132,7 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
   await brother.press("Open the sheet");
   await open(brother, "passport.txt", "Stored items");
   expect(String((await downloaded(brother, "Download")).content)).toBe(PASSPORT);
-  await brother.press("Export everything");
+  await brother.press("Download everything");
   expect(await exportAll(brother)).toMatchObject({ "attributes/passport.txt v1.txt": PASSPORT });
 
   await Promise.all(demo.custodians.slice(0, 2).map((id) => demo.custodian("start", id)));

@@ -1,16 +1,23 @@
 /** Where somebody stands who has typed the code of a recovery sheet. */
-import type { SheetCodeFault, SheetKind } from "@custodian/client/sheets";
+import type { OpenedSheet, SheetCodeFault, SheetKind } from "@custodian/client/sheets";
 import type { Level } from "../settings/levels.js";
+import type { Problem } from "./problem.js";
 
 export type SheetStage =
   | Standing
-  /** The sheet opens nothing. With `noPass`, its key is back and the vault does not let it in. */
-  | { readonly name: "deleted" | "wornOut" | "damaged" | "noPass" }
+  /** The sheet opens nothing. */
+  | { readonly name: "deleted" | "wornOut" | "damaged" }
+  /** The key is back, and the vault does not let the sheet in. */
+  | { readonly name: "noPass"; readonly login: OwnersLogin }
+  /** The key is back, and the vault does not open for another reason. */
+  | { readonly name: "vaultFails"; readonly problem: Problem }
   /** The key is back, and opens the vault of the person who is signed in. */
   | { readonly name: "own"; readonly level: Level }
   /** The key is back, and the app has no vault. */
   | { readonly name: "key" }
   | { readonly name: "reading" };
+
+export type OwnersLogin = Pick<OpenedSheet, "issuer" | "subject">;
 
 /** What the custodians say of a sheet whose key is not back yet. */
 export interface Standing {

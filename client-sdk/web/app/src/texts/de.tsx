@@ -292,7 +292,9 @@ export const outside: Outside = {
   },
   withKeyFile: {
     title: "Schlüsseldatei verwenden",
-    lead: "Die Datei bleibt auf diesem Gerät. Haben Verwahrer den Schlüssel gehütet, tun sie das danach wieder, unter einem neuen Geheimnis.",
+    lead: "Die Datei bleibt auf diesem Gerät.",
+    others: "Nicht Ihr eigener Tresor?",
+    open: "Ohne neues Geheimnis öffnen",
     secret: "Wählen Sie ein neues Geheimnis",
   },
   forgottenSecret: {
@@ -1048,8 +1050,8 @@ export const inside: Inside = {
     downloaded: "Ihr Schlüssel liegt in Ihren Downloads",
     stolen: "Mein Gerät wurde gestohlen",
     stolenWhy: "Sperren Sie den Dieb mit einem neuen Schlüssel aus.",
-    export: "Alles exportieren",
-    exportWhy: "Ihre ganze Ablage in einer Zip-Datei.",
+    export: "Alles herunterladen",
+    exportWhy: "Ihre Ablage in einer Zip-Datei, oder ein Export für einen anderen Tresor.",
     delete: "Tresor löschen",
     deleteWhy: "Ihre Ablage und Ihren Schlüssel endgültig vernichten.",
     renew: "Schlüssel erneuern",

@@ -309,7 +309,9 @@ export const outside = {
   },
   withKeyFile: {
     title: "Use your key file",
-    lead: "The file stays on this device. If custodians kept its key, they do so again afterwards, under a new secret.",
+    lead: "The file stays on this device.",
+    others: "Somebody else's vault?",
+    open: "Open it without a new secret",
     secret: "Choose a new secret",
   },
   forgottenSecret: {
@@ -980,8 +982,8 @@ export const inside = {
     downloaded: "Your key is in your downloads",
     stolen: "My device was stolen",
     stolenWhy: "Lock the thief out with a new key.",
-    export: "Export everything",
-    exportWhy: "All your items in one zip file.",
+    export: "Download everything",
+    exportWhy: "Your items in one zip file, or an export for another vault.",
     delete: "Delete my vault",
     deleteWhy: "Destroy your items and your key for good.",
     renew: "Renew the key",

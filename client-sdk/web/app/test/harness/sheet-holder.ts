@@ -9,9 +9,18 @@ export async function giveCode(tab: Tab, code: string): Promise<void> {
   await tab.press("Check the sheet");
 }
 
-/** On the screen "Export everything". Gives each file of the zip as text, by its path. */
-export async function exportAll(tab: Tab): Promise<Record<string, string>> {
+/** On the screen "Download everything". Gives each file of the plain download as text, by its path. */
+export function downloadPlain(tab: Tab): Promise<Record<string, string>> {
+  return saveZip(tab, "Save the documents");
+}
+
+/** The same for the export. */
+export function exportAll(tab: Tab): Promise<Record<string, string>> {
+  return saveZip(tab, "Save the export");
+}
+
+async function saveZip(tab: Tab, button: string): Promise<Record<string, string>> {
   await tab.page.evaluate("window.showSaveFilePicker = undefined");
-  const [download] = await Promise.all([tab.page.waitForEvent("download"), tab.press("Save the zip file")]);
+  const [download] = await Promise.all([tab.page.waitForEvent("download"), tab.press(button)]);
   return unzip(await download.path());
 }

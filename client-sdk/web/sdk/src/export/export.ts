@@ -1,5 +1,6 @@
 import { pause } from "../base/time.js";
 import { VaultFolders } from "../folders/folders.js";
+import type { FiledItem, TrashedItem } from "../folders/results.js";
 import type { VaultClient } from "../vault/client.js";
 import { isFailure, VaultError } from "../vault/errors.js";
 import { openPadded, orNothing } from "../vault/formats/jose.js";
@@ -10,6 +11,7 @@ import { openGrants } from "../vault/sharing/received.js";
 import type { VaultContact } from "../vault/sharing/results.js";
 import { attributesIn, type PlacedVersion, placeVersions } from "./layout.js";
 import { fileNameOf, keyOf } from "./names.js";
+import { PlainPaths } from "./plain-paths.js";
 import { jsonOf, textOfEvent, textOfGiven, textOfReceived } from "./texts.js";
 
 /** The export waits for a vault that does not answer, for a minute in all. */
@@ -19,6 +21,12 @@ const PAUSES_MS = [1000, 2000, 3000, 4000, 10_000, 10_000, 15_000, 15_000];
 const MOST_TRIES = 3;
 
 const PARTS = { folders: "your folders", received: "what others share with you", history: "your history" };
+
+const NOTE: MissingNote = {
+  name: "MISSING",
+  lead: "These could not be read from the vault, and are missing here:",
+  folders: PARTS.folders,
+};
 
 /** A file or a directory of an export. */
 export interface ExportEntry {
@@ -33,6 +41,16 @@ export interface ExportEntry {
 export interface MissingPart {
   readonly what: VaultItem | "folders" | "received" | "history";
   readonly error: VaultError;
+}
+
+/** The words of the text file in which a plain download names what it lacks. */
+export interface MissingNote {
+  /** Without an ending. */
+  readonly name: string;
+  /** Its first line. */
+  readonly lead: string;
+  /** What it calls the folders, if those cannot be read. */
+  readonly folders: string;
 }
 
 export interface ExportOptions {
@@ -71,12 +89,8 @@ export class VaultExport {
   /** Fails only if nothing can be read any more. The list comes last, so an export without it did not end. */
   async *entries(): AsyncGenerator<ExportEntry> {
     const vault = this.#vault;
-    await vault.refresh();
-    const index = await this.#read("folders", () => openFolders(vault));
-    const newest = index
-      ? [...index.list(), ...index.listTrash()]
-      : vault.list().map((item) => ({ ...item, name: item.card.name, folder: "" }));
-    const [versions, folders] = [placeVersions(newest, vault.listOldVersions()), index?.listFolders() ?? []];
+    const { filed, trash, folders } = await this.#list();
+    const versions = placeVersions([...filed, ...trash], vault.listOldVersions());
     for (const directory of new Set([
       ...["", ...folders].map(attributesIn),
       "consents",
@@ -97,6 +111,37 @@ export class VaultExport {
       why: error.message,
     }));
     yield { path: "list.json", content: jsonOf({ items, missing, without_receipt: this.#withoutReceipt, folders, contacts }) };
+  }
+
+  /**
+   * The plain download, for people: the newest version of each item, in its folder and under its name. It has no earlier versions and no
+   * trash, and cannot be imported. Tell the user so. If something is missing, a last file names it.
+   */
+  async *plainEntries(note = NOTE): AsyncGenerator<ExportEntry> {
+    const { filed, folders } = await this.#list();
+    const paths = new PlainPaths();
+    for (const path of new Set(folders.map((folder) => paths.ofFolder(folder)))) {
+      yield { path };
+    }
+    const placed = filed
+      .sort((one, other) => one.changed.getTime() - other.changed.getTime() || (one.id < other.id ? -1 : 1))
+      .map((item) => ({ item, entry: { path: paths.ofItem(item.folder, item.name, item.card) } }));
+    yield* this.#versions(placed);
+    if (this.#missing.length > 0) {
+      const pathOf = new Map<MissingPart["what"], string>(placed.map(({ item, entry }) => [item, entry.path]));
+      const lines = this.#missing.map(({ what, error }) => `${pathOf.get(what) ?? note.folders}: ${error.message}\n`);
+      yield { path: paths.ofItem("", note.name, { type: "text/plain" }), content: `${note.lead}\n${lines.join("")}` };
+    }
+  }
+
+  /** The newest versions. If the index cannot be read, all lie at the top, also those from the trash. */
+  async #list(): Promise<{ filed: FiledItem[]; trash: TrashedItem[]; folders: string[] }> {
+    const vault = this.#vault;
+    await vault.refresh();
+    const index = await this.#read("folders", () => openFolders(vault));
+    return index
+      ? { filed: index.list(), trash: index.listTrash(), folders: index.listFolders() }
+      : { filed: vault.list().map((item) => ({ ...item, name: item.card.name, folder: "" })), trash: [], folders: [] };
   }
 
   /** Returns the list's entries of those that could be read. */

@@ -1,9 +1,9 @@
 /** The names in an export (export.md, section 1). They are valid on every system, because people copy such folders. */
 
 /** With these, a whole path usually stays below the 260 characters of Windows. In UTF-16 units. */
-const LONGEST_FILE = 100;
-const LONGEST_DIRECTORY = 60;
-const LONGEST_DIRECTORIES = 120;
+export const LONGEST_FILE = 100;
+export const LONGEST_DIRECTORY = 60;
+export const LONGEST_DIRECTORIES = 120;
 
 /** Linux and macOS count the bytes of UTF-8. */
 const MOST_BYTES = 255;
@@ -29,14 +29,19 @@ export function fileNameOf(text: string, id: string, file = ""): string {
 export function directoryOf(folder: string): string {
   const names: string[] = [];
   for (const given of folder === "" ? [] : folder.split("/")) {
-    const short = cut(plain(given), LONGEST_DIRECTORY, MOST_BYTES).replace(/[ .]+$/, "");
-    const name = short === "" || DEVICE.test(`${short}.`) ? `_${short}` : short;
+    const name = fittedName(given, "", LONGEST_DIRECTORY);
     if ([...names, name].join("/").length > LONGEST_DIRECTORIES) {
       break;
     }
     names.push(name);
   }
   return names.join("/");
+}
+
+/** A name without an id. Its `end` is ASCII, and is never cut. */
+export function fittedName(text: string, end: string, units: number): string {
+  const short = cut(plain(text), units - end.length, MOST_BYTES - end.length).replace(/[ .]+$/, "");
+  return (short === "" || DEVICE.test(`${short}.`) ? `_${short}` : short) + end;
 }
 
 /** Whether a path would stay inside the folder into which a program unpacks it. */

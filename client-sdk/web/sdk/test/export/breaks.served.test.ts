@@ -1,12 +1,12 @@
 import { setTrailerStatus } from "@connectrpc/connect/protocol-grpc-web";
 import { expect, test } from "vitest";
-import { VaultImport } from "../../src/export/index.js";
+import { VaultExport, VaultImport } from "../../src/export/index.js";
 import { VaultFolders } from "../../src/folders/index.js";
 import { type Line, VAULT } from "../harness/line.js";
 import { refusal } from "../harness/scripted-notices.js";
 import { opened } from "../vault/opened.js";
 import { friends } from "../vault/people.js";
-import { exported, exportOf, filesOf, viewOf } from "./files.js";
+import { exported, exportOf, filesOf, furnish, viewOf } from "./files.js";
 
 const LARGE = "0123456789".repeat(120_000);
 const QUICK = { pausesMs: [0, 0, 0, 0] };
@@ -42,6 +42,37 @@ test("Export_OneThingIsDamagedAndOneIsDeletedMeanwhile_HasTheRestAndNamesThem", 
   expect(list).toMatchObject({ items: [{ name: "B" }], missing: [{ what: "A, version 1" }, { what: "C, version 1" }] });
   expect(files[list.items[0].path] === LARGE).toBe(true);
   expect(missing.map(({ error }) => error.failure)).toEqual(["untrustworthy", "notFound"]);
+});
+
+async function plainOf(all: VaultExport): Promise<[string, string | undefined][]> {
+  const entries: [string, string | undefined][] = [];
+  for await (const { path, content } of all.plainEntries()) {
+    entries.push([path, content && (await new Response(content).text())]);
+  }
+  return entries;
+}
+
+test("PlainDownload_WithAndWithoutItsFolders_HasEachNewestVersionAndNamesWhatIsMissing", async () => {
+  const { vault, line } = await opened();
+  await furnish(vault);
+  await vault.put("mine", { name: "missing" });
+
+  expect(await plainOf(new VaultExport(vault))).toEqual([
+    ["Behörden/", undefined],
+    ["Behörden/Taxes_ 2024/", undefined],
+    ["Empty/", undefined],
+    ["Address.txt", "New Street 2"],
+    ["Behörden/Taxes_ 2024/Assessment.pdf", "a scan"],
+    ["missing.txt", "mine"],
+  ]);
+  line.cut([VAULT], "GetIndex");
+  expect(Object.fromEntries(await plainOf(new VaultExport(vault, QUICK)))).toEqual({
+    "Address.txt": "New Street 2",
+    "scan.pdf": "a scan",
+    "Bill.txt": "paid",
+    "missing.txt": "mine",
+    "MISSING (2).txt": expect.stringContaining("\nyour folders: "),
+  });
 });
 
 test("Export_NetworkIsAwayForAWhile_HasEverything", async () => {

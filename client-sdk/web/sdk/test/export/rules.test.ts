@@ -4,6 +4,7 @@ import { FieldError } from "../../src/base/json.js";
 import { readContents } from "../../src/export/contents.js";
 import { readList } from "../../src/export/list.js";
 import { directoryOf, fileNameOf, isSafePath } from "../../src/export/names.js";
+import { PlainPaths } from "../../src/export/plain-paths.js";
 import { planner } from "../../src/export/plan.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
@@ -47,6 +48,32 @@ test("Path_OfAnyNames_IsValidOnEverySystem", () => {
       expect(Buffer.byteLength(name)).toBeLessThanOrEqual(255);
     }
   }
+});
+
+test.each<any>(vectors.plain)("PlainPaths_OfTheVector_AreAsExpected: $about", ({ folders = [], items }) => {
+  const paths = new PlainPaths();
+  for (const [folder, expected] of folders) {
+    expect(paths.ofFolder(folder)).toBe(expected);
+  }
+  for (const { folder = "", name, type = "application/octet-stream", file, expected } of items) {
+    expect(paths.ofItem(folder, name, { type, file })).toBe(expected);
+  }
+});
+
+test("PlainPaths_OfAnyNames_AreValidAndDistinctOnEverySystem", () => {
+  const [draws, paths] = [new Draws("plain names"), new PlainPaths()];
+  const pieces = ["..", ".", " ", "\\", "CON", "nul", "-", ":", "\0", "e\u0301", "É", "👨‍👩‍👧", "住".repeat(40), "a", "A", ".txt", " (2)"];
+  const text = () => Array.from({ length: 1 + draws.below(4) }, () => draws.pick(pieces)).join("");
+  const folders = Array.from({ length: 40 }, () => Array.from({ length: 1 + draws.below(4) }, text).join("/"));
+  const files = Array.from({ length: 1500 }, () =>
+    paths.ofItem(draws.pick(["", draws.pick(folders)]), text(), { type: draws.pick(["text/plain", "a/b"]), file: text() }),
+  );
+  const all = [...files, ...new Set(folders.map((folder) => paths.ofFolder(folder).slice(0, -1)))];
+
+  expect(new Set(all.map((path) => path.normalize("NFD").toLowerCase())).size).toBe(all.length);
+  expect(all.filter((path) => !isSafePath(path) || path.length > 230)).toEqual([]);
+  const isWrong = (name: string) => /^$|^[-. ]|[. ]$|[\\:\p{Cc}]|^(con|nul) *(\.|$)/iu.test(name) || Buffer.byteLength(name) > 255;
+  expect(all.flatMap((path) => path.split("/")).filter(isWrong)).toEqual([]);
 });
 
 test("Plan_AfterACrashAtAnyVersion_StoresEachVersionOnce", () => {

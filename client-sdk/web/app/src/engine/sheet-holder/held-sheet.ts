@@ -11,7 +11,7 @@ import {
 } from "@custodian/client/sheets";
 import { VaultClient, VaultError } from "@custodian/client/vault";
 import type { CodeFault, SheetStage, Standing } from "../../bridge/held-sheet.js";
-import { ProblemError } from "../../bridge/problem.js";
+import { ProblemError, problemOf } from "../../bridge/problem.js";
 import type { Publish } from "../../bridge/topics.js";
 import { type Servers, serversOf } from "../../settings/servers.js";
 import type { Settings } from "../../settings/settings.js";
@@ -99,19 +99,27 @@ export class HeldSheet {
     return retryAfterMs;
   }
 
-  /** If the vault fails, the key stays. So another try does not ask the custodians again. */
+  /** If the vault fails, the key stays. The person can save it, and another try does not ask the custodians again. */
   async open(): Promise<void> {
     return this.#inTurn(async (holder) => {
       const opened = (this.#opened ??= await holder.open());
       const vault = this.signedIn?.account.vaultOptions;
-      this.#isOwnRoot = vault !== undefined && (await mayBecomeRoot(opened, vault));
-      return this.#isOwnRoot ? { name: "own", level: madeFor(opened.key) ?? "custodians" } : this.#read(opened);
+      try {
+        this.#isOwnRoot = vault !== undefined && (await mayBecomeRoot(opened, vault));
+        return this.#isOwnRoot ? { name: "own", level: madeFor(opened.key) ?? "custodians" } : await this.#read(opened);
+      } catch (thrown) {
+        return { name: "vaultFails", problem: problemOf(thrown) };
+      }
     });
   }
 
   /** For an owner who wants to leave the secret as it is. */
   async read(): Promise<void> {
-    return this.#inTurn(() => this.#read(this.#sheet));
+    return this.#inTurn(async () => {
+      const stage = await this.#read(this.#sheet);
+      // The owner's login needs no pass.
+      return stage.name === "noPass" ? this.enter().then(() => undefined) : stage;
+    });
   }
 
   keyFile(): File {
@@ -191,8 +199,15 @@ export class HeldSheet {
       throw thrown;
     }
     const { problem } = thrown;
-    const isFinal = problem === "deleted" || problem === "wornOut" || problem === "damaged";
-    return isFinal ? { name: problem } : this.#standingOf(await holder.check());
+    if (problem === "deleted" || problem === "wornOut" || problem === "damaged") {
+      return { name: problem };
+    }
+    const found = await holder.check();
+    if (found.canOpen) {
+      // The screen would stay as it is, and hide the refusal.
+      throw thrown;
+    }
+    return this.#standingOf(found);
   }
 
   async #read(opened: OpenedSheet): Promise<SheetStage> {
@@ -204,7 +219,7 @@ export class HeldSheet {
       this.#reading = new Reading(await VaultClient.openWithSheet(opened, { vault, ...this.#transport }), this.publish);
     } catch (thrown) {
       if (thrown instanceof VaultError && thrown.cause === "passRejected") {
-        return { name: "noPass" };
+        return { name: "noPass", login: { issuer: opened.issuer, subject: opened.subject } };
       }
       throw thrown;
     }

@@ -7,10 +7,10 @@ import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import "../../parts/tasks/task.css";
 import { Brand, LanguageChoice } from "../../ui/brand.js";
 import { Notice } from "../../ui/notice.js";
-import { Screen } from "../../ui/screen.js";
+import { Screen, Section } from "../../ui/screen.js";
 import { Toast } from "../../ui/toast.js";
 import { ExportAll } from "../protection/export-all.js";
-import { SheetHolder } from "../sheet-holder/sheet-holder.js";
+import { SaveKey, SheetHolder } from "../sheet-holder/sheet-holder.js";
 import { Things } from "../things/things.js";
 import { Transfers } from "../things/transfers.js";
 import { IsReadOnly } from "../things/words.js";
@@ -52,6 +52,10 @@ function ReadOnlyVault(): ReactNode {
             <Screen title={t.export} lead={t.exportLead}>
               <div className="card stack task">
                 <ExportAll has={t.has} />
+                <Section title={t.key}>
+                  <p>{t.keyWhy}</p>
+                  <SaveKey />
+                </Section>
               </div>
             </Screen>
           ) : (

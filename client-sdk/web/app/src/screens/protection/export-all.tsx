@@ -10,31 +10,37 @@ import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { Progress } from "../../ui/progress.js";
+import { Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
 
-/** The file list.json in the zip lists all. */
+/** A file in the zip lists all. */
 const MOST_NAMED = 20;
 
-/** The holder of a recovery sheet gets other words for what the zip has. */
+type Kind = "plain" | "export";
+
+/** The plain download, and then the export. The holder of a recovery sheet gets other words for what the export has. */
 export function ExportAll({ has }: { has?: string }): ReactNode {
   const t = useTexts().exportAll;
   const { run, isRunning, problem } = useAction();
   const [share, setShare] = useState(0);
   const [missing, setMissing] = useState<readonly Missing[]>([]);
+  const [chosen, setChosen] = useState<Kind>();
 
-  async function save(): Promise<void> {
+  async function save(kind: Kind): Promise<void> {
+    setChosen(kind);
     setShare(0);
     setMissing([]);
-    const name = `${t.file}-${new Date().toISOString().slice(0, 10)}.zip`;
+    const [stem, note] = kind === "plain" ? [t.plainFile, t.note] : [t.file, undefined];
+    const name = `${stem}-${new Date().toISOString().slice(0, 10)}.zip`;
     const report = proxy((done: number) => setShare(done));
     const file = await chooseTarget(name);
     if (file === "cancelled") {
       return;
     }
     if (file) {
-      conclude(await engine().export.toFile(file, report));
+      conclude(await engine().export.toFile(file, report, note));
     } else {
-      const made = await engine().export.toBlob(report);
+      const made = await engine().export.toBlob(report, note);
       download(made.zip, name);
       conclude(made.missing);
     }
@@ -49,33 +55,53 @@ export function ExportAll({ has }: { has?: string }): ReactNode {
       toast(t.done);
     }
   }
+  function offer(kind: Kind): ReactNode {
+    const isAtWork = isRunning && kind === chosen;
+    return (
+      <>
+        {kind === chosen && <ProblemNotice problem={problem} />}
+        {kind === chosen && missing.length > 0 && (
+          <MissingNotice missing={missing} list={kind === "plain" ? `${t.note.name}.txt` : "list.json"} />
+        )}
+        {isAtWork && <Progress label={t.running} share={share} />}
+        <Button
+          look={kind === "plain" ? "primary" : "plain"}
+          icon={Download}
+          isPending={isAtWork}
+          isDisabled={isRunning && !isAtWork}
+          onPress={() => run(() => save(kind))}
+        >
+          {t[kind]}
+        </Button>
+        {isAtWork && (
+          <Button look="quiet" onPress={() => void engine().export.cancel()}>
+            {t.cancel}
+          </Button>
+        )}
+      </>
+    );
+  }
   return (
     <>
-      <p>{has ?? t.has}</p>
+      <p>{t.plainHas}</p>
       <Notice tone="warning" title={t.warning}>
         {t.keep}
       </Notice>
-      <ProblemNotice problem={problem} />
-      {missing.length > 0 && <MissingNotice missing={missing} />}
-      {isRunning && <Progress label={t.running} share={share} />}
-      <Button look="primary" icon={Download} isPending={isRunning} onPress={() => run(save)}>
-        {t.export}
-      </Button>
-      {isRunning && (
-        <Button look="quiet" onPress={() => void engine().export.cancel()}>
-          {t.cancel}
-        </Button>
-      )}
+      {offer("plain")}
+      <Section title={t.moving}>
+        <p>{has ?? t.has}</p>
+        {offer("export")}
+      </Section>
     </>
   );
 }
 
-function MissingNotice({ missing }: { missing: readonly Missing[] }): ReactNode {
+function MissingNotice({ missing, list }: { missing: readonly Missing[]; list: string }): ReactNode {
   const t = useTexts().exportAll;
   const words = useTexts().problems;
   return (
     <Notice tone="danger" title={t.incomplete(missing.length)}>
-      <p>{t.rest}</p>
+      <p>{t.rest(list)}</p>
       <ul>
         {missing.slice(0, MOST_NAMED).map(({ what, problem }, at) => (
           <li key={at}>
@@ -83,7 +109,7 @@ function MissingNotice({ missing }: { missing: readonly Missing[] }): ReactNode 
               t.parts[what]
             ) : (
               <>
-                <bdi>{what.card.name}</bdi>
+                <bdi>{"name" in what && typeof what.name === "string" ? what.name : what.card.name}</bdi>
                 {`, ${t.version} ${what.version}`}
               </>
             )}

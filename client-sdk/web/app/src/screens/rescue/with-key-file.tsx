@@ -2,10 +2,14 @@ import { FileKey, KeyRound } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
+import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
 import { KeyFileChoice } from "../../parts/key-file/key-file-choice.js";
 import { ForgottenSecret } from "../../parts/secret/forgotten-secret.js";
+import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
+import { Notice } from "../../ui/notice.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
 
 export function WithKeyFile({ back }: { back: ReactNode }): ReactNode {
   const t = useTexts().withKeyFile;
@@ -22,6 +26,7 @@ export function WithKeyFile({ back }: { back: ReactNode }): ReactNode {
   }
   return file ? (
     <Gate icon={KeyRound} title={t.secret}>
+      {!action.isRunning && <OnlyOpen file={file} />}
       <ForgottenSecret
         canChange={() => engine().rescue.canChangeSecret(file)}
         action={action}
@@ -35,5 +40,24 @@ export function WithKeyFile({ back }: { back: ReactNode }): ReactNode {
       <KeyFileChoice onFile={take} />
       {back}
     </Gate>
+  );
+}
+
+/** An heir needs no secret, and no fresh start. This changes nothing at the custodians. */
+function OnlyOpen({ file }: { file: File }): ReactNode {
+  const t = useTexts().withKeyFile;
+  const { run, isRunning, problem } = useAction();
+  const button = (
+    <Button isPending={isRunning} onPress={() => run(() => engine().waysIn.openWithFile(file))}>
+      {t.open}
+    </Button>
+  );
+  return (
+    useSite().settings.vault && (
+      <>
+        <Notice title={t.others} actions={button} />
+        <ProblemNotice problem={problem} />
+      </>
+    )
   );
 }

@@ -1,8 +1,9 @@
 import type { ComponentProps, ReactNode } from "react";
 import { useTexts } from "../../page/language.js";
 import { leaveSheet } from "../../page/sheet-route.js";
+import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
-import { Button } from "../../ui/button.js";
+import { Button, LinkButton } from "../../ui/button.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 
 type StepProps = { readonly label: string; readonly work: () => Promise<unknown> } & Pick<ComponentProps<typeof Button>, "look" | "icon">;
@@ -17,6 +18,17 @@ export function Step({ label, work, look = "primary", icon }: StepProps): ReactN
         {label}
       </Button>
     </>
+  );
+}
+
+export function AskSupport(): ReactNode {
+  const [t, { help }] = [useTexts().sheetFails, useSite().settings];
+  return (
+    help && (
+      <LinkButton href={help} target="_blank" rel="noreferrer">
+        {t.help}
+      </LinkButton>
+    )
   );
 }
 

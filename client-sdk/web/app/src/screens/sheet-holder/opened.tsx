@@ -1,16 +1,15 @@
 /** The screens of a sheet that has given its key, or never will. */
-import { Download, FileX, KeyRound, ShieldCheck } from "lucide-react";
+import { FileX, KeyRound, ShieldCheck } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { download } from "../../page/download.js";
 import { engine, lock } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
-import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
 import { ForgottenSecret } from "../../parts/secret/forgotten-secret.js";
 import type { Level } from "../../settings/levels.js";
-import { Button, LinkButton } from "../../ui/button.js";
+import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
-import { Leave, Step } from "./buttons.js";
+import { AskSupport, Leave, Step } from "./buttons.js";
+import { SaveKey } from "./saving-key.js";
 
 export function ChooseSecret(): ReactNode {
   const t = useTexts().sheetOpened;
@@ -23,6 +22,7 @@ export function ChooseSecret(): ReactNode {
         onChosen={(secret, number) => engine().heldSheet.chooseSecret(secret, number)}
       />
       {!action.isRunning && <Step look="quiet" label={t.onlyRead} work={() => engine().heldSheet.read()} />}
+      {!action.isRunning && <SaveKey look="quiet" />}
     </Gate>
   );
 }
@@ -33,14 +33,7 @@ export function OwnKey({ level }: { level: Level }): ReactNode {
   const [needsFile, setNeedsFile] = useState(level === "own");
   return (
     <Gate icon={ShieldCheck} tone="good" title={t.back} lead={level === "own" ? t.newFile : undefined}>
-      {level === "own" && (
-        <Step
-          look={needsFile ? "primary" : "plain"}
-          icon={Download}
-          label={t.download}
-          work={() => saveKey().then(() => setNeedsFile(false))}
-        />
-      )}
+      <SaveKey look={needsFile ? "primary" : "plain"} onSaved={() => setNeedsFile(false)} />
       {!needsFile && <Step label={t.enter} work={() => engine().heldSheet.enter()} />}
       <Leave />
     </Gate>
@@ -52,31 +45,20 @@ export function BareKey(): ReactNode {
   const t = useTexts().sheetOpened;
   return (
     <Gate icon={ShieldCheck} tone="good" title={t.key} lead={t.keyLead}>
-      <Step icon={Download} label={t.download} work={saveKey} />
+      <SaveKey look="primary" />
       <Leave />
     </Gate>
   );
 }
 
-export function OpensNothing({ reason }: { reason: "deleted" | "wornOut" | "damaged" | "noPass" }): ReactNode {
+export function OpensNothing({ reason }: { reason: "deleted" | "wornOut" | "damaged" }): ReactNode {
   const t = useTexts().sheetFails;
-  const { help } = useSite().settings;
   const [title, lead] = t.reasons[reason];
   return (
     <Gate icon={FileX} tone="warning" title={title} lead={lead}>
-      {reason === "noPass" && <Step label={t.retry} work={() => engine().heldSheet.read()} />}
       <Button onPress={lock}>{t.other}</Button>
-      {help && (
-        <LinkButton href={help} target="_blank" rel="noreferrer">
-          {t.help}
-        </LinkButton>
-      )}
+      <AskSupport />
       <Leave />
     </Gate>
   );
-}
-
-async function saveKey(): Promise<void> {
-  const file = await engine().heldSheet.keyFile();
-  download(file, file.name);
 }

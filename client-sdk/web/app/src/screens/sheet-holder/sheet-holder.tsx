@@ -4,15 +4,18 @@ import { useAutomaticLock, useLeaveWarning } from "../../page/guards.js";
 import { linkedCode } from "../../page/sheet-route.js";
 import { CodeForm } from "./code-form.js";
 import { BareKey, ChooseSecret, OpensNothing, OwnKey } from "./opened.js";
+import { NoPass, VaultFails } from "./saving-key.js";
 import "./sheet-holder.css";
 import { Idle, Ready, Stopped, Waiting } from "./standing.js";
+
+export { SaveKey } from "./saving-key.js";
 
 /** The way of somebody who has the code of a recovery sheet. The children show the vault, once the sheet has opened it. */
 export function SheetHolder({ children }: { children: ReactNode }): ReactNode {
   const sheet = useTopic("heldSheet");
   const linked = useSyncExternalStore(linkedCode.subscribe, linkedCode.get);
   const [wasOfUse, setWasOfUse] = useState(false);
-  const isOfUse = sheet !== undefined && !["deleted", "wornOut", "damaged", "noPass"].includes(sheet.name);
+  const isOfUse = sheet !== undefined && !["deleted", "wornOut", "damaged"].includes(sheet.name);
   if (sheet && isOfUse !== wasOfUse) {
     setWasOfUse(isOfUse);
   }
@@ -32,8 +35,11 @@ export function SheetHolder({ children }: { children: ReactNode }): ReactNode {
     case "deleted":
     case "wornOut":
     case "damaged":
-    case "noPass":
       return <OpensNothing reason={sheet.name} />;
+    case "noPass":
+      return <NoPass login={sheet.login} />;
+    case "vaultFails":
+      return <VaultFails problem={sheet.problem} />;
     case "own":
       return sheet.level === "custodians" ? <ChooseSecret /> : <OwnKey level={sheet.level} />;
     case "key":

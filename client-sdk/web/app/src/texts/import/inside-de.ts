@@ -42,7 +42,7 @@ export const importAll: typeof English.importAll = {
   details: "Details",
   lacking: (size) => `Es fehlen ${size}.`,
   refusals: {
-    notAnExport: ["Das ist kein Export", "Wählen Sie eine Zip-Datei, die „Alles exportieren“ gespeichert hat, oder ihren Ordner."],
+    notAnExport: ["Das ist kein Export", "Wählen Sie eine Zip-Datei, die „Export speichern“ gespeichert hat, oder ihren Ordner."],
     tooMany: ["Dieser Export enthält zu viele Dateien", FOREIGN],
     unsafePath: ["Dieser Export enthält unsichere Dateinamen", FOREIGN],
     duplicate: ["Dieser Export enthält eine Datei doppelt", FOREIGN],

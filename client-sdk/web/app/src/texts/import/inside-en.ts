@@ -44,7 +44,7 @@ export const importAll = {
   details: "Details",
   lacking: (size: string) => `It needs ${size} more.`,
   refusals: {
-    notAnExport: ["This is not an export", "Choose a zip file that “Export everything” has saved, or its whole folder."],
+    notAnExport: ["This is not an export", "Choose a zip file that “Save the export” has saved, or its whole folder."],
     tooMany: ["This export has too many files", FOREIGN],
     unsafePath: ["This export has unsafe file names", FOREIGN],
     duplicate: ["This export has one file twice", FOREIGN],

@@ -101,14 +101,26 @@ export const sheetFails = {
       "This sheet cannot be opened",
       "Your code is right, but what is stored for it is damaged. Use another sheet, or ask support.",
     ],
-    noPass: [
-      "The vault does not let this sheet in",
-      "Ask the owner to unlock the app once, which repairs this. If they cannot, use another sheet, or ask support. The vault may also have been deleted.",
-    ],
   } satisfies Record<string, Pair>,
-  retry: "Try again",
   other: "Use another sheet",
   help: "Ask support",
+};
+
+export const sheetKey = {
+  noPass: "Download the key first",
+  noPassLead: "The vault does not let this sheet in. But the sheet has given you the owner's key, which opens it with the owner's sign-in.",
+  keep: "Keep the key's file in a safe place. Show it to nobody, and never use it for a vault of your own.",
+  ask: "If the owner has died, ask the provider below for the owner's sign-in. They may want a death certificate.",
+  signIn:
+    "Sign in here as the owner, and choose the key's file. If the app asks for a secret, press “I can't get in”, and then “I have my key as a file”. Ask for no reset.",
+  provider: "Provider of the sign-in",
+  account: "The owner's account there",
+  why: "Why does this happen?",
+  because:
+    "The vault has no note of this sheet, for example because it was restored from a backup. If the owner can still unlock the app, that repairs it. The vault may also have been deleted.",
+  fails: "You have the key, but the vault does not open",
+  failsLead: "Download the key first. With the owner's sign-in, it opens the vault also after this sheet has closed.",
+  retry: "Try again",
 };
 
 export const sheetOpened = {
@@ -129,7 +141,9 @@ export const sheetVault = {
   why: "A recovery sheet has opened this vault. Only what you download stays on this device.",
   empty: "This vault is empty",
   emptyAdvice: "Its owner has stored nothing in it.",
-  export: "Export everything",
+  export: "Download everything",
   exportLead: "You get one zip file, which any computer can open.",
-  has: "It has all stored items, with their earlier versions.",
+  has: "It also has the earlier versions and the trash. Its file names are made for a program.",
+  key: "The owner's key",
+  keyWhy: "With the owner's sign-in, it opens this vault also after the sheet has closed. Never use it for a vault of your own.",
 };
