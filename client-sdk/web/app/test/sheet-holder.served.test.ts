@@ -258,6 +258,23 @@ longTest("Owner_WithASheetOfAnotherKey_GetsNoNewSecretAndNoVault", async () => {
   await tab.unlock(SECRET);
 });
 
+longTest("Owner_WhoOnlyReadsWithASheetWithoutAPass_GetsInByTheLogin", async () => {
+  const [person, key] = [new Person(), makeRoot("custodians")];
+  await (await person.settleIn(key)).put(ADDRESS, { name: "Address" });
+  const draft = await beginSheet({ custodians: await person.custody(), key, kind: "drawer" });
+  const code = draft.code.format();
+  await draft.finish(code.slice(-4));
+  const tab = await app.newDevice();
+  await tab.visit("#/sheet");
+  await tab.signIn(person, "Sign in first");
+  await giveCode(tab, code);
+  await tab.press("Open the sheet");
+  expect((await downloaded(tab, "Download the key")).content).toEqual(Buffer.from(key));
+  await tab.press("Only read my items");
+
+  await eventually(() => rowsOf(tab)).toEqual(["Address"]);
+});
+
 longTest("Owner_WhoHasLostTheKeyFile_GetsANewOneFromTheSheet", async () => {
   Object.assign(app.settings, ALL_LEVELS);
   const { person, code } = await ownerWithSheet("drawer", WEEK_MS, "own");

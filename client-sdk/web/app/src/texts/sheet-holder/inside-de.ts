@@ -116,7 +116,7 @@ export const sheetKey: typeof english.sheetKey = {
   keep: "Bewahren Sie die Schlüsseldatei sicher auf. Zeigen Sie sie niemandem, und verwenden Sie sie nie für einen eigenen Tresor.",
   ask: "Ist der Besitzer gestorben, bitten Sie den Anbieter unten um dessen Anmeldung. Er verlangt vielleicht eine Sterbeurkunde.",
   signIn:
-    "Melden Sie sich hier als der Besitzer an, und wählen Sie die Schlüsseldatei. Fragt die App nach einem Geheimnis, drücken Sie „Ich komme nicht hinein“ und dann „Ich habe meinen Schlüssel als Datei“. Lassen Sie nichts zurücksetzen.",
+    "Melden Sie sich hier als der Besitzer an, und wählen Sie die Schlüsseldatei. Fragt die App nach einem Geheimnis, drücken Sie „Ich komme nicht hinein“ und dann „Ich habe meinen Schlüssel als Datei“. Sie brauchen kein neues Geheimnis und müssen nichts zurücksetzen.",
   provider: "Anbieter der Anmeldung",
   account: "Das Konto des Besitzers dort",
   why: "Warum passiert das?",

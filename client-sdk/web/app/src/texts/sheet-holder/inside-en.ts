@@ -112,7 +112,7 @@ export const sheetKey = {
   keep: "Keep the key's file in a safe place. Show it to nobody, and never use it for a vault of your own.",
   ask: "If the owner has died, ask the provider below for the owner's sign-in. They may want a death certificate.",
   signIn:
-    "Sign in here as the owner, and choose the key's file. If the app asks for a secret, press “I can't get in”, and then “I have my key as a file”. Ask for no reset.",
+    "Sign in here as the owner, and choose the key's file. If the app asks for a secret, press “I can't get in”, and then “I have my key as a file”. You need no new secret, and no reset.",
   provider: "Provider of the sign-in",
   account: "The owner's account there",
   why: "Why does this happen?",
