@@ -10,11 +10,11 @@ namespace Custodian.Vault.Flows;
 /// </summary>
 internal sealed partial class PlainPaths
 {
-    /// <summary>Each path that is taken, with the last number that was tried for it. macOS drops the first one when it unpacks a zip.</summary>
+    /// <summary>Each path that is taken, with the last number tried for it. macOS drops the first when it unpacks a zip.</summary>
     private readonly Dictionary<string, int> _taken = new() { ["__MACOSX"] = 1, [Fold(ExportFolder.Unfinished)] = 1 };
     private readonly Dictionary<string, string> _directories = new() { [""] = "" };
 
-    /// <summary>It ends with a slash, and is empty for the top. A folder that lies too deep gets the directory of the folder above.</summary>
+    /// <summary>Ends with a slash, and is empty for the top. A folder that lies too deep gets the directory of the one above.</summary>
     internal string OfFolder(string folder)
     {
         if (!_directories.TryGetValue(folder, out string? directory))
@@ -54,7 +54,7 @@ internal sealed partial class PlainPaths
     /// <summary>.NET cannot normalise U+FFFE, which no name keeps.</summary>
     private static string Composed(string text) => text.Replace('\uFFFE', '_').Normalize();
 
-    /// <summary>The same for paths that some file system takes for one: macOS also ignores the joiners, and takes a sharp s for ss.</summary>
+    /// <summary>The same for paths that a file system may take for one: macOS ignores the joiners, and takes a sharp s for ss.</summary>
     private static string Fold(string path) =>
         new StringBuilder(path.Normalize(NormalizationForm.FormKD).ToUpperInvariant())
             .Replace("\u200C", "")

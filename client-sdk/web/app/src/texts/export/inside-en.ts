@@ -4,7 +4,9 @@ export const exportAll = {
   plainFile: "documents",
   note: { name: "MISSING", lead: "These could not be read from the vault, and are missing here:", folders: "The folders" },
   moving: "The export, for moving to another vault",
-  has: "It also has earlier versions, the trash, your receipts and your history. Only an export can be imported. Neither file has your key, or what others share with you.",
+  has:
+    "It also has earlier versions, the trash, your receipts and your history. Only an export can be imported. Neither file has your " +
+    "key, or what others share with you.",
   warning: "The file is not encrypted",
   keep: "Anybody who gets it can read everything in it. Keep it in a safe place.",
   export: "Save the export",

@@ -112,19 +112,24 @@ export const sheetFails: typeof english.sheetFails = {
 export const sheetKey: typeof english.sheetKey = {
   noPass: "Laden Sie zuerst den Schlüssel herunter",
   noPassLead:
-    "Der Tresor lässt dieses Blatt nicht ein. Aber das Blatt hat Ihnen den Schlüssel des Besitzers gegeben. Mit dessen Anmeldung öffnet er den Tresor.",
+    "Der Tresor lässt dieses Blatt nicht ein. Aber das Blatt hat Ihnen den Schlüssel des Besitzers gegeben. Mit dessen Anmeldung " +
+    "öffnet er den Tresor.",
   keep: "Bewahren Sie die Schlüsseldatei sicher auf. Zeigen Sie sie niemandem, und verwenden Sie sie nie für einen eigenen Tresor.",
   ask: "Ist der Besitzer gestorben, bitten Sie den Anbieter unten um dessen Anmeldung. Er verlangt vielleicht eine Sterbeurkunde.",
   signIn:
-    "Melden Sie sich hier als der Besitzer an, und wählen Sie die Schlüsseldatei. Fragt die App nach einem Geheimnis, drücken Sie „Ich komme nicht hinein“ und dann „Ich habe meinen Schlüssel als Datei“. Sie brauchen kein neues Geheimnis und müssen nichts zurücksetzen.",
+    "Melden Sie sich hier als der Besitzer an, und wählen Sie die Schlüsseldatei. Fragt die App nach einem Geheimnis, drücken Sie " +
+    "„Ich komme nicht hinein“ und dann „Ich habe meinen Schlüssel als Datei“. Sie brauchen kein neues Geheimnis und müssen nichts " +
+    "zurücksetzen.",
   provider: "Anbieter der Anmeldung",
   account: "Das Konto des Besitzers dort",
   why: "Warum passiert das?",
   because:
-    "Der Tresor kennt dieses Blatt nicht, etwa weil er aus einer Sicherung wiederhergestellt wurde. Kann der Besitzer die App noch entsperren, behebt das den Fehler. Der Tresor kann auch gelöscht worden sein.",
+    "Der Tresor kennt dieses Blatt nicht, etwa weil er aus einer Sicherung wiederhergestellt wurde. Kann der Besitzer die App noch " +
+    "entsperren, behebt das den Fehler. Der Tresor kann auch gelöscht worden sein.",
   fails: "Sie haben den Schlüssel, aber der Tresor öffnet sich nicht",
   failsLead:
-    "Laden Sie zuerst den Schlüssel herunter. Mit der Anmeldung des Besitzers öffnet er den Tresor auch dann, wenn dieses Blatt wieder geschlossen ist.",
+    "Laden Sie zuerst den Schlüssel herunter. Mit der Anmeldung des Besitzers öffnet er den Tresor auch dann, wenn dieses Blatt " +
+    "wieder geschlossen ist.",
   retry: "Noch einmal versuchen",
 };
 
@@ -151,5 +156,6 @@ export const sheetVault: typeof english.sheetVault = {
   has: "Er enthält auch die früheren Versionen und den Papierkorb. Seine Dateinamen sind für ein Programm gemacht.",
   key: "Der Schlüssel des Besitzers",
   keyWhy:
-    "Mit der Anmeldung des Besitzers öffnet er diesen Tresor auch dann, wenn das Blatt wieder geschlossen ist. Verwenden Sie ihn nie für einen eigenen Tresor.",
+    "Mit der Anmeldung des Besitzers öffnet er diesen Tresor auch dann, wenn das Blatt wieder geschlossen ist. Verwenden Sie ihn nie " +
+    "für einen eigenen Tresor.",
 };

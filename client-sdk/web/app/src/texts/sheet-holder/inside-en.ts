@@ -112,12 +112,14 @@ export const sheetKey = {
   keep: "Keep the key's file in a safe place. Show it to nobody, and never use it for a vault of your own.",
   ask: "If the owner has died, ask the provider below for the owner's sign-in. They may want a death certificate.",
   signIn:
-    "Sign in here as the owner, and choose the key's file. If the app asks for a secret, press “I can't get in”, and then “I have my key as a file”. You need no new secret, and no reset.",
+    "Sign in here as the owner, and choose the key's file. If the app asks for a secret, press “I can't get in”, and then “I have my " +
+    "key as a file”. You need no new secret, and no reset.",
   provider: "Provider of the sign-in",
   account: "The owner's account there",
   why: "Why does this happen?",
   because:
-    "The vault has no note of this sheet, for example because it was restored from a backup. If the owner can still unlock the app, that repairs it. The vault may also have been deleted.",
+    "The vault has no note of this sheet, for example because it was restored from a backup. If the owner can still unlock the app, " +
+    "that repairs it. The vault may also have been deleted.",
   fails: "You have the key, but the vault does not open",
   failsLead: "Download the key first. With the owner's sign-in, it opens the vault also after this sheet has closed.",
   retry: "Try again",
