@@ -11,11 +11,20 @@ public sealed partial class CustodianClient
     /// Lists the user's recovery sheets, with one call at each node. Call it when the app starts, and show a sheet that is waiting or open
     /// before anything else. Needs only the login, and throws nothing for nodes that fail.
     /// </summary>
-    /// <param name="key">The user's key, for <see cref="SheetSummary.HoldsKey"/>; empty for none. Copied before this returns.</param>
+    /// <param name="key">The key, for labels and <see cref="SheetSummary.HoldsKey"/>; empty for none. Copied before this returns.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="TokenRejectedException">The tokens name different users, or none does.</exception>
     public Task<SheetOverview> SheetsAsync(ReadOnlySpan<byte> key = default, CancellationToken cancellation = default) =>
         WithKeyAsync(NewSheetFlow(), new SecretBytes(key), (flow, copy) => flow.ListAsync(copy, cancellation));
+
+    /// <summary>
+    /// Reads what has happened to the user's sheets, also to deleted ones, from the nodes' audit logs. One node's word is enough for an
+    /// event. Needs only the login, and throws nothing for nodes that fail. A node shows what happened at least a second or two ago.
+    /// </summary>
+    /// <param name="cancellation">Cancels.</param>
+    /// <exception cref="TokenRejectedException">The tokens name different users, or none does.</exception>
+    public Task<SheetHistory> SheetHistoryAsync(CancellationToken cancellation = default) =>
+        new SheetHistoryFlow(NewSheetOperation()).RunAsync(cancellation);
 
     /// <summary>
     /// Begins a recovery sheet: a printed code that brings the key back after a wait, without the secret and without the login. Stores
@@ -25,7 +34,7 @@ public sealed partial class CustodianClient
     /// <param name="options">The kind and the wait. <see cref="SheetOptions.KeyIsRandom"/> must be true.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <returns>The draft, for the caller to finish and to dispose.</returns>
-    /// <exception cref="ArgumentException">The key is too short or not declared random, or the wait is out of range.</exception>
+    /// <exception cref="ArgumentException">The key is too short or not declared random, or wait or label do not fit.</exception>
     /// <exception cref="KeyTooLargeException">The key is too large.</exception>
     /// <exception cref="TooFewNodesException">A present node does not answer. A new sheet needs all of them.</exception>
     /// <exception cref="TokenRejectedException">A node does not take the login.</exception>

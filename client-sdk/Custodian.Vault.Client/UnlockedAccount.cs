@@ -82,6 +82,12 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                 SheetOverview? sheets = Device.HasCustodians
                     ? await Device.ServersAt(0).SheetsAsync(Key, cancellation).ConfigureAwait(false)
                     : null;
+
+                // The tidying in the background tells nobody of a failure. This one tries again, and does.
+                TidiedSheets? tidied =
+                    _vault is not null && sheets?.Sheets.Any(sheet => sheet.HoldsKey == true) == true
+                        ? await Sheets.TidyAsync(cancellation).ConfigureAwait(false)
+                        : null;
                 Task refreshed = _vault?.RefreshAsync(cancellation) ?? Task.CompletedTask;
                 await refreshed.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 cancellation.ThrowIfCancellationRequested();
@@ -98,6 +104,8 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                     ForeignAttempts = attempts.SelectMany(counts => counts?.Values ?? []).Append(0).Max(),
                     Faulty = [.. (settled?.Faulty ?? []).Union(_beforeRenewal?.Faulty ?? [])],
                     Sheets = sheets?.Sheets ?? [],
+                    WithoutPass = tidied?.WithoutPass ?? [],
+                    PassError = tidied?.VaultError,
                     WithoutAddress = (await Notices.ToConfirmAsync(cancellation).ConfigureAwait(false))?.Nodes,
                     Vault = _vault is { } open
                         ? new(open.ResetTime, open.IsPaused, open.IsRootChanging, open.HasFormerKeys, open.IsFromBeforeNewKey)

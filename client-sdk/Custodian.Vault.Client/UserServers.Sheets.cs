@@ -18,13 +18,13 @@ public sealed partial class UserServers
     /// <summary>
     /// Makes the vault's passes match the sheets, and deletes what is left of sheets that were never finished. Call it after each
     /// unlocking, unless <see cref="VaultRoots.IsWalkUnfinished"/>. It changes nothing while the vault's root is being replaced, and throws
-    /// nothing for servers that fail.
+    /// nothing for servers that fail. Show the user <see cref="TidiedSheets.WithoutPass"/> and <see cref="TidiedSheets.VaultError"/>.
     /// </summary>
     /// <param name="root">The vault's root.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <inheritdoc cref="SheetsAsync" path="/exception"/>
     public Task<TidiedSheets> TidySheetsAsync(SecretBytes root, CancellationToken cancellation = default) =>
-        SheetsOf(root).TidyAsync(cancellation);
+        SheetsOf(root).TidyAsync(isWalking: false, cancellation);
 
     /// <summary>Begins a recovery sheet: chooses its number, and draws its code. It needs every present node, and stores nothing.</summary>
     /// <param name="root">The vault's root. The sheet keeps it with the very line ends that open the vault.</param>
@@ -109,11 +109,11 @@ public sealed partial class UserServers
             && (await ShownKeyrings.AskAsync(Vault, cancellation).ConfigureAwait(false)).PresentFit(sheet.PrivateKey) == Fit.Opened;
     }
 
-    private CustodianClient SheetCustodians => Custodians ?? throw new ArgumentException("Custodians should be given");
+    internal CustodianClient SheetCustodians => Custodians ?? throw new ArgumentException("Custodians should be given");
 
     private static async Task<UserSheetChange> AtNodesAsync(Task<SheetChange> change) => new(await change.ConfigureAwait(false), null);
 
-    private UserSheetsFlow SheetsOf(SecretBytes root)
+    internal UserSheetsFlow SheetsOf(SecretBytes root)
     {
         ArgumentNullException.ThrowIfNull(root);
         return new UserSheetsFlow(SheetCustodians, Vault, root);

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Reads and writes the vectors of recovery sheets with the independent implementation in custodian_protocol.
 
-Usage: check_sheets.py read VECTOR.json     prints a line for each mismatch, and exits 1 on any
+Usage: check_sheets.py read VECTOR.json     checks sheets or labels, prints each mismatch, and exits 1 on any
        check_sheets.py write VECTOR.json    writes a new sheet, in the same form
 """
 
@@ -69,7 +69,20 @@ def write() -> dict:
     return {"codes": [*map(reading, typed)], "sheet": sheet(code, "set.example", os.urandom(32), os.urandom(16))}
 
 
+def check_labels(report: Report, vector: dict) -> None:
+    place = bytes.fromhex(vector["key"]), bytes.fromhex(vector["record_id"])
+    for case in vector["typed"]:
+        report.equal("typed label", sheets.label_of(case["typed"]), case["label"])
+    for case in vector["salts"]:
+        report.equal("label", sheets.label_in(bytes.fromhex(case["salt"]), *place), case["label"])
+        if case["label"] is not None:
+            report.equal("salt", sheets.salt_with(case["label"], *place).hex(), case["salt"])
+
+
 def check(report: Report, vector: dict) -> None:
+    if "salts" in vector:
+        check_labels(report, vector)
+        return
     for case in vector["codes"]:
         report.equal("code", reading(case["typed"]), case)
     given = vector["sheet"]

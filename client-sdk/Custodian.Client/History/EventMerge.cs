@@ -31,6 +31,11 @@ internal static class EventMerge
                 .OrderByDescending(e => e.Time),
         ];
 
+    /// <summary>Joins entries of one kind about one record. Gives the earliest time and the nodes of each event.</summary>
+    internal static IEnumerable<(DateTimeOffset Time, ImmutableArray<NodeId> Nodes)> Gather(IEnumerable<AuditEntry> alike) =>
+        Join([.. alike.Select(e => new Report(e.Node, UnixTime.FromMs(e.Ms), default, e.Event.Record, null)).OrderBy(r => r.Time)])
+            .Select(reports => (reports[0].Time, reports.Select(r => r.Node).Order().ToImmutableArray()));
+
     private static bool IsAttempt(Report report) => report.Kind is HistoryEventKind.Attempt or HistoryEventKind.Recovered;
 
     /// <summary>

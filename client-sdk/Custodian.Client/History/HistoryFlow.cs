@@ -31,12 +31,16 @@ internal sealed class HistoryFlow(Operation operation)
         return evidence.Read(keys, peers, _outcomes.Snapshot(), needsKeys: false, operation.Core.OwnTries.Knows);
     }
 
-    private async Task ReadAsync(NodeId node, StageProgress progress, CancellationToken cancellation)
+    /// <summary>One node's log, which is not checked yet; null if the node gave none.</summary>
+    internal async Task<(AccountLog? Log, NodeOutcome Outcome)> AskAsync(NodeId node, CancellationToken cancellation)
     {
         Reply<HistoryResponse> first = await operation.HistoryAsync(node, 0, cancellation).ConfigureAwait(false);
         _outcomes.Set(node, first.IsAnswer ? await KeepAsync(node, first.Value, cancellation).ConfigureAwait(false) : first.Outcome);
-        progress.Done(node, _outcomes[node]);
+        return (_logs.GetValueOrDefault(node), _outcomes[node]);
     }
+
+    private async Task ReadAsync(NodeId node, StageProgress progress, CancellationToken cancellation) =>
+        progress.Done(node, (await AskAsync(node, cancellation).ConfigureAwait(false)).Outcome);
 
     [SuppressMessage(
         "Design",

@@ -26,7 +26,8 @@ internal sealed class OwnerFlow(Operation operation)
     internal async Task<SheetOverview> ListAsync(SecretBytes key, CancellationToken cancellation)
     {
         var (view, outcomes) = await AskAsync(cancellation).ConfigureAwait(false);
-        return new SheetOverview(view, view.Summarise(sheet => key.Length == 0 ? null : SheetKeys.IsKeptIn(key.Span, sheet)), outcomes);
+        SheetSummary[] sheets = view.Summarise(sheet => key.Length == 0 ? null : SheetKeys.IsKeptIn(key.Span, sheet));
+        return new SheetOverview(view, [.. sheets.Select(sheet => sheet.WithLabelUnder(key.Span))], outcomes);
     }
 
     internal Task<SheetChange> StopAsync(SheetSummary sheet, CancellationToken cancellation) =>

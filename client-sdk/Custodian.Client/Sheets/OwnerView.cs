@@ -23,6 +23,9 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
             .Cast<int?>()
             .FirstOrDefault();
 
+    /// <summary>The <c>.sheet-N</c> names that some node shows.</summary>
+    internal IEnumerable<SetId> Names => Accounts.Select(account => account.Set).Distinct();
+
     private IEnumerable<NodeId> Nodes => set.Nodes.Select(node => node.Id);
 
     private IEnumerable<SheetAccount> Accounts => Nodes.SelectMany(node => answers.GetValueOrDefault(node)?.Accounts ?? []);
@@ -114,6 +117,7 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
         int gone = all[0].Participants.Count(set.IsGone);
         bool hasLeaver = gone > 0 || set.Nodes.Any(node => node.Retired && inSet.Contains(node.Id));
         int working = live.Count(s => s.State != SheetState.Stopped);
+        int mayGive = working + silent.Length + unknown.Length;
         return new SheetSummary(all[0])
         {
             State = state,
@@ -132,6 +136,8 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
             ShouldBeReplaced = hasLeaver || (!missing.IsEmpty && margin <= 1),
             HoldsKey = holdsKey,
             DeservesPass = holdsKey == true && working >= header?.Threshold && working >= set.Threshold,
+            // One node can show a real sheet with another pass. That is no reason to warn.
+            NeedsPass = holdsKey == true && live.Length >= set.MinThreshold && mayGive >= header?.Threshold,
         };
     }
 }

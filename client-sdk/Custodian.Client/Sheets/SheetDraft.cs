@@ -35,6 +35,9 @@ public sealed class SheetDraft : IAsyncDisposable
     /// <inheritdoc cref="SheetStanding.Wait"/>
     public TimeSpan Wait => _making.Options.ChosenWait;
 
+    /// <summary>The label, as the sheet will keep it; null if it has none. Print it on the page.</summary>
+    public string? SheetLabel => _making.Options.ChosenLabel;
+
     /// <inheritdoc cref="SheetSummary.Record"/>
     public RecordId Record => _making.Record;
 

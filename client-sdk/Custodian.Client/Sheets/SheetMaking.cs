@@ -30,16 +30,20 @@ internal sealed class SheetMaking : IDisposable
         _keys = new SheetKeys(Code, login.Set.Id);
         using SecretBytes scalar = _keys.Pass(key.Key);
         using SigningKey pass = SigningKey.Create(scalar.Span);
+        RecordId record = RecordId.Draw();
+        byte[] salt = options.ChosenLabel is { } label
+            ? SheetLabels.SaltWith(label, key.Key, record)
+            : RandomNumberGenerator.GetBytes(Limits.NewSaltSize);
         _plan = new HeaderFields
         {
             SetId = _calls.Set.Id,
             AccountId = _calls.Account,
-            RecordId = RecordId.Draw(),
+            RecordId = record,
             Generation = view.NextGeneration(_calls.Set.Id),
             Threshold = login.Set.Threshold,
             MaxAttempts = Limits.MaxAttempts,
             Participants = [.. Nodes.Select((node, i) => new HeaderParticipant(node, (byte)(i + 1)))],
-            Kdf = SheetAnswerCheck.Cost.WithSalt(RandomNumberGenerator.GetBytes(Limits.NewSaltSize)),
+            Kdf = SheetAnswerCheck.Cost.WithSalt(salt),
             CreatedUnixMs = 0,
             Sheet = new SheetFields(
                 _keys.Claim.PublicKey.ToArray(),
@@ -132,7 +136,7 @@ internal sealed class SheetMaking : IDisposable
                 null
             )
         );
-        return new OwnerView(_login.Set, answers).Summarise(_ => true).Single();
+        return new OwnerView(_login.Set, answers).Summarise(_ => true).Single().WithLabelUnder(_payload.Secret);
     }
 
     /// <summary>Deletes the sheet wherever it was sent, also where the answer was lost.</summary>

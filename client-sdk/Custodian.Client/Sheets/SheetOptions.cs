@@ -1,6 +1,6 @@
 namespace Custodian.Client;
 
-/// <summary>How a recovery sheet is made. Label and content type are encrypted with the key.</summary>
+/// <summary>How a recovery sheet is made. Label and content type describe the key, and are encrypted with it.</summary>
 public sealed record SheetOptions
 {
     private const int ShortestKey = 32;
@@ -20,6 +20,12 @@ public sealed record SheetOptions
     /// </summary>
     public bool KeyIsRandom { get; init; }
 
+    /// <summary>
+    /// Names the sheet for its owner, such as "For Erik". It must pass <see cref="SheetLabels.TryNormalize"/>. Only the key reads it, and
+    /// nothing changes it later. Default null: none.
+    /// </summary>
+    public string? SheetLabel { get; init; }
+
     /// <inheritdoc cref="EnrollOptions.Label"/>
     public string Label { get; init; } = "";
 
@@ -27,6 +33,8 @@ public sealed record SheetOptions
     public string ContentType { get; init; } = "application/octet-stream";
 
     internal TimeSpan ChosenWait => Wait ?? TimeSpan.FromDays(Kind == SheetKind.Drawer ? 7 : 30);
+
+    internal string? ChosenLabel => SheetLabels.TryNormalize(SheetLabel ?? "", out string? label) && label.Length > 0 ? label : null;
 
     /// <exception cref="ArgumentException">No sheet can have these options, or keep a key of this length.</exception>
     internal void ThrowIfUnfit(int keyLength)
@@ -38,6 +46,8 @@ public sealed record SheetOptions
             : keyLength < ShortestKey ? $"a sheet takes only a key of at least {ShortestKey} bytes, and this one has {keyLength}"
             : !KeyIsRandom ? $"a sheet takes only a key that nobody can guess: set {nameof(KeyIsRandom)} if a program drew it at random"
             : Label is null || ContentType is null ? $"{nameof(Label)} and {nameof(ContentType)} must not be null"
+            : !SheetLabels.TryNormalize(SheetLabel ?? "", out _)
+                ? $"{nameof(SheetLabel)} must have at most {SheetLabels.Longest} bytes in UTF-8, and no control character"
             : null;
         if (why is not null)
         {

@@ -22,6 +22,9 @@ public sealed class SheetSummary
     /// <summary>Open or waiting if one node says so. Stopped only if all its nodes say so, answer without it, or are gone.</summary>
     public SheetState State { get; internal init; }
 
+    /// <summary>Its label, such as "For Erik"; null if it has none, if it is deleted, or if the caller did not give its key.</summary>
+    public string? SheetLabel { get; private set; }
+
     /// <summary>Who it is for; null if it is deleted.</summary>
     public SheetKind? Kind => (SheetKind?)Header?.Sheet!.Kind;
 
@@ -106,9 +109,19 @@ public sealed class SheetSummary
     /// <summary>Whether it holds the key, and so many nodes show it and not as stopped that the vault should have its pass.</summary>
     internal bool DeservesPass { get; init; }
 
+    /// <summary>Whether it may give the key to a holder, who then needs its pass. Too few nodes may show it to add that pass.</summary>
+    internal bool NeedsPass { get; init; }
+
     /// <summary>Whether nobody can open it, even if its gone nodes come back. False if it names an unknown node.</summary>
     internal bool IsRemnant { get; init; }
 
     /// <summary>Whether it keeps this key. Asks no node.</summary>
     internal bool Holds(ReadOnlySpan<byte> key) => SheetKeys.IsKeptIn(key, _shown);
+
+    /// <summary>Sets <see cref="SheetLabel"/>, if the sheet holds this key.</summary>
+    internal SheetSummary WithLabelUnder(ReadOnlySpan<byte> key)
+    {
+        SheetLabel = HoldsKey == true && Header is not null ? SheetLabels.Read(Header.Kdf.Salt.AsSpan(), key, Record) : null;
+        return this;
+    }
 }

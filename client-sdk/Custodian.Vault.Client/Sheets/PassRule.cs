@@ -32,4 +32,8 @@ internal static class PassRule
             [.. seen.Sheets.Where(sheet => sheet.DeservesPass && !passes.Any(listed => listed.Serves(sheet)))],
             [.. passes.Where(listed => seen.VoidsPass(listed.Pass.Set, listed.Pass.Record))]
         );
+
+    /// <summary>The sheets that give the key to their holder, and for which the vault has no pass.</summary>
+    internal static ImmutableArray<SheetSummary> WithoutPass(ImmutableArray<ListedPass> passes, SheetOverview seen) =>
+        [.. seen.Sheets.Where(sheet => sheet.NeedsPass && !passes.Any(listed => listed.Serves(sheet)))];
 }

@@ -44,6 +44,9 @@ public sealed class UserSheetDraft : IAsyncDisposable
     /// <inheritdoc cref="SheetStanding.Wait"/>
     public TimeSpan Wait => _draft.Wait;
 
+    /// <inheritdoc cref="SheetDraft.SheetLabel"/>
+    public string? SheetLabel => _draft.SheetLabel;
+
     /// <summary>How each server told the user when the draft began.</summary>
     public NoticeOverview Notices { get; }
 

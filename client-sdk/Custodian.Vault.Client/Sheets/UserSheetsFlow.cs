@@ -32,7 +32,9 @@ internal sealed class UserSheetsFlow(CustodianClient custodians, VaultOptions? v
     }
 
     /// <summary>If all is in order, this is one call at the vault and one at each node.</summary>
-    internal async Task<TidiedSheets> TidyAsync(CancellationToken cancellation)
+    /// <param name="isWalking">Whether a walk to a new key is unfinished. Then it only reads.</param>
+    /// <param name="cancellation">Cancels.</param>
+    internal async Task<TidiedSheets> TidyAsync(bool isWalking, CancellationToken cancellation)
     {
         ImmutableArray<ListedPass> passes = [];
         VaultException? error = await PassFlow
@@ -41,12 +43,14 @@ internal sealed class UserSheetsFlow(CustodianClient custodians, VaultOptions? v
         SheetOverview seen = await ListAsync(cancellation).ConfigureAwait(false);
         PassPlan plan = vault is null ? new([], []) : PassRule.Decide(passes, seen);
         SheetSummary? remnant = seen.Sheets.FirstOrDefault(sheet => sheet is { IsRemnant: true, HoldsKey: true });
-        if (error is not null || (plan.IsEmpty && remnant is null))
+        bool hasReadPasses = vault is not null && error is null;
+        TidiedSheets tidied = new(seen) { VaultError = error, WithoutPass = hasReadPasses ? PassRule.WithoutPass(passes, seen) : [] };
+        bool isInOrder = plan.IsEmpty && remnant is null && tidied.WithoutPass.IsEmpty;
+        if (error is not null || isWalking || isInOrder)
         {
-            return new TidiedSheets(seen) { VaultError = error };
+            return tidied;
         }
 
-        TidiedSheets tidied = new(seen);
         bool isCalm = false;
         tidied.VaultError = await PassFlow
             .TryAsync(async () => isCalm = await MendPassesAsync(plan, tidied, cancellation).ConfigureAwait(false), cancellation)
@@ -70,7 +74,7 @@ internal sealed class UserSheetsFlow(CustodianClient custodians, VaultOptions? v
     internal async Task<UserSheetChange> ResumeAsync(SheetSummary sheet, CancellationToken cancellation)
     {
         SheetChange change = await custodians.ResumeSheetAsync(sheet, cancellation).ConfigureAwait(false);
-        return new(change, vault is null ? null : (await TidyAsync(cancellation).ConfigureAwait(false)).VaultError);
+        return new(change, vault is null ? null : (await TidyAsync(isWalking: false, cancellation).ConfigureAwait(false)).VaultError);
     }
 
     internal async Task<UserSheetChange> DeleteAsync(SheetSummary sheet, CancellationToken cancellation) =>
@@ -112,9 +116,16 @@ internal sealed class UserSheetsFlow(CustodianClient custodians, VaultOptions? v
     private async Task<bool> MendPassesAsync(PassPlan plan, TidiedSheets tidied, CancellationToken cancellation)
     {
         using VaultSession? session = await _passes.OpenSessionAsync(cancellation).ConfigureAwait(false);
-        if (session is null or { IsReadOnly: true })
+        if (session is null)
         {
-            return session is null;
+            // The user has no account there, so a holder would have nothing to read.
+            tidied.WithoutPass = [];
+            return true;
+        }
+
+        if (session.IsReadOnly)
+        {
+            return false;
         }
 
         // Removals come first: they make room, and work on a full disk.
@@ -124,6 +135,7 @@ internal sealed class UserSheetsFlow(CustodianClient custodians, VaultOptions? v
         {
             await Passes.AddAsync(session, sheet, cancellation).ConfigureAwait(false);
             tidied.AddedPasses++;
+            tidied.WithoutPass = tidied.WithoutPass.Remove(sheet);
         }
 
         return true;

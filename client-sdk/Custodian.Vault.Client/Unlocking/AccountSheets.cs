@@ -12,8 +12,12 @@ public sealed class AccountSheets
     private UserServers Servers => _account.Device.ServersAt(0, withService: _account.Level == RootHolder.Service);
 
     /// <summary>Lists them. It also repairs the passes, and deletes what is left of sheets that were never finished.</summary>
-    public Task<SheetOverview> ListAsync(CancellationToken cancellation = default) =>
+    public Task<TidiedSheets> ListAsync(CancellationToken cancellation = default) =>
         _account.Turns.TakeAsync(() => TidyAsync(cancellation), cancellation);
+
+    /// <inheritdoc cref="CustodianClient.SheetHistoryAsync"/>
+    public Task<SheetHistory> HistoryAsync(CancellationToken cancellation = default) =>
+        _account.Turns.TakeAsync(() => Servers.SheetCustodians.SheetHistoryAsync(cancellation), cancellation);
 
     /// <inheritdoc cref="UserServers.BeginSheetAsync" path="/*[not(@name='root')]"/>
     public Task<UserSheetDraft> BeginAsync(
@@ -39,8 +43,15 @@ public sealed class AccountSheets
     public Task<UserSheetChange> DeleteAsync(SheetSummary sheet, CancellationToken cancellation = default) =>
         _account.Turns.TakeAsync(() => Servers.DeleteSheetAsync(sheet, _account.Key, cancellation), cancellation);
 
-    internal async Task<SheetOverview> TidyAsync(CancellationToken cancellation) =>
-        _account.VaultError is not null || await _account.FindTheftAsync(cancellation).ConfigureAwait(false)
-            ? await Servers.SheetsAsync(_account.Key, cancellation).ConfigureAwait(false)
-            : (await Servers.TidySheetsAsync(_account.Key, cancellation).ConfigureAwait(false)).Overview;
+    internal async Task<TidiedSheets> TidyAsync(CancellationToken cancellation)
+    {
+        if (_account.VaultError is { } closed)
+        {
+            SheetOverview seen = await Servers.SheetsAsync(_account.Key, cancellation).ConfigureAwait(false);
+            return new(seen) { VaultError = closed as VaultException ?? new(VaultFailure.Refused, closed.Message, closed) };
+        }
+
+        bool isWalking = await _account.FindTheftAsync(cancellation).ConfigureAwait(false);
+        return await Servers.SheetsOf(_account.Key).TidyAsync(isWalking, cancellation).ConfigureAwait(false);
+    }
 }

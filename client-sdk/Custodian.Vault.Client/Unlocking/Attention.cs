@@ -44,6 +44,9 @@ public enum AttentionKind
     /// <summary>These nodes lack the key, or have left. The account could not renew by itself: ask for the secret once.</summary>
     RenewalDue,
 
+    /// <summary>The sheet gives the key, but opens no vault: the vault lacks its pass. If there is an error, it says why.</summary>
+    SheetWithoutPass,
+
     /// <summary>The sheet has lost custodians.</summary>
     SheetWorn,
 

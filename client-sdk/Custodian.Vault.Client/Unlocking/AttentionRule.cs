@@ -32,6 +32,10 @@ internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool Is
 
     internal IReadOnlyList<SheetSummary> Sheets { get; init; } = [];
 
+    internal IReadOnlyList<SheetSummary> WithoutPass { get; init; } = [];
+
+    internal VaultException? PassError { get; init; }
+
     internal IReadOnlyList<NodeId>? WithoutAddress { get; init; }
 
     internal VaultFindings Vault { get; init; }
@@ -51,11 +55,15 @@ internal static class AttentionRule
         Attention? walk = OfWalk(found);
         bool isVaultSilent = found.RefreshError is { } failure && StepForVault(failure, found.MayBeginVault) == NextStep.OpenVault;
         Exception? error = found.VaultError ?? (isVaultSilent ? null : found.RefreshError);
+        bool arePassesUnchecked = error is null && found is { PassError: not null, WithoutPass: [] };
+        bool isUnchecked = isVaultSilent || arePassesUnchecked || found.CouldHideClaim || found.Custody?.Doubt is not null;
         Attention?[] all =
         [
             walk,
             found.Custody is { } kept ? OfCustody(found, kept, isWalking: walk is not null) : null,
             .. found.Sheets.SelectMany(OfSheet),
+            // A vault that does not open has its own entry, and that step comes first.
+            .. (error is null ? found.WithoutPass : []).Select(sheet => OfMissingPass(sheet, found.PassError)),
             found.WithoutAddress is { } nodes ? new(AddressesMissing, NextStep.ConfirmAddresses, Nodes: nodes) : null,
             found.ForeignAttempts > 0 ? new(UnknownAttempts, NextStep.CheckHistory, Count: found.ForeignAttempts) : null,
             found.Faulty.Count > 0 ? new(FaultyNodes, NextStep.TellOperator, Nodes: found.Faulty) : null,
@@ -65,7 +73,7 @@ internal static class AttentionRule
             found.Vault.IsPaused && walk is null
                 ? new(SharingPaused, NextStep.CheckShares)
                 : null,
-            isVaultSilent || found.CouldHideClaim || found.Custody?.Doubt is not null ? new(Unchecked, NextStep.AskAgain) : null,
+            isUnchecked ? new(Unchecked, NextStep.AskAgain) : null,
         ];
         return [.. all.OfType<Attention>().OrderBy(entry => entry.Kind)];
     }
@@ -109,6 +117,9 @@ internal static class AttentionRule
                 ? new(SheetWorn, NextStep.ReplaceSheet, sheet)
                 : null,
         ];
+
+    private static Attention OfMissingPass(SheetSummary sheet, VaultException? error) =>
+        new(SheetWithoutPass, error?.Cause == VaultCause.TooOldForSheets ? NextStep.TellOperator : NextStep.AskAgain, sheet, Error: error);
 
     private static NextStep StepForVault(Exception error, bool mayBeginVault) =>
         error switch

@@ -91,11 +91,31 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
         await other.DoAsync("", "vault", "setup", other.VaultFile);
 
         AssertSays(ExitCode.Done, "may not open your vault yet", await other.ScriptAsync("", "sheet", "resume", "1"));
+        Device.Vault.Script.LacksPasses = true;
+        var listed = await Device.ScriptAsync("", "sheet", "list");
+        AssertSays(ExitCode.Done, "your recovery sheet 1 would give your key, but not open your vault: the vault is too old", listed);
+        AssertSays(ExitCode.Done, "hint: ask your vault's operator", listed);
+        Device.Vault.Script.LacksPasses = false;
         await WaitOutAsync(page, days: 1);
         AssertSays(ExitCode.Done, "does not open with this sheet", await HolderAsync(page, "claim", Recovered));
         AssertSays(ExitCode.Done, "somebody opened your recovery sheet 1", await other.ScriptAsync("secret\n", "check"));
 
         AssertSays(ExitCode.Done, "all that is in the vault is in", await HolderAsync(page, "claim", Recovered));
+    }
+
+    [Fact]
+    [Trait("Effort", "All")]
+    public async Task Check_ThePassCannotBeAdded_WarnsAndSucceeds()
+    {
+        await BeginAsync();
+        await MakeAsync();
+        await Device.DoAsync("", "sheet", "stop", "1");
+        Device.Vault.Script.LacksPasses = true;
+        await Device.DoAsync("", "sheet", "resume", "1");
+
+        AssertSays(ExitCode.Done, "sheet 1 would give your key, but not open your vault", await Device.ScriptAsync("secret\n", "check"));
+        Device.Vault.Script.Accepts = _ => false;
+        AssertSays(ExitCode.Done, "your vault may not know which sheets can read it", await Device.ScriptAsync("secret\n", "check"));
     }
 
     [Fact]

@@ -15,4 +15,8 @@ public sealed class PythonTests
     [PythonFact]
     public void SheetVectors_ByPython_AreTheSame() =>
         PythonScript.Run("check_sheets.py", "read", Path.Combine(AppContext.BaseDirectory, "vectors", "sheets-v1.json"));
+
+    [PythonFact]
+    public void SheetLabels_ByPython_AreTheSame() =>
+        PythonScript.Run("check_sheets.py", "read", Path.Combine(AppContext.BaseDirectory, "vectors", "sheet-labels-v1.json"));
 }

@@ -32,6 +32,23 @@ public sealed class SheetMakingTests
         });
     }
 
+    [Theory]
+    [InlineData(" Für\tErik ", "Für Erik")]
+    [InlineData(" ", null)]
+    public async Task Finish_WithALabel_ShowsItOnlyWithTheKey(string typed, string? label)
+    {
+        await using ScriptedSet set = await ThreeNodesAsync();
+        CustodianClient owner = set.NewClient();
+        await using SheetDraft draft = await owner.BeginSheetAsync(ScriptedSet.Key, Options() with { SheetLabel = typed });
+
+        SheetSummary made = await draft.FinishAsync();
+
+        Assert.Equal((label, label, label), (draft.SheetLabel, made.SheetLabel, (await owner.OnlySheetAsync()).SheetLabel));
+        Assert.Equal(label is null ? 16 : 64, made.Header!.Kdf.Salt.Length);
+        Assert.Null((await owner.SheetsAsync()).Sheets[0].SheetLabel);
+        Assert.Null((await owner.SheetsAsync(OtherKey)).Sheets[0].SheetLabel);
+    }
+
     [Fact]
     public async Task Begin_KeyThatMayBeGuessedOrBadOptions_IsRefusedAndSaysWhy()
     {
@@ -43,6 +60,7 @@ public sealed class SheetMakingTests
         Assert.Contains("KeyIsRandom", await WhyAsync(Options() with { KeyIsRandom = false }), StringComparison.Ordinal);
         Assert.Contains("at least 32 bytes", await WhyAsync(Options(), size: 31), StringComparison.Ordinal);
         Assert.Contains("Kind", await WhyAsync(Options(0)), StringComparison.Ordinal);
+        Assert.Contains("SheetLabel", await WhyAsync(Options() with { SheetLabel = new string('x', 49) }), StringComparison.Ordinal);
         foreach (double seconds in new[] { 0, -1, 86_400.5, (90 * 86_400) + 1 })
         {
             Assert.Contains("Wait", await WhyAsync(Options() with { Wait = TimeSpan.FromSeconds(seconds) }), StringComparison.Ordinal);

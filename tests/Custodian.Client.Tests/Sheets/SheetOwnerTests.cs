@@ -1,3 +1,5 @@
+using Custodian.Client.Tests.Log;
+using Custodian.Protocol.Log;
 using Google.Protobuf;
 using static Custodian.Client.Tests.Sheets.SheetSteps;
 using Wire = Custodian.Protocol.Wire;
@@ -214,6 +216,35 @@ public sealed class SheetOwnerTests
         }
 
         Assert.True(set[0].Script.Count("Sheets") > 10);
+    }
+
+    [Fact]
+    public async Task SheetHistory_OneNodeHidesTheSheetsAndOneLiesOnce_ShowsTheFirstsEventsAndNoneOfTheLiars()
+    {
+        await using ScriptedSet set = await ThreeNodesAsync();
+        await set.NewClient().MakeAsync();
+        await set.NewClient().MakeAsync();
+        using SigningNode hiding = new(set[0].Id.Value);
+        using SigningNode liar = new(set[1].Id.Value);
+        hiding.Add(AuditKind.SheetClaimed);
+        hiding.Add(AuditKind.SheetWarned);
+        liar.Add(AuditKind.SheetStopped);
+        AccountId AccountOf(Wire.HistoryRequest asked) => AccountId.Derive(SetId.Parse(asked.SetId), TestTokens.Issuer, set.Subject);
+        set[0].Script.Sheets = answer => answer.Accounts.Clear();
+        set[0].Script.History = asked => hiding.Answer(AccountOf(asked));
+        set[1].Script.History = asked => (asked.SetId.EndsWith('1') ? hiding : liar).Answer(AccountOf(asked));
+        set.Break("Sheets", 2);
+        CustodianClient owner = set.NewClient(o => o.LogKeys = CustodianLogKeys.Parse(SigningNode.KeysOf(hiding, liar)));
+
+        SheetHistory history = await owner.SheetHistoryAsync();
+
+        Assert.Equal(
+            ["1 Claimed node-1", "2 Claimed node-1"],
+            history.Events.Select(e => $"{e.Number} {e.Kind} {e.Nodes.Single()}").Order()
+        );
+        Assert.Equal((set[0].Id, NodeCondition.Faulty), (Assert.Single(history.SignedBy), history.Nodes[set[1].Id].Condition));
+        Assert.NotEqual(NodeCondition.Answered, history.Nodes[set[2].Id].Condition);
+        Assert.Equal(0, set[2].Script.Count("History"));
     }
 
     private static Wire.SheetsResponse? TryParse(byte[] bytes)

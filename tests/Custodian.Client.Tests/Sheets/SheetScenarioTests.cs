@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Custodian.Client.Sheets;
+using Custodian.Vault.Protocol;
+using Custodian.Vault.Sheets;
 using Google.Protobuf;
 using Wire = Custodian.Protocol.Wire;
 
@@ -30,6 +32,19 @@ public sealed class SheetScenarioTests
             Assert.Equal((int?)expect["free_number"], view.FreeNumber);
             Assert.Equal((bool)expect["voids_pass"]!, view.VoidsPass(Headers["S"].SetId, Headers["S"].RecordId));
             Assert.False(view.VoidsPass(SetId.Parse("other-set.sheet-1"), Headers["S"].RecordId));
+        });
+
+    [Fact]
+    public void WithoutPass_EachScenario_NamesWhatItExpects() => Assert.All(File["without_pass"]!.AsArray(), scenario =>
+        {
+            CustodianSet set = SetOf(scenario!);
+            OwnerView view = new(set, Answering(scenario!).ToDictionary(n => n.Node, n => OwnersAnswer(set, n.Node, n.Reports)));
+            SheetOverview seen = new(view, view.Summarise(sheet => SheetKeys.IsKeptIn(KeyOf("own"), sheet)), CustodyException.NoNodes);
+            IEnumerable<Header> Named(string member) => scenario![member]!.AsArray().Select(name => Headers[(string)name!]);
+
+            var lacking = PassRule.WithoutPass([.. Named("passes").Select(PassOf)], seen);
+
+            Assert.Equal(Named("expect").Select(header => header.RecordId), lacking.Select(sheet => sheet.Record));
         });
 
     [Theory]
@@ -86,6 +101,9 @@ public sealed class SheetScenarioTests
             AccountId? login = (string?)scenario!["login"] is { } user ? AccountOf(set.Id, user) : null;
             Assert.Equal(scenario["expect"]!.ToJsonString(), Standing(new HolderView(set, answers, [], login)).ToJsonString());
         });
+
+    private static ListedPass PassOf(Header sheet) =>
+        new(default, new SheetPass(default!, default, sheet.SetId, sheet.RecordId, sheet.Sheet!.PassPublicKey, 0));
 
     private static JsonObject Standing(HolderView view)
     {

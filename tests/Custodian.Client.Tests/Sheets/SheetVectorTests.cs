@@ -3,11 +3,12 @@ using Custodian.Client.Sheets;
 
 namespace Custodian.Client.Tests.Sheets;
 
-/// <summary>The vectors of sheets-v1.json. Python code that was written from the specification has made them.</summary>
+/// <summary>The vectors of sheets-v1.json and sheet-labels-v1.json. Python code from the specification gives the same.</summary>
 public sealed class SheetVectorTests
 {
     private static readonly string VectorFile = Path.Combine(AppContext.BaseDirectory, "vectors", "sheets-v1.json");
     private static readonly JsonNode Vectors = JsonNode.Parse(File.ReadAllText(VectorFile))!;
+    private static readonly JsonNode Labels = JsonNode.Parse(Repository.Read("tests/Custodian.Client.Tests/vectors/sheet-labels-v1.json"))!;
 
     [Fact]
     public void TryParse_EachTypedCode_GivesThePublishedCodeOrFault() => Assert.All(Vectors["codes"]!.AsArray(), typed =>
@@ -33,6 +34,28 @@ public sealed class SheetVectorTests
         Assert.Equal(Bytes("pass_private_key"), pass.Span.ToArray());
         Assert.Equal(Bytes("recovery_key"), recoveryKey.Span.ToArray());
     }
+
+    [Fact]
+    public void TryNormalize_EachTypedLabel_GivesThePublishedOneOrRefuses()
+    {
+        Assert.All(Labels["typed"]!.AsArray(), typed =>
+        {
+            bool fits = SheetLabels.TryNormalize((string)typed!["typed"]!, out string? label);
+            Assert.Equal((typed["label"] is not null, (string?)typed["label"]), (fits, label));
+        });
+        Assert.False(SheetLabels.TryNormalize("a\ud800", out _));
+    }
+
+    [Fact]
+    public void ReadLabel_EachPublishedSalt_GivesThePublishedLabelOrNone() => Assert.All(Labels["salts"]!.AsArray(), published =>
+        {
+            (byte[] key, byte[] salt) = (Convert.FromHexString((string)Labels["key"]!), Convert.FromHexString((string)published!["salt"]!));
+            RecordId record = RecordId.Read(Convert.FromHexString((string)Labels["record_id"]!));
+            string? label = (string?)published["label"];
+
+            Assert.Equal(label, SheetLabels.Read(salt, key, record));
+            Assert.Equal(salt, label is null ? salt : SheetLabels.SaltWith(label, key, record));
+        });
 
     private static string Text(string name) => (string)Vectors["sheet"]![name]!;
 

@@ -139,7 +139,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             "deleteEverything" => (await _unlocked.DeleteEverythingAsync()).Left,
             "makeSheet" => await NothingAsync(MakeSheetAsync(Enum.Parse<SheetKind>((string)step["kind"]!, ignoreCase: true))),
             "claimSheet" => await NothingAsync(ClaimSheetAsync()),
-            "stopSheet" => await NothingAsync(_unlocked.Sheets.StopAsync((await _unlocked.Sheets.ListAsync()).Sheets[0])),
+            "stopSheet" => await NothingAsync(_unlocked.Sheets.StopAsync((await _unlocked.Sheets.ListAsync()).Overview.Sheets[0])),
             "loseVault" => await NothingAsync(LoseVaultAsync()),
             "askForReset" => await NothingAsync(VaultClient.ResetAsync(vault.OptionsFor(_user))),
             _ => Arrange(step),

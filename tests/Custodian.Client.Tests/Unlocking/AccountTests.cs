@@ -200,6 +200,27 @@ public sealed class AccountTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Attention_VaultTakesNoPass_NamesTheSheetUntilItDoes()
+    {
+        await using UnlockedAccount created = await _account.CreateAsync(Secret);
+        UserServers atNodes = new() { Custodians = created.Servers.Custodians };
+        await using UserSheetDraft draft = await atNodes.BeginSheetAsync(
+            created.Key,
+            new() { Kind = SheetKind.Trusted, SheetLabel = "Erik" }
+        );
+        await draft.FinishAsync(draft.Code.ToGroups().AsSpan()[^4..]);
+        _vault.Script.LacksPasses = true;
+
+        Attention entry = Assert.Single(await created.AttentionAsync());
+
+        Assert.Equal((AttentionKind.SheetWithoutPass, NextStep.TellOperator, "Erik"), (entry.Kind, entry.Next, entry.Sheet!.SheetLabel));
+        Assert.Equal(VaultCause.TooOldForSheets, Assert.IsType<VaultException>(entry.Error).Cause);
+        Assert.Single((await created.Sheets.ListAsync()).WithoutPass);
+        _vault.Script.LacksPasses = false;
+        Assert.Empty(await created.AttentionAsync());
+    }
+
+    [Fact]
     public async Task Notices_UserKeepsTheirOwnKey_ReachCustodiansOnlyWithASheet()
     {
         using SecretBytes file = VaultRoots.Make(RootHolder.Own);

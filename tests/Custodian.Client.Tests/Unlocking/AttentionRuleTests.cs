@@ -76,6 +76,17 @@ public sealed class AttentionRuleTests
         AssertList(s_calm with { Sheets = [sheet] }, expected);
     }
 
+    [Fact]
+    public void List_TidyingHasFailed_SaysSoUnlessTheVaultIsClosed()
+    {
+        AccountFindings failed = s_calm with { PassError = new(VaultFailure.Refused, "refused") };
+        AccountFindings lacking = failed with { WithoutPass = [new(new ShownSheet(s_nodes[0], default, default, null, new()))] };
+
+        AssertList(failed, "Unchecked AskAgain");
+        AssertList(lacking, "SheetWithoutPass AskAgain");
+        AssertList(lacking with { RefreshError = new VaultException(VaultFailure.Replaced, "replaced") }, "VaultClosed UndoReset");
+    }
+
     [Theory]
     [InlineData(VaultFailure.Replaced, true, NextStep.UndoReset)]
     [InlineData(VaultFailure.WrongRoot, true, NextStep.UnlockAgain)]

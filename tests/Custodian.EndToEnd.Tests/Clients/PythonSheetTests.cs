@@ -19,6 +19,7 @@ public sealed class PythonSheetTests
             Kind = SheetKind.Trusted,
             Wait = TimeSpan.FromSeconds(2),
             KeyIsRandom = true,
+            SheetLabel = "For Erik",
         };
         await using SheetDraft draft = await owner.BeginSheetAsync(key, options);
         string code = draft.Code.ToGroups();

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Custodian.Client;
 
 namespace Custodian.EndToEnd.Tests.Clients;
 
@@ -49,6 +50,7 @@ public sealed partial class SheetStoryTests
         Expect.Says("claimed your recovery sheet 2", Expect.ExitCode(10, await family.RunAsync("new", null, "status", "--check")));
         await family.AnnaAsync("new", null, "sheet", "stop", "2");
         Expect.ExitCode(8, await family.HolderAsync(found, "stolen"));
+        await ListASheetOfAnotherAppAsync(realm, family);
 
         // Her brother has no login, and two custodians are down.
         await Task.WhenAll(realm.Nodes[1].StopAsync(), realm.Nodes[3].StopAsync());
@@ -65,6 +67,8 @@ public sealed partial class SheetStoryTests
             )
         );
 
+        await AssertHistoryAsync(realm);
+
         family.Program = Environment.GetEnvironmentVariable("TESTS_RELEASED_CUSTODY") ?? Programs.Custody;
         string[] open = ["--vault", family["vault.json"], "--root", family["key.pem"]];
         foreach (string device in new[] { "laptop", "empty" })
@@ -75,6 +79,53 @@ public sealed partial class SheetStoryTests
                 await family.AnnaAsync(device, null, ["vault", "history", "--keys", vault.KeysFile, .. open])
             );
         }
+    }
+
+    /// <summary>The sheet has a label, and a key that does not open the vault. So it gets no pass.</summary>
+    private static async Task ListASheetOfAnotherAppAsync(Realm realm, Family family)
+    {
+        byte[] key = System.Security.Cryptography.RandomNumberGenerator.GetBytes(32);
+        await File.WriteAllBytesAsync(family["other.key"], key);
+        await using CustodianClient app = realm.Client("anna");
+        SheetOptions options = new()
+        {
+            Kind = SheetKind.Trusted,
+            KeyIsRandom = true,
+            SheetLabel = "For\u200F Erik",
+        };
+        await using SheetDraft draft = await app.BeginSheetAsync(key, options);
+        SheetSummary sheet = await draft.FinishAsync(draft.Code.ToGroups().AsSpan()[^4..]);
+        string[] list = ["sheet", "list", "--key", family["other.key"]];
+
+        ProcessOutcome shown = await family.AnnaAsync("laptop", null, list);
+        JsonNode listed = JsonNode.Parse((await family.AnnaAsync("laptop", null, [.. list, "--json"])).Output)!;
+
+        Expect.Says("   label: For\uFFFD Erik\n", shown);
+        Expect.Says("your recovery sheet 4 would give your key, but not open your vault", shown);
+        Assert.Equal([null, null, null, options.SheetLabel], listed["sheets"]!.AsArray().Select(one => (string?)one!["label"]));
+        Assert.True((await app.StopSheetAsync(sheet)).IsComplete);
+        Assert.True((await app.ResumeSheetAsync(sheet)).IsComplete);
+        Assert.True((await app.DeleteSheetAsync(sheet, key)).IsComplete);
+    }
+
+    private static async Task AssertHistoryAsync(Realm realm)
+    {
+        var keys = CustodianLogKeys.Parse(Expect.Success(await realm.Nodes[0].RunAsync("log", "keys", "--json")).Output);
+        await using CustodianClient app = realm.Client("anna", options => (options.LogKeys, options.MaxRetries) = (keys, 0));
+        SheetHistory history = null!;
+
+        // A node shows an event when it has signed its next checkpoint.
+        await Eventually.HoldsAsync(async () =>
+            (history = await app.SheetHistoryAsync()).Events is [{ Kind: SheetEventKind.OpenedByHolder, Nodes.Length: 3 }, ..]
+            && history.Nodes.Values.Count(node => node.Condition == NodeCondition.Answered) == 3
+        );
+
+        Assert.Equal(
+            "1 Made, 2 Made, 3 Made, 1 OpenedByLogin, 2 Claimed, 2 Stopped, "
+                + "4 Made, 4 Stopped, 4 Resumed, 4 Deleted, 3 Claimed, 3 OpenedByHolder",
+            string.Join(", ", history.Events.Reverse().Select(e => $"{e.Number} {e.Kind}"))
+        );
+        Assert.Equal(keys.Nodes.Single(), Assert.Single(history.SignedBy));
     }
 
     private static bool IsOfClaim(ReceivedMail mail) =>

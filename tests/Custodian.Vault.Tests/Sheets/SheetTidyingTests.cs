@@ -26,6 +26,34 @@ public sealed class SheetTidyingTests : SheetOwnerTests
     }
 
     [Fact]
+    public async Task Tidy_ThatCannotAddAPass_NamesTheSheetIfItHasReadThePasses()
+    {
+        await MakeAsync();
+        await MakeAtNodesAsync();
+
+        TidiedSheets walking = await _servers.SheetsOf(_root).TidyAsync(isWalking: true, CancellationToken.None);
+        Vault.Script.LacksPasses = true;
+        TidiedSheets tooOld = await _servers.TidySheetsAsync(_root);
+        Vault.Script.Accepts = _ => false;
+        TidiedSheets unread = await _servers.TidySheetsAsync(_root);
+
+        Assert.True(walking is { WithoutPass: [{ Number: 2 }], VaultError: null });
+        Assert.True(tooOld is { WithoutPass: [{ Number: 2 }], VaultError.Cause: VaultCause.TooOldForSheets });
+        Assert.True(unread is { WithoutPass: [], VaultError.Cause: VaultCause.TokenRejected });
+    }
+
+    [Fact]
+    public async Task Tidy_ForAUserWithoutAVault_NamesNoSheet()
+    {
+        await using CustodianClient custodians = _nodes.NewClient("bert");
+        UserServers withoutAccount = new() { Custodians = custodians, Vault = Vault.OptionsFor("bert") };
+        await MakeAsync(servers: withoutAccount);
+
+        Assert.True(await withoutAccount.TidySheetsAsync(_root) is { WithoutPass: [], VaultError: null, Overview.Sheets: [_] });
+        Assert.Empty((await new UserServers { Custodians = custodians }.TidySheetsAsync(_root)).WithoutPass);
+    }
+
+    [Fact]
     public async Task Tidy_WithoutTheWordOfAThreshold_ChangesNoPass()
     {
         await _servers.StopSheetAsync((await MakeAsync()).Sheet);
@@ -46,7 +74,7 @@ public sealed class SheetTidyingTests : SheetOwnerTests
         string[] before = [.. Slots.Passes];
         await _anna.ChangeRootAsync(People.RootOf("next"));
 
-        Assert.Equal((0, 0), await TidyAsync());
+        Assert.Equal((0, 0), await TidyAsync(withoutPass: 2));
 
         Assert.Equal(before, Slots.Passes);
     }
@@ -169,10 +197,11 @@ public sealed class SheetTidyingTests : SheetOwnerTests
         Assert.Empty((await _servers.SheetsAsync()).Sheets);
     }
 
-    private async Task<(int Added, int Removed)> TidyAsync()
+    private async Task<(int Added, int Removed)> TidyAsync(params int[] withoutPass)
     {
         TidiedSheets tidied = await _servers.TidySheetsAsync(_root);
         Assert.Null(tidied.VaultError);
+        Assert.Equal(withoutPass, tidied.WithoutPass.Select(sheet => sheet.Number));
         return (tidied.AddedPasses, tidied.RemovedPasses);
     }
 }

@@ -1,6 +1,7 @@
-"""Recovery sheets for whoever has a code: docs/spec/sheets.md, sections 1, 2, 4 and 7."""
+"""Recovery sheets for whoever has a code: docs/spec/sheets.md, sections 1 to 4 and 7."""
 
 import base64
+import hmac
 import json
 import re
 import time
@@ -21,6 +22,8 @@ ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 _DROPPED = re.compile(r"[\s\u200b-\u200f\u00ad\ufeff\-\u2010-\u2015\u2212]")
 _LABEL = re.compile(r"\A[^:]*:(?=[^:]*\Z)")
 _PUNCTUATION = re.compile(r"[.,;:!\"'`()\[\]<>*_\u2018-\u201f\u00ab\u00bb\u3002]")
+_WHITE_SPACE = re.compile(r"[\t-\r \x85\xa0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]")
+_NOT_IN_LABEL = re.compile(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff\u202a-\u202e\u2066-\u2069]")
 _READ_AS = str.maketrans("abcdefghijklmnopqrstuvwxyzOIL", "ABCDEFGH1JK1MN0PQRSTUVWXYZ011")
 
 
@@ -64,6 +67,36 @@ def _b64(data: bytes) -> str:
 def recovery_key(key: bytes, record_id: bytes) -> bytes:
     """RK, section 2."""
     return hkdf(record_id, key, b"custodian/v1 sheet recovery key", 32)
+
+
+def label_of(typed: str) -> str | None:
+    """The label of section 3; None if a client refuses the text."""
+    label = " ".join(filter(None, _WHITE_SPACE.split(typed)))
+    return None if _NOT_IN_LABEL.search(label) or len(label.encode()) > 48 else label
+
+
+def _label_keys(key: bytes, record_id: bytes) -> tuple[bytes, bytes]:
+    keys = hkdf(record_id, key, b"custodian/v1 sheet label", 48 + 32)
+    return keys[:48], keys[48:]
+
+
+def salt_with(label: str, key: bytes, record_id: bytes) -> bytes:
+    """kdf.salt of a sheet with a label, section 3."""
+    stream, mac_key = _label_keys(key, record_id)
+    encrypted = bytes(a ^ b for a, b in zip(stream, label.encode().ljust(48, b"\0")))
+    return encrypted + hmac.digest(mac_key, encrypted, "sha256")[:16]
+
+
+def label_in(salt: bytes, key: bytes, record_id: bytes) -> str | None:
+    """The label that a reader shows, section 3."""
+    stream, mac_key = _label_keys(key, record_id)
+    if not hmac.compare_digest(salt[48:], hmac.digest(mac_key, salt[:48], "sha256")[:16]):
+        return None
+    try:
+        text = bytes(a ^ b for a, b in zip(stream, salt)).rstrip(b"\0").decode()
+    except UnicodeDecodeError:
+        return None
+    return text if text and label_of(text) == text else None
 
 
 class SheetKeys:

@@ -41,7 +41,7 @@ internal static class SheetListCommand
                     call.Reporter.Warn($"{NodeReport.Join(overview.Silent)} did not answer", "a claim there is not shown");
                 }
 
-                SheetTidying.WarnOfVault(call.Reporter, SheetReport.Live(overview).Length > 0 ? tidied?.VaultError : null);
+                SheetTidying.WarnOfPasses(call.Reporter, tidied);
                 call.Reporter.Result(
                     new JsonObject { ["sheets"] = SheetReport.ToJson(overview.Sheets), ["silent"] = RecordReport.Names(overview.Silent) },
                     overview.Sheets.Count == 0

@@ -32,6 +32,7 @@ internal static class SheetReport
         new()
         {
             ["number"] = sheet.Number,
+            ["label"] = sheet.SheetLabel,
             ["state"] = NodeReport.Name(sheet.State),
             ["kind"] = sheet.Kind is { } kind ? NodeReport.Name(kind) : null,
             ["wait_seconds"] = (long?)sheet.Wait?.TotalSeconds,
@@ -67,6 +68,7 @@ internal static class SheetReport
         NodeId[] stopped = [.. sheet.AtNodes.Where(at => at.Value == SheetState.Stopped).Select(at => at.Key)];
         string?[] remarks =
         [
+            sheet.SheetLabel is { } label ? $"label: {Wording.Line(label)}" : null,
             sheet.OpenedByHolder is { } held ? $"opened without your login on {Wording.Time(held)}" : null,
             sheet.OpenedByLogin is { } own ? $"opened with your login on {Wording.Time(own)}" : null,
             sheet.HoldsKey == false ? "it holds another key, and may be the only way to a former vault" : null,

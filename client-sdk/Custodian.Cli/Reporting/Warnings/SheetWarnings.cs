@@ -46,6 +46,20 @@ internal static class SheetWarnings
         return true;
     }
 
+    /// <summary>Warns of sheets whose holder would wait, and then get no vault.</summary>
+    internal static void OfMissingPasses(Reporter reporter, IEnumerable<SheetSummary> sheets, VaultException? error) =>
+        reporter.Warn(
+            $"your {SheetReport.Names(sheets)} would give your key, but not open your vault"
+                + (error is null ? "" : $": {Wording.Of(error)}"),
+            error switch
+            {
+                { Cause: VaultCause.TooOldForSheets } => "ask your vault's operator for the upgrade; then run custody sheet list",
+                { Failure: VaultFailure.WrongRoot } => "make a new sheet with your vault's key: custody sheet make sheet.html --key FILE",
+                null => "finish any change of your key, and run custody sheet list when all custodians answer",
+                _ => "run custody sheet list again later",
+            }
+        );
+
     /// <summary>Says which sheets were deleted with their key, and warns of those that are left.</summary>
     internal static void OfRemoval(Reporter reporter, SheetRemoval? removal)
     {

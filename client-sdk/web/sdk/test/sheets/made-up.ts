@@ -36,7 +36,7 @@ export function headerOf({ number, record, threshold, participants, kind, key, c
     kdf: { ...CHEAPEST, salt: commitment, memoryKib: memory_kib },
     sheet: {
       claimPublicKey: claimKeyOf(code),
-      passPublicKey: confirm.publicKey,
+      passPublicKey: claimKeyOf(`${code} pass`),
       waitS: 60,
       kind: kind === "drawer" ? SheetKind.DRAWER : SheetKind.TRUSTED,
     },

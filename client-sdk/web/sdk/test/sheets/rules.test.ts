@@ -6,7 +6,7 @@ import { absenceOf, heldSheet, standingOf, toClaim, wouldAnswer } from "../../sr
 import { readSheets, type SheetHeader } from "../../src/sheets/node-sheets.js";
 import { freeNumber, ownSheets } from "../../src/sheets/owner-view.js";
 import { marginOf, nodesIn, shownIn } from "../../src/sheets/shown-sheets.js";
-import { deservesPass, isVoid, missingPasses, passOf, unfinishedSheets } from "../../src/sheets/tidy-rule.js";
+import { deservesPass, isVoid, missingPasses, passOf, unfinishedSheets, withoutPass } from "../../src/sheets/tidy-rule.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 import { headerOf, holderAnswers, keyOf, OWNER, ownerAnswers, setOf, sheetsResponseOf } from "./made-up.js";
@@ -45,6 +45,13 @@ test.each<any>(rules.owner)("Owner_SharedScenario_SeesItsSheets: $name", ({ set 
       return { ...rules.usual_listed, id: headers[sheet]!.id, number: rules.sheets[sheet].number, ...fields };
     }),
   });
+});
+
+test.each<any>(rules.without_pass)("WithoutPass_SharedScenario_NamesTheseSheets: $name", (scenario) => {
+  const answers = ownerAnswers(setOf(scenario.set ?? rules.usual_set), scenario.shown, headers);
+  const held = scenario.passes.map((name: string) => passOf(headers[name]!));
+
+  expect(withoutPass(answers, KEY, held)).toEqual(scenario.expect.map((name: string) => headers[name]!.id));
 });
 
 test.each<any>(rules.holder)("Holder_SharedScenario_SeesItsState: $name", ({ set = rules.usual_set, shown, login, expect: expected }) => {
