@@ -129,7 +129,7 @@ internal sealed class SheetOutput
         {
             caller.Reporter.Warn(
                 $"the vault {place.Id} does not open with this sheet",
-                "the owner may have no vault, or may have given it another key; if you expect one, ask the makers of the app"
+                "keep the key: with the owner's login, it may open the vault in the app. Or the owner has no vault, or gave it another key"
             );
             return false;
         }

@@ -2,7 +2,8 @@
 import type { AccountDescription, RecordId } from "../custody/results.js";
 import type { NodeId } from "../custody/set.js";
 import type { RootHolder } from "../new-key/roots.js";
-import type { OwnSheet } from "../sheets/results.js";
+import type { SheetError } from "../sheets/errors.js";
+import type { OwnSheet, TidiedSheets } from "../sheets/results.js";
 import type { VaultClient } from "../vault/client.js";
 import type { VaultError } from "../vault/errors.js";
 import { doubtIn } from "./state.js";
@@ -35,6 +36,8 @@ const KINDS = [
   "outdatedSet",
   /** These `nodes` lack the key, or have left. The account could not renew by itself, as after a passkey: ask for the secret once. */
   "renewalDue",
+  /** The `sheet` gives the key, but opens no vault: the vault lacks its pass. If there is an `error`, it says why. */
+  "sheetWithoutPass",
   /** The `sheet` has lost custodians. */
   "sheetWorn",
   /** These `nodes` have no address for warnings, although other servers have one. */
@@ -101,6 +104,8 @@ export interface Findings {
   readonly foreignAttempts: readonly number[];
   readonly faulty: readonly NodeId[];
   readonly sheets: readonly OwnSheet[];
+  /** Undefined unless the vault is open, and a sheet holds the key. */
+  readonly tidied?: TidiedSheets | undefined;
   readonly withoutAddress?: readonly NodeId[];
   readonly vault: Pick<VaultClient, "resetTime" | "isPaused" | "isRootChanging" | "hasFormerKeys" | "isFromBeforeNewKey"> | undefined;
   readonly vaultError: Error | undefined;
@@ -112,15 +117,18 @@ export interface Findings {
 
 /** @internal */
 export function attentionOf(found: Findings): Attention[] {
-  const { faulty, custody, vault, refreshError, mayBeginVault } = found;
+  const { faulty, custody, vault, refreshError, mayBeginVault, tidied } = found;
   const isVaultSilent = refreshError !== undefined && stepForVault(refreshError, mayBeginVault) === "openVault";
   const vaultError = found.vaultError ?? (isVaultSilent ? undefined : refreshError);
+  const arePassesUnchecked = !vaultError && tidied?.vaultError !== undefined && tidied.withoutPass.length === 0;
   const walk = ofWalk(found);
   const count = Math.max(0, ...found.foreignAttempts);
   const all: (Attention | false | undefined)[] = [
     walk,
     ofCustody(found, walk !== undefined),
     ...found.sheets.flatMap(ofSheet),
+    // A vault that does not open has its own entry, and that step comes first.
+    ...(vaultError || !tidied ? [] : ofMissingPasses(tidied)),
     found.withoutAddress && { kind: "addressesMissing", next: "confirmAddresses", nodes: found.withoutAddress },
     count > 0 && { kind: "unknownAttempts", next: "checkHistory", count },
     faulty.length > 0 && { kind: "faultyNodes", next: "tellOperator", nodes: faulty },
@@ -128,7 +136,10 @@ export function attentionOf(found: Findings): Attention[] {
     vault?.resetTime && { kind: "reset", next: "undoReset", time: vault.resetTime },
     // During a walk, the pause comes from locking the thief out.
     vault?.isPaused && !walk && { kind: "sharingPaused", next: "checkShares" },
-    (isVaultSilent || found.couldHideClaim || (custody && doubtIn(custody))) && { kind: "unchecked", next: "askAgain" },
+    (isVaultSilent || arePassesUnchecked || found.couldHideClaim || (custody && doubtIn(custody))) && {
+      kind: "unchecked",
+      next: "askAgain",
+    },
   ];
   return all.filter((entry) => !!entry).sort((one, other) => KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind));
 }
@@ -183,6 +194,11 @@ function ofSheet(sheet: OwnSheet): (Attention | false | undefined)[] {
     holdsKey && time && { kind: "sheetOpened", next: "replaceKey", sheet, time },
     holdsKey && state !== "deleted" && (shouldBeReplaced || !canBeHeld) && { kind: "sheetWorn", next: "replaceSheet", sheet },
   ];
+}
+
+function ofMissingPasses({ sheets, withoutPass, vaultError: error }: TidiedSheets): Attention[] {
+  const next = (error as Partial<SheetError> | undefined)?.problem === "vaultTooOld" ? "tellOperator" : "askAgain";
+  return sheets.filter(({ id }) => withoutPass.includes(id)).map((sheet) => ({ kind: "sheetWithoutPass", next, sheet, error }));
 }
 
 function stepForVault(error: Error, mayBeginVault: boolean): NextStep {

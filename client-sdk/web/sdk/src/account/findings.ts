@@ -1,12 +1,13 @@
-/** Gathers what the rule of the attention list needs to know. It changes nothing, and costs no attempt. */
+/** Gathers what the rule of the attention list needs to know. It costs no attempt. */
 import { listSheets } from "../sheets/listing.js";
 import type { Findings } from "./attention.js";
 import type { HeldKey } from "./held-key.js";
 import { AccountNotices } from "./notices.js";
 import type { Renewals } from "./renewal.js";
+import type { AccountSheets } from "./sheets.js";
 
 /** @internal */
-export async function findingsOf(held: HeldKey, renewals: Renewals): Promise<Findings> {
+export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: AccountSheets): Promise<Findings> {
   const wasPlanned = renewals.isPlanned;
   const { recovered, beforeRenewal, level, hasSecret, vault } = held;
   const { custodians } = held.context.servers;
@@ -21,6 +22,8 @@ export async function findingsOf(held: HeldKey, renewals: Renewals): Promise<Fin
       (thrown: unknown) => thrown as Error,
     ),
   ]);
+  // The tidying in the background tells nobody of a failure. This one tries again, and does.
+  const tidied = vault && list?.sheets.some(({ holdsKey }) => holdsKey) ? await sheets.list() : undefined;
   // A recovery gives the attempts back, so only it remembers those before it.
   const attempts = hasSecret ? [beforeRenewal, recovered, settled, found] : [];
   const couldHideClaim = list !== undefined && list.silent.length >= (custodians?.custodians.minThreshold ?? 0);
@@ -32,6 +35,7 @@ export async function findingsOf(held: HeldKey, renewals: Renewals): Promise<Fin
     faulty: [...new Set([beforeRenewal, settled].flatMap((report) => report?.faulty ?? []))],
     isRenewing: (await Promise.all([wasPlanned, renewals.isPlanned])).includes(true),
     sheets: list?.sheets ?? [],
+    tidied,
     withoutAddress: (await question)?.nodes,
     vault,
     vaultError: held.vaultError,

@@ -162,7 +162,7 @@ export class UnlockedAccount {
 
   /** All that the user must know, the most urgent entry first. It asks the servers, waits for slow ones, and costs no attempt. */
   async attention(): Promise<Attention[]> {
-    return attentionOf(await findingsOf(this.#held, this.#renewals));
+    return attentionOf(await findingsOf(this.#held, this.#renewals, this.sheets));
   }
 
   /** Tries to open the vault again, with the key that is back. */

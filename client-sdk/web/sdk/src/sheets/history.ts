@@ -42,10 +42,14 @@ export async function readSheetHistory(custodians: CustodianClient, options: Cal
   const readings = (await Promise.all(numbers.map((number) => readAccount(listing, number)))).flat();
   options.signal?.throwIfAborted();
 
-  const failed = readings.flatMap(({ node, log, outcome }) => (log || !outcome ? [] : [[node, outcome] as const]));
-  const nodes = new Map([...listing.outcomes, ...failed]);
+  const nodes = new Map(listing.outcomes);
+  for (const { node, log, outcome } of readings) {
+    if (!log && outcome && nodes.get(node)?.condition !== "faulty") {
+      nodes.set(node, outcome);
+    }
+  }
   const honest = readings.filter(({ node }) => nodes.get(node)?.condition !== "faulty");
-  const logsOf = (node: NodeId): (NodeLog | undefined)[] => readings.filter((one) => one.node === node).map(({ log }) => log);
+  const hasKey = (node: NodeId): boolean => Boolean(listing.operation.settings.logKeys?.of(node).length);
   return {
     events: numbers
       .flatMap((number) =>
@@ -56,16 +60,20 @@ export async function readSheetHistory(custodians: CustodianClient, options: Cal
       )
       .sort((one, other) => other.time.getTime() - one.time.getTime()),
     nodes,
-    signedBy: nodesIn(listing.nodes).filter((node) => logsOf(node).every((log) => log?.isSigned)),
-    cutOff: nodesIn(listing.nodes).filter((node) => logsOf(node).some((log) => log?.isCutOff)),
+    signedBy: askedIn(listing).filter((node) => nodes.get(node)?.condition === "answered" && hasKey(node)),
+    cutOff: askedIn(listing).filter((node) => honest.some((one) => one.node === node && one.log?.isCutOff)),
   };
 }
 
-async function readAccount({ operation, set, nodes }: Listing, number: number): Promise<Reading[]> {
-  const account = operation.in(sheetNameOf(set.id, number));
-  const withSheets = nodes.filter(({ shortestWaitS }) => shortestWaitS !== undefined);
+/** The nodes that have answered, and know sheets. */
+function askedIn({ nodes }: Listing): NodeId[] {
+  return nodesIn(nodes.filter(({ shortestWaitS }) => shortestWaitS !== undefined));
+}
+
+async function readAccount(listing: Listing, number: number): Promise<Reading[]> {
+  const account = listing.operation.in(sheetNameOf(listing.set.id, number));
   return Promise.all(
-    withSheets.map(async ({ node }) => ({ number, node, log: await readLog(account, node), outcome: account.outcomes.get(node) })),
+    askedIn(listing).map(async (node) => ({ number, node, log: await readLog(account, node), outcome: account.outcomes.get(node) })),
   );
 }
 

@@ -97,7 +97,7 @@ export interface SheetHistory {
   readonly events: readonly SheetEvent[];
   /** A node with a log that is not in order is `faulty`, and its events are left out. */
   readonly nodes: NodeOutcomes;
-  /** The nodes that have answered, and whose signatures were checked with `logKeys` for each number that some node shows. */
+  /** The nodes in `logKeys` that have signed the log of each number in use. No node signs which numbers those are. */
   readonly signedBy: readonly NodeId[];
   /** Nodes that have older events than those shown here. */
   readonly cutOff: readonly NodeId[];

@@ -95,3 +95,12 @@ test.each<[VaultError, boolean, string]>([
 ])("AttentionList_ForAClosedVault_BelievesItOnlyWhereThatCanBeRight: %#", (vaultError, mayBeginVault, next) => {
   expect(listFor({ vaultError, mayBeginVault })).toEqual([`vaultClosed ${next}`]);
 });
+
+test.each<[string[], object | undefined, string[]]>([
+  [[], undefined, []],
+  [["1"], undefined, ["sheetWithoutPass askAgain"]],
+  [["1"], { problem: "vaultTooOld" }, ["sheetWithoutPass tellOperator"]],
+  [[], { failure: "unavailable" }, ["unchecked askAgain"]],
+])("AttentionList_AfterTidying_NamesAMissingPassOrTheDoubt: %j %j", (withoutPass, vaultError, expected) => {
+  expect(listFor({ tidied: { sheets: [{ id: "1" }], withoutPass, vaultError } as any })).toEqual(expected);
+});

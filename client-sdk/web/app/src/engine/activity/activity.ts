@@ -40,6 +40,10 @@ export class Activity {
       account.firstCustody && orNothing(readSheetHistory(account.firstCustody)),
     ]);
     const keepers = account.firstCustody?.custodians.participants;
+    // A custodian that is too old for sheets has answered, and signs nothing.
+    const hasVouched = (id: string): boolean =>
+      ofSheets !== undefined &&
+      (ofSheets.signedBy.includes(id) || (ofSheets.events.length === 0 && ofSheets.nodes.get(id)?.condition === "answered"));
     const domains = (await vault.shares.list()).flatMap(({ id, question }) => (question ? [[id, question.domain] as const] : []));
     const events = await filingOf(this.session).withOwnNames(ofVault?.events ?? []);
     const { nodes, participants } = holder?.custodians ?? { nodes: [], participants: [] };
@@ -48,7 +52,7 @@ export class Activity {
     const entries = entriesOf(ofKey?.events ?? [], events, new Map(domains), key.level === "service");
     return {
       entries: withSheets(entries, ofSheets?.events ?? [], this.labels),
-      sheets: keepers && { all: keepers.length, isSigned: keepers.every(({ id }) => ofSheets?.signedBy.includes(id)) },
+      sheets: keepers && { all: keepers.length, isSigned: keepers.every(({ id }) => hasVouched(id)) },
       custodians: ofKey && {
         all: participants.length,
         signed: participants.filter(({ id }) => ofKey.signedBy.includes(id)).length,
