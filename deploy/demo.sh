@@ -8,7 +8,8 @@ root=$(dirname "$here")
 
 usage() {
   cat <<'TXT'
-deploy/demo.sh [--port N] [--origin ORIGIN] [--settings FILE] [--shortest-wait N] [--sources FOLDER] [--no-build] [--ready-file FILE]
+deploy/demo.sh [--port N] [--origin ORIGIN] [--settings FILE] [--shortest-wait N] [--merge-mails N]
+               [--sources FOLDER] [--no-build] [--ready-file FILE]
 
 Starts five custodians, a vault, a node of the vault's operator, a login server with trial accounts, the web app, the sample bank
 and an inbox for the servers' mails, and prints their addresses.
@@ -18,6 +19,7 @@ Only this machine can reach them. Ctrl-C stops them, and deletes all that they h
   --origin ORIGIN     also admit your own web app, such as http://localhost:5173, and print its settings; see docs/apps/browser.md
   --settings FILE     JSON with settings of the app to change, such as name and accent; see docs/operators/web-app.md
   --shortest-wait N   the shortest wait of a recovery sheet that the custodians take, in seconds. Default 60
+  --merge-mails N     how long a server collects events that are not urgent for one mail, in seconds. Default 180
   --sources FOLDER    serve the app from its sources, such as client-sdk/web/app, with hot reload; npm run dev does this
   --no-build          install and build nothing, and run what the last build made
   --ready-file FILE   when everything answers, write the addresses to this file, as JSON
@@ -30,7 +32,7 @@ program=demo total_steps=3
 . "$here/custodians.sh"
 
 web="$root/client-sdk/web"
-builds=1 port="" origin="" settings="" shortest_wait=60 sources="" ready_file=""
+builds=1 port="" origin="" settings="" shortest_wait=60 merge_mails=180 sources="" ready_file=""
 while [ $# -gt 0 ]; do
   case "$1" in
     --port)
@@ -53,6 +55,11 @@ while [ $# -gt 0 ]; do
     --shortest-wait)
       shortest_wait=${2:-}
       [[ $shortest_wait =~ ^[1-9][0-9]{0,4}$ ]] && [ "$shortest_wait" -le 86400 ] || fail "--shortest-wait must be 1 to 86400 seconds"
+      shift 2
+      ;;
+    --merge-mails)
+      merge_mails=${2:-}
+      [[ $merge_mails =~ ^(0|[1-9][0-9]{0,2})$ ]] && [ "$merge_mails" -le 900 ] || fail "--merge-mails must be 0 to 900 seconds"
       shift 2
       ;;
     --sources)
@@ -109,8 +116,8 @@ took "their files are in $work"
 
 step "starting them, the login server, the inbox, the app and the bank"
 node "$web/demo/dist/demo.js" --folder "$work" --app "$web/app/dist" --node "$custodian" --vault "$custodian_vault" --bank "$bank" \
-  --port "$port" --origin "$origin" --settings "$settings" --shortest-wait "$shortest_wait" --sources "$sources" \
-  --ready-file "$ready_file" 2>"$work/demo.log" &
+  --port "$port" --origin "$origin" --settings "$settings" --shortest-wait "$shortest_wait" --merge-mails "$merge_mails" \
+  --sources "$sources" --ready-file "$ready_file" 2>"$work/demo.log" &
 pids+=($!)
 # oidc-provider warns of all that is unfit for real users, such as sessions in memory.
 wait "${pids[0]}" || { grep -v 'oidc-provider WARNING' "$work/demo.log" >&2; exit 1; }

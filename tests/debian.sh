@@ -170,7 +170,8 @@ echo 'a password' >"$work/mail/password"
 nsenter -t "$init" -n /usr/bin/python3 "$here/python/mail_server.py" 127.0.0.1 587 starttls "$work/mail" >"$work/mails" 2>"$work/mail.log" &
 mail_server=$!
 until_true grep -qx ready "$work/mails"
-mail='"notices": { "mail": { "host": "127.0.0.1", "ca_file": "mail-ca.pem", "from": "notices@example.com", "user": "custodian" } }'
+mail='"notices": { "mail": { "host": "127.0.0.1", "ca_file": "mail-ca.pem", "from": "notices@example.com", '
+mail+='"user": "custodian", "merge_s": 0 } }'
 has_mail() { grep -qF "\"To\": \"$1\"" "$work/mails"; }
 turn_mail_on() {
   local name=$1 file=/etc/$1/$2

@@ -9,5 +9,8 @@ internal sealed record NoticeWays(bool Mail, FrozenSet<string> Webhooks)
 {
     internal static NoticeWays None { get; } = new(Mail: false, []);
 
+    /// <summary>How long a mail waits for further events, unless it is urgent.</summary>
+    internal TimeSpan Merge { get; init; }
+
     internal bool AreOff => !Mail && Webhooks.Count == 0;
 }

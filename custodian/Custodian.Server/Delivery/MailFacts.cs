@@ -3,25 +3,22 @@ using Custodian.Server.Notices;
 namespace Custodian.Server.Delivery;
 
 /// <summary>All that a mail's text depends on. No user has written any of it.</summary>
-/// <param name="Kind">What happened.</param>
 /// <param name="Language">The language of the address.</param>
 /// <param name="App">The app's name, from the settings.</param>
 /// <param name="Server">The server's name, from the settings.</param>
-/// <param name="Events">How often it happened since the last mail.</param>
-/// <param name="First">The time of the first of these events.</param>
-/// <param name="Last">The time of the last one.</param>
-/// <param name="Until">When a reset takes effect, or a sheet opens. Null for other kinds.</param>
-internal sealed record MailFacts(
-    NoticeKind Kind,
-    string Language,
-    string App,
-    string Server,
-    long Events,
-    DateTimeOffset First,
-    DateTimeOffset Last,
-    DateTimeOffset? Until
-)
+/// <param name="Now">The time of sending.</param>
+/// <param name="Events">At least one. If there are several, all are of merged kinds.</param>
+internal sealed record MailFacts(string Language, string App, string Server, DateTimeOffset Now, IReadOnlyList<MailEvent> Events)
 {
-    /// <summary>The number of the recovery sheet that the event is about; 0 if it is about none.</summary>
-    internal long Sheet { get; init; }
+    /// <summary>The gravest kind comes first, and within a kind the earliest event.</summary>
+    internal IEnumerable<MailEvent> ByGravity =>
+        Events.OrderBy(one => MergeRule.Merged.IndexOf(one.Kind)).ThenBy(one => one.First).ThenBy(one => one.Sheet);
+
+    /// <summary>It gives the mail its subject and its thread.</summary>
+    internal MailEvent Gravest => ByGravity.First();
 }
+
+/// <summary>One thing that has happened since the last mail, once or several times.</summary>
+/// <param name="Sheet">The number of the recovery sheet that it is about; 0 if it is about none.</param>
+/// <param name="Until">When a reset takes effect, or a sheet opens. It means nothing for other kinds.</param>
+internal sealed record MailEvent(NoticeKind Kind, long Sheet, long Count, DateTimeOffset First, DateTimeOffset Last, DateTimeOffset Until);

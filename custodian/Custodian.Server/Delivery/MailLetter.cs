@@ -11,7 +11,8 @@ namespace Custodian.Server.Delivery;
 /// <param name="Thread">The id of its thread; null for a trial.</param>
 internal sealed record MailLetter(string To, MailText Text, string? Thread)
 {
-    internal static MailLetter Of(string to, MailFacts facts) => new(to, MailText.Of(facts), ThreadOf(facts.Kind, to, facts.First));
+    internal static MailLetter Of(string to, MailFacts facts) =>
+        new(to, MailText.Of(facts), ThreadOf(facts.Gravest.Kind, to, facts.Gravest.First));
 
     /// <summary>Every server finds the same id for the same event.</summary>
     internal static string ThreadOf(NoticeKind kind, string address, DateTimeOffset first)

@@ -31,12 +31,13 @@ internal sealed class MailLoop(NoticeSettings settings, DeliveryContext context)
         return true;
     }
 
-    protected override Backlog Measure(Sql sql) => MailQueue.Measure(sql, NowMs);
+    protected override Backlog Measure(Sql sql) => MailQueue.Measure(sql, NowMs, settings.Mail!.Merge);
 
     protected override async Task<PageEnd> SendPageAsync(CancellationToken stop)
     {
         PageEnd end = PageEnd.Idle;
-        foreach (DueMail mail in (await ReadDueAsync(MailQueue.Read, stop)).TakeWhile(_ => IsLeader))
+        List<DueMail> page = await ReadDueAsync(MailQueue.Read, stop);
+        foreach (DueMail mail in page.DistinctBy(due => due.Rows.Min(row => row.Id)).TakeWhile(_ => IsLeader))
         {
             if (!await TrySendAsync(mail, stop))
             {
@@ -55,67 +56,74 @@ internal sealed class MailLoop(NoticeSettings settings, DeliveryContext context)
         return end;
     }
 
-    /// <summary>Deals with one row. Returns false if the mail server is away, or asks for a pause.</summary>
+    /// <summary>Deals with the rows of one mail. Returns false if the mail server is away, or asks for a pause.</summary>
     private async Task<bool> TrySendAsync(DueMail mail, CancellationToken stop)
     {
         if (LetterOf(mail) is not { } letter)
         {
-            if (mail.Events != 0)
+            foreach (MailRow damaged in mail.Rows.Where(row => row.Events != 0))
             {
-                ReportDamaged("notice_mails", mail.Id);
+                ReportDamaged("notice_mails", damaged.Id);
             }
 
-            Note(sql => MailQueue.Drop(sql, mail));
+            NoteEach(mail.Rows, MailQueue.Drop);
             return true;
         }
 
         DeliveryFailure? failure = await _sender.SendAsync(letter, stop);
         Report(failure);
-        long next = After(failure is null ? DeliveryPace.Day : DeliveryPace.OfMail(mail.Tries, failure));
+        long next = After(failure is null ? DeliveryPace.Day : DeliveryPace.OfMail(mail.Due.Tries, failure));
         switch (failure?.Stage)
         {
             case null:
-                Note(sql => MailQueue.NoteSent(sql, mail, next));
+                NoteEach(mail.Rows, (sql, row) => MailQueue.NoteSent(sql, row, next));
                 return true;
-            case FailureStage.Refused when IsGivenUp(mail.To!, failure):
-                Note(sql => MailQueue.Drop(sql, mail));
+            case FailureStage.Refused when IsGivenUp(mail.Due.To!, failure):
+                NoteEach(mail.Rows, MailQueue.Drop);
                 break;
             case FailureStage.Refused or FailureStage.During:
-                Note(sql => MailQueue.Postpone(sql, mail, next, failure.IsOfBadAddress));
+                // No row may cause a try before the pause is over. A row that is due later keeps its time.
+                IEnumerable<MailRow> early = mail.Along.Where(row => row.DueMs <= next).Prepend(mail.Due);
+                NoteEach(early, (sql, row) => MailQueue.Postpone(sql, row, next, failure.IsOfBadAddress));
                 break;
         }
 
         return failure.Stage == FailureStage.Refused && failure.Pause == TimeSpan.Zero;
     }
 
+    private void NoteEach(IEnumerable<MailRow> rows, Action<Sql, MailRow> change)
+    {
+        foreach (MailRow row in rows)
+        {
+            Note(sql => change(sql, row));
+        }
+    }
+
     /// <summary>Only a mail to an address that has ended is given up. It would keep the address in the database for ever.</summary>
-    private bool IsGivenUp(DueMail.Recipient to, DeliveryFailure refusal) =>
+    private bool IsGivenUp(MailRow.Recipient to, DeliveryFailure refusal) =>
         to.EndsMs > 0 && to.EndsMs <= NowMs - (refusal.IsFinal ? 0 : LastTriesMs);
 
     /// <summary>Null for a row without events, and for one that no server writes.</summary>
     private MailLetter? LetterOf(DueMail mail) =>
-        mail is { Events: > 0, Kind: > 0 and <= byte.MaxValue, To: { } to }
-        && (NoticeKind)mail.Kind is var kind and not NoticeKind.KeyRecovered
+        mail.Due is { Events: > 0, Kind: > 0 and <= byte.MaxValue, To: { } to }
+        && (NoticeKind)mail.Due.Kind is var kind and not NoticeKind.KeyRecovered
         && Enum.IsDefined(kind)
         && DnsLikeName.IsValid(to.Place)
         && Store.OpenAddress(to.Account, to.Address) is { } address
             ? MailLetter.Of(
                 address,
                 new MailFacts(
-                    kind,
                     to.Language,
                     settings.AppNameOf(to.Place),
                     settings.ServerName,
-                    mail.Events,
-                    TimeOf(mail.FirstMs),
-                    TimeOf(mail.LastMs),
-                    mail.UntilMs == 0 ? null : TimeOf(mail.UntilMs)
+                    Time.GetUtcNow(),
+                    [.. mail.Rows.Select(EventOf)]
                 )
-                {
-                    Sheet = mail.Sheet,
-                }
             )
             : null;
+
+    private static MailEvent EventOf(MailRow row) =>
+        new((NoticeKind)row.Kind, row.Sheet, row.Events, TimeOf(row.FirstMs), TimeOf(row.LastMs), TimeOf(row.UntilMs));
 
     private static DateTimeOffset TimeOf(long ms) => DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(ms, 0, LastMs));
 }

@@ -13,6 +13,9 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
 
     private const string Credential = "mail-password";
 
+    /// <summary>The app promises the first mail within this time.</summary>
+    private const int LongestMergeS = 15 * 60;
+
     /// <summary>Null if the mail server needs no login.</summary>
     internal string? User { get; init; }
 
@@ -23,6 +26,9 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
 
     /// <summary>How long the connection with its login may take, and how long each mail.</summary>
     internal TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <inheritdoc cref="NoticeWays.Merge"/>
+    internal TimeSpan Merge { get; init; }
 
     /// <summary>The mail server's name in messages.</summary>
     internal string Name => Host.Contains(':') ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
@@ -44,6 +50,7 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
             Password = SecretFile.Find(settings, $"{Section}:password_file", Credential),
             Authorities = AuthorityFile.Find(settings, $"{Section}:ca_file"),
             Patience = TimeSpan.FromSeconds(settings.Number($"{Section}:wait_s", 30, 1, 600)),
+            Merge = TimeSpan.FromSeconds(settings.Number($"{Section}:merge_s", LongestMergeS, 0, LongestMergeS)),
         };
         if (read.User is not null)
         {

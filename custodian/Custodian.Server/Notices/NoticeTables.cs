@@ -7,6 +7,7 @@ namespace Custodian.Server.Notices;
 /// <para><c>notice_mails</c> has one row for each address, kind and <c>topic</c>, which is a sheet's number or 0.
 /// <c>events</c> counts what its next mail tells of, and
 /// <c>due_ms</c> is the earliest time for that mail. After a mail, the row stays for a day with no events, so that the next one waits.
+/// The mail of a merged kind takes along the events of the address's other such rows, also of those that are not due.
 /// <c>tries</c> counts the failures since the last mail. It is -1 while the mail server says that the address does not exist.</para>
 /// <para><c>notice_webhooks</c> has one row for each event. <c>body</c> is sealed, and <c>name</c> is its <c>webhook-id</c>.</para>
 /// </remarks>

@@ -33,14 +33,14 @@ internal sealed class NoticeWriter
     {
         if (_store.NoticeWays.Mail && kind != NoticeKind.KeyRecovered)
         {
-            _sql.Run(MailToAccount, _account.Row, (long)kind, _nowMs, untilMs, (long)_account.Sheet);
+            _sql.Run(MailToAccount, _account.Row, (long)kind, _nowMs, untilMs, (long)_account.Sheet, DueMs(kind));
         }
 
         TellApp(kind, untilMs);
     }
 
     /// <param name="address">The key of the address's row.</param>
-    internal void TellAddress(long address, NoticeKind kind) => _sql.Run(MailToAddress, address, (long)kind, _nowMs, 0L, 0L);
+    internal void TellAddress(long address, NoticeKind kind) => _sql.Run(MailToAddress, address, (long)kind, _nowMs, 0L, 0L, DueMs(kind));
 
     internal void TellApp(NoticeKind kind, long untilMs = 0)
     {
@@ -80,19 +80,23 @@ internal sealed class NoticeWriter
         }
     }
 
+    private long DueMs(NoticeKind kind) => MergeRule.DueMs(kind, _nowMs, _store.NoticeWays.Merge);
+
     /// <summary>A damaged row with the highest possible key must not stop all events.</summary>
     private static string NewKeyIn(string table) => RowKeys.New((table, "id"), (table, "id"));
 
-    /// <summary>A further event joins the row that is there, and leaves its <c>due_ms</c> alone. A damaged count cannot overflow.</summary>
+    /// <summary>A further event joins the row that is there. A damaged count cannot overflow.</summary>
+    /// <remarks>The <c>due_ms</c> of a row with events stays: the sender compares it, and further events must not put it off.</remarks>
     private static string MailTo(string addresses) =>
         $"""
             INSERT INTO notice_mails (id, address, kind, topic, events, first_ms, last_ms, until_ms, due_ms, tries)
-            SELECT {NewKeyIn("notice_mails")} - 1 + row_number() OVER (ORDER BY id), id, ?2, ?5, 1, ?3, ?3, ?4, ?3, 0
+            SELECT {NewKeyIn("notice_mails")} - 1 + row_number() OVER (ORDER BY id), id, ?2, ?5, 1, ?3, ?3, ?4, ?6, 0
             FROM notice_addresses WHERE {addresses}
             ON CONFLICT (address, kind, topic) DO UPDATE SET
               events = CASE WHEN notice_mails.events BETWEEN 1 AND {int.MaxValue - 1} THEN notice_mails.events + 1 ELSE 1 END,
               first_ms = CASE WHEN notice_mails.events > 0 THEN notice_mails.first_ms ELSE ?3 END,
               last_ms = ?3,
-              until_ms = ?4
+              until_ms = ?4,
+              due_ms = CASE WHEN notice_mails.events = 0 AND notice_mails.due_ms < ?6 THEN ?6 ELSE notice_mails.due_ms END
             """;
 }

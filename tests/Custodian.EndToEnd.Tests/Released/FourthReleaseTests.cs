@@ -144,7 +144,7 @@ public sealed class FourthReleaseTests : IAsyncLifetime
     private static bool HasWaited(ReceivedMail mail, string node) =>
         mail.To == "anna@example.com"
         && mail.Body.Contains(node, StringComparison.Ordinal)
-        && mail.Body.Contains("number 3", StringComparison.Ordinal);
+        && mail.Body.Contains("Sheet 3:", StringComparison.Ordinal);
 
     private static IEnumerable<string> LayoutOf(JsonNode list) =>
         list["folders"]!

@@ -86,7 +86,7 @@ public sealed class MailLoopTests() : DeliveryTests(isMail: true)
     public async Task Writes_ThatComeTwiceOrLate_LoseNoEvent()
     {
         await AddAsync(Anna);
-        DueMail read = Assert.Single(_folder.Options.Read(sql => MailQueue.Read(sql, (0, NowMs))));
+        MailRow read = Assert.Single(_folder.Options.Read(sql => MailQueue.Read(sql, (0, NowMs)))).Due;
         _folder.Tamper("UPDATE notice_mails SET events = 2");
 
         await WriteAsync(sql => MailQueue.Drop(sql, read));

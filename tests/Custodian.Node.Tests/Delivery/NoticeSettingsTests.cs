@@ -56,6 +56,7 @@ public sealed class NoticeSettingsTests : IDisposable
     [InlineData("mail:host", "mail.example:587")]
     [InlineData("mail:host", "smtp://acme:hidden@mail.example")]
     [InlineData("mail:port", "0")]
+    [InlineData("mail:merge_s", "901")]
     [InlineData("mail:security", "none")]
     [InlineData("mail:from", "Acme <notices@acme.example>")]
     [InlineData("mail:from", "a@acme.example\r\nBcc: b@acme.example")]

@@ -18,7 +18,10 @@ public sealed partial class MailTextTests
         {
             Assert.Contains("App: Safe\n", mail.Body, StringComparison.Ordinal);
             Assert.Contains(": Acme\n", mail.Body, StringComparison.Ordinal);
-            Assert.Contains(":\n1. ", mail.Body, StringComparison.Ordinal);
+            Assert.Matches(
+                @"\A[^\n]+\n- [^\n]+\n\n(If that was not you|What to do|Wenn Sie das nicht waren|Das ist zu tun):\n\w",
+                mail.Body
+            );
             Assert.DoesNotMatch(@"://|@|\p{L}\.\p{L}", mail.Subject + "\n" + mail.Body);
         });
 
@@ -32,7 +35,19 @@ public sealed partial class MailTextTests
         Assert.Equal(
             subjects,
             Facts(language)
-                .Select(facts => MailText.Of(facts with { App = "B", Server = "C", Events = 2, Last = Morning.AddDays(1) }).Subject)
+                .Select(facts =>
+                    MailText
+                        .Of(
+                            facts with
+                            {
+                                App = "B",
+                                Server = "C",
+                                Now = Morning.AddDays(1),
+                                Events = [facts.Gravest with { Count = 2, Last = Morning.AddDays(1) }],
+                            }
+                        )
+                        .Subject
+                )
         );
     }
 
@@ -55,46 +70,93 @@ public sealed partial class MailTextTests
     }
 
     [Theory]
-    [InlineData("en", "3 times, from 1 March 2026, 09:30 UTC to 1 March 2026, 14:30 UTC", "closes on 31 March 2026, 09:30 UTC")]
-    [InlineData("de", "3-mal, von 01.03.2026, 09:30 UTC bis 01.03.2026, 14:30 UTC", "am 31.03.2026, 09:30 UTC geschlossen")]
+    [InlineData(
+        "en",
+        "3 times, from 1 March 2026, 09:30 UTC to 1 March 2026, 14:30 UTC",
+        "closes on 31 March 2026, 09:30 UTC (in 30 days)"
+    )]
+    [InlineData("de", "3-mal, von 01.03.2026, 09:30 UTC bis 01.03.2026, 14:30 UTC", "am 31.03.2026, 09:30 UTC (in 30 Tagen) geschlossen")]
     [InlineData("fr", "3 times, from 1 March 2026", "closes on 31 March 2026")]
     public void Of_MergedResets_SaysHowOftenAndUntilWhen(string language, string when, string until)
     {
-        string body = MailText
-            .Of(new(NoticeKind.VaultReset, language, "Safe", "Acme", Events: 3, Morning, Morning.AddHours(5), Morning.AddDays(30)))
-            .Body;
+        string body = Of(language, Event(NoticeKind.VaultReset) with { Count = 3, Last = Morning.AddHours(5) }).Body;
 
         Assert.Contains(when, body, StringComparison.Ordinal);
         Assert.Contains(until, body, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("en", "Recovery sheet: number 2\n", "on 8 March 2026, 09:30 UTC")]
-    [InlineData("de", "Wiederherstellungsblatt: Nummer 2\n", "am 08.03.2026, 09:30 UTC")]
+    [InlineData("en", "\n- 1 March 2026, 09:30 UTC (2 times)\n")]
+    [InlineData("de", "\n- 01.03.2026, 09:30 UTC (2-mal)\n")]
+    public void Of_AnEventTwiceInAMinute_NamesTheTimeOnce(string language, string when) =>
+        Assert.Contains(
+            when,
+            Of(language, Event(NoticeKind.VaultPassAdded) with { Count = 2, Last = Morning.AddSeconds(40) }).Body,
+            StringComparison.Ordinal
+        );
+
+    [Theory]
+    [InlineData("en", "- Sheet 2: ", "on 31 March 2026, 09:30 UTC")]
+    [InlineData("de", "- Blatt 2: ", "am 31.03.2026, 09:30 UTC")]
     public void Of_AClaim_NamesTheSheetAndWhenItOpens(string language, string sheet, string opens)
     {
-        string body = MailText
-            .Of(new(NoticeKind.SheetClaimed, language, "Safe", "Acme", Events: 1, Morning, Morning, Morning.AddDays(7)) { Sheet = 2 })
-            .Body;
+        string body = Of(language, Event(NoticeKind.SheetClaimed, sheet: 2)).Body;
 
         Assert.Contains(sheet, body, StringComparison.Ordinal);
         Assert.Contains(opens, body, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("en", "What to do:\n1. ", "If that was")]
-    [InlineData("de", "Das ist zu tun:\n1. ", "Wenn Sie das")]
+    [InlineData((7 * 86_400) - 1, "in 6 days", "in 6 Tagen")]
+    [InlineData(2 * 86_400, "in 2 days", "in 2 Tagen")]
+    [InlineData((2 * 86_400) - 1, "in 47 hours", "in 47 Stunden")]
+    [InlineData(7199, "in 119 minutes", "in 119 Minuten")]
+    [InlineData(119, "in a moment", "in Kürze")]
+    [InlineData(0, "that time has passed", "diese Zeit ist schon vorbei")]
+    public void Of_ADeadline_CountsFromTheSendingAndRoundsDown(int secondsLeft, string english, string german)
+    {
+        MailEvent claim = Event(NoticeKind.SheetClaimed);
+        var facts = new MailFacts("en", "Safe", "Acme", claim.Until.AddSeconds(-secondsLeft), [claim]);
+
+        Assert.Contains($"UTC ({english})", MailText.Of(facts).Body, StringComparison.Ordinal);
+        Assert.Contains($"UTC ({german})", MailText.Of(facts with { Language = "de" }).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Of_SeveralEvents_ListsTheGravestFirstAndEachStepOnce()
+    {
+        MailText mail = Of(
+            "en",
+            Event(NoticeKind.SheetDeleted, sheet: 2),
+            Event(NoticeKind.SheetDeleted, sheet: 1),
+            Event(NoticeKind.KeyReplaced)
+        );
+
+        Assert.Equal("Your secret or your key was changed", mail.Subject);
+        Assert.Matches(
+            @"\AYour key was.*\n- 1 March.*\n\nThis custodian.*\n- Sheet 1.*\n- Sheet 2.*\n\nIf that was not you:\n1\. .*\n2\. .*\n\nIf",
+            mail.Body
+        );
+    }
+
+    [Theory]
+    [InlineData("en", "What to do:\n", "If that was")]
+    [InlineData("de", "Das ist zu tun:\n", "Wenn Sie das")]
     public void Of_AReminder_SaysWhatToDoAndSuspectsNobody(string language, string steps, string suspicion) =>
-        Assert.All(Facts(language).Where(facts => facts.Kind is NoticeKind.KeyRenewalDue or NoticeKind.SheetRenewalDue), facts =>
+        Assert.All([Of(language, Event(NoticeKind.KeyRenewalDue)), Of(language, Event(NoticeKind.SheetRenewalDue))], mail =>
         {
-            Assert.Contains(steps, MailText.Of(facts).Body, StringComparison.Ordinal);
-            Assert.DoesNotContain(suspicion, MailText.Of(facts).Body, StringComparison.Ordinal);
+            Assert.Contains(steps, mail.Body, StringComparison.Ordinal);
+            Assert.DoesNotContain(suspicion, mail.Body, StringComparison.Ordinal);
         });
+
+    private static MailEvent Event(NoticeKind kind, long sheet = 0) => new(kind, sheet, Count: 1, Morning, Morning, Morning.AddDays(30));
+
+    private static MailText Of(string language, params MailEvent[] events) => MailText.Of(new(language, "Safe", "Acme", Morning, events));
 
     private static IEnumerable<MailFacts> Facts(string language) =>
         from kind in Enum.GetValues<NoticeKind>()
         where kind != NoticeKind.KeyRecovered
-        select new MailFacts(kind, language, "Safe", "Acme", Events: 1, Morning, Morning, Morning.AddDays(30));
+        select new MailFacts(language, "Safe", "Acme", Morning, [Event(kind)]);
 
     [GeneratedRegex("[„“]([^„“”]+)[“”]")]
     private static partial Regex Quoted();

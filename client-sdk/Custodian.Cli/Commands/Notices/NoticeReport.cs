@@ -68,7 +68,7 @@ internal static class NoticeReport
 
         reporter.Step(
             change.Add.Count > 0
-                ? "a new address gets a mail now; if none arrives within a day, check the spelling and your spam folder"
+                ? "a new address gets a mail within 15 minutes; if none arrives within a day, check the spelling and your spam folder"
                 : "a removed address gets mail for 30 more days, so that a thief cannot turn your mails off"
         );
     }

@@ -62,6 +62,9 @@ test("FirstUse_ATypoAndThenServersThatFail_NamesThemRepeatsAndLeadsOn", async ()
   vault.onSet = undefined;
   await tab.press("Try again");
   await tab.sees("The address is saved");
+  await tab.press("Send me a test email");
+  await tab.sees("6 servers send you a test email");
+  await tab.inspect("email-first-test");
   await tab.press("Continue");
 
   await tab.seesHeading("My items");

@@ -16,6 +16,7 @@ const { values } = parseArgs({
     port: text,
     origin: text,
     "shortest-wait": text,
+    "merge-mails": text,
     settings: text,
     "ready-file": text,
   },
@@ -73,7 +74,8 @@ const signalled = new Promise<undefined>((resolve) => {
 let trial: Trial | undefined;
 try {
   const settings = values.settings ? readJsonFile(values.settings) : {};
-  trial = new Trial({ ...values, port: Number(values.port) || undefined, shortestWaitS: Number(values["shortest-wait"]), settings });
+  const times = { shortestWaitS: Number(values["shortest-wait"]), mergeS: Number(values["merge-mails"]) };
+  trial = new Trial({ ...values, ...times, port: Number(values.port) || undefined, settings });
   const addresses = await Promise.race([trial.start(), signalled]);
   if (addresses) {
     announce(addresses);

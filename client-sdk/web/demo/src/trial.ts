@@ -43,6 +43,8 @@ export interface TrialPlan {
   readonly settings: object;
   /** The shortest wait of a recovery sheet that the custodians take. */
   readonly shortestWaitS: number;
+  /** How long a server collects events for one mail. */
+  readonly mergeS: number;
   /** The first of the ports. */
   readonly port: number | undefined;
   /** Unless it is empty, the provider and the servers also admit a developer's app at this origin. */
@@ -77,7 +79,7 @@ export class Trial {
 
   /** Waits until everything answers. */
   async start(): Promise<Addresses> {
-    const { folder } = this.plan;
+    const { folder, mergeS } = this.plan;
     const ports = (this.#ports = (await openPorts(6 + OPERATORS.length, this.plan.port)) as Ports);
     const [app, bank, guide, login, ...serverPorts] = ports;
     const [clientSecret, staffPassword] = [randomBytes(32).toString("hex"), randomBytes(8).toString("hex")];
@@ -87,7 +89,7 @@ export class Trial {
     const issuer = { issuer: login.origin, client_ids: [APP_CLIENT] };
     const pem = (name: string): string => readFileSync(join(folder, name), "utf8");
     const inbox = (this.#inbox = new Inbox({ key: pem("inbox/tls.key"), cert: pem("inbox/tls.pem") }));
-    const mail = await inbox.open();
+    const mail = { ...(await inbox.open()), merge_s: mergeS };
     const common = (operator: string): object => ({
       issuers: [issuer],
       web: { origins: admitted },
@@ -122,7 +124,7 @@ export class Trial {
     } else {
       app.serve(serveApp(this.plan.app, settings));
     }
-    guide.serve(serveGuide({ app: app.origin, bank: bank.origin, staffPassword, custodians, threads: () => inbox.threads() }));
+    guide.serve(serveGuide({ app: app.origin, bank: bank.origin, staffPassword, custodians, mergeS, threads: () => inbox.threads() }));
     const origins = { app: app.origin, bank: bank.origin, guide: guide.origin, inbox: guide.origin + INBOX_PATH, login: login.origin };
     const files = { "custodians.json": usual.custodians, "login.json": usual.login, "vault.json": usual.vault };
     const developer = this.plan.origin ? files : undefined;

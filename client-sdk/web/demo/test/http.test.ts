@@ -82,7 +82,7 @@ test("Port_UnderAnotherName_LeadsToLocalhost", async () => {
 test("Guide_FormOfAnotherOrigin_StopsNoCustodian", async () => {
   const program = { address: "up" as string | undefined, stop: () => (program.address = undefined) };
   const custodians = [{ id: "node-1", operator: "<Birch & Sons>", program }] as unknown as Custodian[];
-  const guide = await serve(serveGuide({ app: "", bank: "", staffPassword: "", custodians, threads: () => [] }));
+  const guide = await serve(serveGuide({ app: "", bank: "", staffPassword: "", custodians, mergeS: 0, threads: () => [] }));
   const stopFrom = (origin: string) =>
     fetch(guide, { method: "POST", headers: { origin, "accept-language": "fr, de-CH;q=0.9, en;q=0.8" }, body: "stop=node-1" });
 

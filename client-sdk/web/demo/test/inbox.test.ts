@@ -34,6 +34,6 @@ test("Inbox_MailsOverTls_FormThreadsAndAreShownAsText", async () => {
   await send(place, "Subject: Again", "References: <1@x>", "", "second");
 
   expect(inbox.threads().map((thread) => thread.map(({ subject }) => subject))).toEqual([["Schlüssel", "Again"], ["Other"]]);
-  const { text } = inboxPage(wordsFor({ headers: {} }), inbox.threads());
+  const { text } = inboxPage(wordsFor({ headers: {} }), inbox.threads(), 180);
   expect(text).toMatch(/2 emails to anna@example.com.*Alder &#60;a@example.com&#62;.*&#60;b&#62;first/s);
 });

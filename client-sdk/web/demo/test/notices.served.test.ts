@@ -35,7 +35,7 @@ let demo: RunningDemo;
 let browser: Browser;
 
 beforeAll(async () => {
-  demo = await startDemo({ timeout_s: 120, stretching: { memory_kib: 19456, iterations: 1, parallelism: 1 } });
+  demo = await startDemo({ timeout_s: 120, stretching: { memory_kib: 19456, iterations: 1, parallelism: 1 } }, "--merge-mails", "2");
   browser = await chromium.launch(launchOptions({ port: Number(new URL(demo.app).port) }));
 });
 

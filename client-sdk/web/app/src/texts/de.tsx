@@ -137,8 +137,7 @@ export const outside: Outside = {
     full: "Sie können zwei Adressen haben. Für eine andere entfernen Sie zuerst eine.",
     add: "Adresse hinzufügen",
     addAgain: "Wieder hinzufügen",
-    added:
-      "Die Adresse ist gespeichert. Jeder Server schickt ihr eine erste E-Mail. Kommt keine, prüfen Sie die Schreibweise und Ihren Spam-Ordner.",
+    added: "Die Adresse ist gespeichert. Jeder Server schreibt ihr innerhalb von 15 Minuten. Mit einer Test-E-Mail prüfen Sie sie sofort.",
     remove: "Entfernen",
     removeTitle: (address: string) => `${address} entfernen?`,
     removeEffect:

@@ -166,7 +166,7 @@ export const outside = {
     full: "You can have two addresses. To add another, remove one first.",
     add: "Add an address",
     addAgain: "Add again",
-    added: "The address is saved. Each server sends it a first email. If none comes, check the spelling and your spam folder.",
+    added: "The address is saved. Each server sends it a first email within 15 minutes. To check it now, ask for a test email.",
     remove: "Remove",
     removeTitle: (address: string) => `Remove ${address}?`,
     removeEffect:

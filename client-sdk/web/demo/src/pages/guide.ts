@@ -12,6 +12,7 @@ export interface Guide {
   readonly bank: string;
   readonly staffPassword: string;
   readonly custodians: readonly Custodian[];
+  readonly mergeS: number;
   readonly threads: () => readonly Thread[];
 }
 
@@ -20,7 +21,7 @@ export function serveGuide(guide: Guide): Handler {
   return async (request, response) => {
     if (request.method !== "POST") {
       const words = wordsFor(request);
-      sendPage(response, 200, request.url === INBOX_PATH ? inboxPage(words, guide.threads()) : guidePage(words, guide));
+      sendPage(response, 200, request.url === INBOX_PATH ? inboxPage(words, guide.threads(), guide.mergeS) : guidePage(words, guide));
       return;
     }
     const form = await readOwnForm(request);

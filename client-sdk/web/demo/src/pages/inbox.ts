@@ -6,18 +6,19 @@ import type { Words } from "./words.js";
 /** It is on the port of the page "What to try". */
 export const INBOX_PATH = "/inbox";
 
-export function inboxPage(words: Words, threads: readonly Thread[]): Markup {
+export function inboxPage(words: Words, threads: readonly Thread[], mergeS: number): Markup {
   return page(
     words,
     words.inbox,
     "wide",
     html`<p class="lead">${words.inboxWhy}</p>
+      <p>${words.merged(mergeS)}</p>
       <p><a class="button" href="${INBOX_PATH}">${words.lookAgain}</a></p>
       ${threads.length > 0 ? threads.map((thread) => threadSection(words, thread)) : html`<p>${words.noMail}</p>`}`,
   );
 }
 
-/** The mails of a thread differ only in their server, so only the first is open. */
+/** The mails of a thread have the same subject, so only the first is open. */
 function threadSection(words: Words, thread: Thread): Markup {
   const [{ subject, to }] = thread;
   return html`<section>

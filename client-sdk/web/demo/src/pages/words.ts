@@ -44,6 +44,9 @@ const ENGLISH = {
   inbox: "Inbox",
   openInbox: "Open the inbox",
   inboxWhy: "Every email of this trial arrives here, whatever its address. None leaves your machine.",
+  merged: (seconds: number): string =>
+    `Warnings come at once. Each server collects all other events for ${seconds} seconds, and then sends one email. ` +
+    "Outside this trial, it waits 15 minutes.",
   lookAgain: "Look for new email",
   noMail: "No email has come yet. Give the app any address, such as anna@example.com.",
   mailsTo: (count: number, to: string): string => `${count === 1 ? "One email" : `${count} emails`} to ${to}`,
@@ -97,6 +100,9 @@ const GERMAN: Words = {
   inbox: "Posteingang",
   openInbox: "Posteingang öffnen",
   inboxWhy: "Jede E-Mail dieses Tests kommt hier an, gleich an welche Adresse. Keine verlässt Ihren Rechner.",
+  merged: (seconds) =>
+    `Warnungen kommen sofort. Alles andere sammelt jeder Server ${seconds} Sekunden lang, und schickt dann eine E-Mail. ` +
+    "Außerhalb dieses Tests wartet er 15 Minuten.",
   lookAgain: "Neue E-Mails abrufen",
   noMail: "Noch ist keine E-Mail gekommen. Geben Sie der App eine beliebige Adresse, etwa anna@example.com.",
   mailsTo: (count, to) => `${count === 1 ? "Eine E-Mail" : `${count} E-Mails`} an ${to}`,

@@ -54,8 +54,7 @@ export function AddressList({ addresses, view }: ListProps): ReactNode {
         </div>
       )}
       {!hasRoom && <p className="muted small">{t.full}</p>}
-      {/* An address that was just added gets a first mail anyway. */}
-      {view.present.length > 0 && !addresses.lastChange?.add && <TestMail key={view.present.length} />}
+      {view.present.length > 0 && <TestMail key={view.present.length} />}
       <ServerList servers={view.servers} />
       {isAdding && <AddDialog addresses={addresses} onClose={() => setIsAdding(false)} />}
       {toRemove && (
