@@ -39,7 +39,7 @@ internal sealed class EnglishMails : MailLanguage
         + "Several servers protect your data, and each writes to you on its own. So you may get similar mails from the others.\n"
         + "Our mails have no link, and never ask for your secret or your key. Open the app as you always do.";
 
-    internal override string Sheet(long number) => $"Sheet {number}";
+    internal override string Label(long sheet) => sheet > 0 ? $"Sheet {sheet}" : "When";
 
     internal override string Time(DateTimeOffset time) =>
         time.UtcDateTime.ToString("d MMMM yyyy, HH:mm 'UTC'", CultureInfo.InvariantCulture);

@@ -42,7 +42,7 @@ internal sealed class GermanMails : MailLanguage
         + "Mehrere Server schützen Ihre Daten, und jeder schreibt Ihnen selbst. Von den anderen können daher ähnliche E-Mails kommen.\n"
         + "Unsere E-Mails enthalten keinen Link und fragen nie nach Ihrem Geheimnis oder Schlüssel. Öffnen Sie die App wie gewohnt.";
 
-    internal override string Sheet(long number) => $"Blatt {number}";
+    internal override string Label(long sheet) => sheet > 0 ? $"Blatt {sheet}" : "Wann";
 
     internal override string Time(DateTimeOffset time) =>
         time.UtcDateTime.ToString("dd.MM.yyyy, HH:mm 'UTC'", CultureInfo.InvariantCulture);
@@ -146,8 +146,7 @@ internal sealed class GermanMails : MailLanguage
                 LockedOut
             )
             {
-                IfYou =
-                    "Laden Sie einen neuen Ersatzschlüssel herunter, falls Sie einen nutzen, und fügen Sie Ihre Passkeys wieder hinzu.",
+                IfYou = "Laden Sie einen neuen Ersatzschlüssel herunter, falls Sie einen nutzen, und fügen Sie Ihre Passkeys wieder hinzu.",
             },
             NoticeKind.VaultDeleted => new(
                 "Ihr Tresor wurde gelöscht",

@@ -18,7 +18,7 @@ internal sealed record MailFacts(string Language, string App, string Server, Dat
     internal MailEvent Gravest => ByGravity.First();
 }
 
-/// <summary>One thing that has happened since the last mail, once or several times.</summary>
+/// <summary>An event that has happened since the last mail, once or several times.</summary>
 /// <param name="Sheet">The number of the recovery sheet that it is about; 0 if it is about none.</param>
 /// <param name="Until">When a reset takes effect, or a sheet opens. It means nothing for other kinds.</param>
 internal sealed record MailEvent(NoticeKind Kind, long Sheet, long Count, DateTimeOffset First, DateTimeOffset Last, DateTimeOffset Until);

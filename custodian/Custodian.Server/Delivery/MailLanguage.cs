@@ -20,7 +20,9 @@ internal abstract class MailLanguage
     /// <summary>The lines that name the app and the server, and the advice of every mail.</summary>
     internal abstract string Footer(string app, string server);
 
-    internal abstract string Sheet(long number);
+    /// <summary>The word before the time of an event.</summary>
+    /// <param name="sheet">0 if the event is about no sheet.</param>
+    internal abstract string Label(long sheet);
 
     /// <summary>Exact to the minute.</summary>
     internal abstract string Time(DateTimeOffset time);

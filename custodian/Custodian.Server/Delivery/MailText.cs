@@ -33,7 +33,7 @@ internal sealed record MailText(string Subject, string Body)
     {
         (string first, string last) = (language.Time(one.First), language.Time(one.Last));
         string when = one.Count > 1 ? language.Repeated(one.Count, first == last ? null : first, last) : last;
-        return one.Sheet > 0 ? $"- {language.Sheet(one.Sheet)}: {when}" : $"- {when}";
+        return $"- {language.Label(one.Sheet)}: {when}";
     }
 
     /// <summary>It rounds down, so the reader never has less time than the mail says.</summary>

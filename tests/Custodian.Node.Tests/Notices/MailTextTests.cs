@@ -86,8 +86,8 @@ public sealed partial class MailTextTests
     }
 
     [Theory]
-    [InlineData("en", "\n- 1 March 2026, 09:30 UTC (2 times)\n")]
-    [InlineData("de", "\n- 01.03.2026, 09:30 UTC (2-mal)\n")]
+    [InlineData("en", "\n- When: 1 March 2026, 09:30 UTC (2 times)\n")]
+    [InlineData("de", "\n- Wann: 01.03.2026, 09:30 UTC (2-mal)\n")]
     public void Of_AnEventTwiceInAMinute_NamesTheTimeOnce(string language, string when) =>
         Assert.Contains(
             when,
@@ -134,7 +134,7 @@ public sealed partial class MailTextTests
 
         Assert.Equal("Your secret or your key was changed", mail.Subject);
         Assert.Matches(
-            @"\AYour key was.*\n- 1 March.*\n\nThis custodian.*\n- Sheet 1.*\n- Sheet 2.*\n\nIf that was not you:\n1\. .*\n2\. .*\n\nIf",
+            @"\AYour key was.*\n- When.*\n\nThis custodian.*\n- Sheet 1.*\n- Sheet 2.*\n\nIf that was not you:\n1\. .*\n2\. .*\n\nIf",
             mail.Body
         );
     }

@@ -13,8 +13,8 @@ internal static class NoticesCommand
         """;
 
     private const string AddDetails = """
-        Choose a mailbox that a thief of your login cannot open. Each server keeps at most two addresses, and its operator can read them. Each
-        server that takes the address sends it a mail within 15 minutes. If none arrives, check the spelling and your spam folder.
+        Choose a mailbox that a thief of your login cannot open. Each server keeps at most two addresses, and its operator can read them.
+        Each server that takes the address sends it a mail within 15 minutes. If none arrives, check the spelling and your spam folder.
 
         If some servers fail, the others keep the address. Run the same command again later.
         """;
