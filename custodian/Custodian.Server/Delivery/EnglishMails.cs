@@ -14,7 +14,7 @@ internal sealed class EnglishMails : MailLanguage
     private const string LockedOut =
         "If you cannot unlock the app, press “I can't get in”, and then “My device was stolen”. That signs the other person out.";
     private const string Export =
-        "If the app is still open on one of your devices, keep it open. Under “Protection”, press “Export everything”.";
+        "If the app is still open on one of your devices, keep it open. Under “Protection”, press “Download everything”.";
     private const string AskSupport =
         "Tell the app's support today, and show them this mail. They may have a backup. Keep your secret and your key file.";
     private const string CheckAddresses =

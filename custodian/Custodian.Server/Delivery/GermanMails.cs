@@ -16,7 +16,7 @@ internal sealed class GermanMails : MailLanguage
         "Lässt sich die App nicht entsperren, wählen Sie „Ich komme nicht hinein“ und dann „Mein Gerät wurde gestohlen“. "
         + "So wird die andere Person abgemeldet.";
     private const string Export =
-        "Ist die App auf einem Ihrer Geräte noch offen, lassen Sie sie offen. Wählen Sie unter „Schutz“ „Alles exportieren“.";
+        "Ist die App auf einem Ihrer Geräte noch offen, lassen Sie sie offen. Wählen Sie unter „Schutz“ „Alles herunterladen“.";
     private const string AskSupport =
         "Wenden Sie sich noch heute an den Support der App und zeigen Sie diese E-Mail. Vielleicht gibt es eine Sicherung. "
         + "Behalten Sie Ihr Geheimnis und Ihre Schlüsseldatei.";

@@ -1,23 +1,24 @@
-/** Recovery sheets in deploy/demo.sh, as a new user tries them. */
+/** Five stories of recovery sheets and theft in deploy/demo.sh, as a new user tries them. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { keepClicksOnTarget } from "../../app/test/harness/clicks.js";
 import { DESKTOP } from "../../app/test/harness/inspection.js";
-import { exportAll, giveCode, START } from "../../app/test/harness/sheet-holder.js";
-import { makeSheet } from "../../app/test/harness/sheets.js";
+import { downloadPlain, giveCode, START } from "../../app/test/harness/sheet-holder.js";
+import { makeSheet, seesInActivity } from "../../app/test/harness/sheets.js";
 import { serveApp } from "../../app/test/harness/site.js";
 import { Tab } from "../../app/test/harness/tab.js";
 import { choose, downloaded, eventually, file, open, rowsOf } from "../../app/test/harness/things.js";
 import { launchOptions } from "../../sdk/test/harness/browser.js";
-import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
-import { SECRET } from "../../sdk/test/harness/person.js";
+import { NEW_SECRET, THIRD_SECRET } from "../../sdk/test/harness/owner.js";
+import { nextSecond, SECRET } from "../../sdk/test/harness/person.js";
 import { ROOT } from "../../sdk/test/harness/repository.js";
 import { type RunningDemo, startDemo } from "./harness/demo.js";
 
 const RELEASED_APP = join(ROOT, "artifacts/releases/469ac0ce/app");
 const PASSPORT = "Passport of Anna Lindqvist, number 12345678";
+const LAST_SECRET = "harbour lentil quartz meadow";
 const SHORT_WAIT = "8 seconds (for trying it out)";
 
 let demo: RunningDemo;
@@ -34,7 +35,7 @@ afterAll(async () => {
 });
 
 async function newDevice(address?: string, inside = browser): Promise<Tab> {
-  const page = await inside.newPage({ locale: "en-GB", viewport: DESKTOP });
+  const page = await (await inside.newContext({ locale: "en-GB", viewport: DESKTOP })).newPage();
   page.setDefaultTimeout(Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000);
   await keepClicksOnTarget(page);
   await page.goto(address ?? demo.app);
@@ -45,6 +46,12 @@ async function signInAsAnna(tab: Tab): Promise<Tab> {
   await tab.press("Sign in");
   await tab.press("Anna Lindqvist");
   return tab;
+}
+
+/** The provider asks in another tab. */
+async function signInAgain(tab: Tab): Promise<void> {
+  const [other] = await Promise.all([tab.page.context().waitForEvent("page"), tab.press("Sign in again")]);
+  await other.getByRole("button", { name: "Anna Lindqvist" }).click({ noWaitAfter: true });
 }
 
 async function withCode(code: string): Promise<Tab> {
@@ -95,7 +102,7 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
   await first.sees("The file is stored");
   const drawer = await makeSheet(first, "drawer");
   const stolen = await makeSheet(first, "trusted");
-  const brothers = await makeSheet(first, "trusted", SHORT_WAIT);
+  const brothers = await makeSheet(first, "trusted", SHORT_WAIT, SECRET, "For Erik");
   await first.page.close();
 
   // She forgets her secret.
@@ -112,10 +119,11 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
   await thief.press(START);
   await thief.seesHeading("The waiting time has started");
   await eventually(() => countMails(inbox, /Somebody is using your recovery sheet/)).toBe(5);
-  await anna.page.reload();
+  await anna.comeBack();
   await anna.sees("Somebody is using your recovery sheet 2");
   await anna.press("Stop it");
   await anna.sees("Sheet 2 is stopped");
+  await seesInActivity(anna, "Stopped: recovery sheet 2");
   await thief.page.reload();
   await giveCode(thief, stolen);
   await thief.seesHeading("This sheet was stopped");
@@ -133,7 +141,7 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
   await open(brother, "passport.txt", "Stored items");
   expect(String((await downloaded(brother, "Download")).content)).toBe(PASSPORT);
   await brother.press("Download everything");
-  expect(await exportAll(brother)).toMatchObject({ "attributes/passport.txt v1.txt": PASSPORT });
+  expect(await downloadPlain(brother)).toEqual({ "passport.txt": PASSPORT });
 
   await Promise.all(demo.custodians.slice(0, 2).map((id) => demo.custodian("start", id)));
   const released = await signInAsAnna(await withReleasedApp());
@@ -143,4 +151,33 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
   await released.press("Activity");
   await released.sees("This device has checked the signatures of 5 of 5 custodians");
   expect(await released.page.getByRole("main").innerText()).toContain("passport.txt");
+  await released.page.close();
+
+  // She had not meant the sheet to be used yet.
+  await anna.comeBack();
+  await anna.sees("Somebody has opened your vault with sheet 3 “For Erik”");
+  await anna.press("Replace my key");
+  await signInAgain(anna);
+  await anna.trySecret(NEW_SECRET, "Continue");
+  await anna.press("Delete them and go on");
+  await anna.chooseSecret(THIRD_SECRET, "Replace my key");
+  await anna.press("Check my addresses");
+  await anna.sees("Servers that send warnings: 6 of 6");
+
+  // Her device is stolen while its vault is open.
+  const later = await signInAsAnna(await newDevice());
+  await later.unlock(THIRD_SECRET);
+  await later.press("Protection");
+  await later.press(/^My device was stolen/);
+  await nextSecond();
+  await signInAgain(later);
+  await later.trySecret(THIRD_SECRET, "Continue");
+  await later.chooseSecret(LAST_SECRET, "Replace my key");
+  await later.control("Check my addresses").waitFor();
+  await anna.comeBack();
+  await anna.sees("Another device has signed this one out");
+  await later.press("My items");
+  await open(later, "passport.txt");
+  await later.sees(PASSPORT);
+  await eventually(() => countMails(inbox, /^Your vault was opened with a recovery sheet/)).toBe(1);
 });
