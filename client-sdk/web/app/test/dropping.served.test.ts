@@ -6,7 +6,7 @@ import { Person } from "../../sdk/test/harness/person.js";
 import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { chooseFolder, contentsOf, drop, eventually, rowsOf } from "./harness/things.js";
+import { choose, chooseFolder, contentsOf, downloaded, drop, eventually, file, open, rowsOf } from "./harness/things.js";
 
 const app = useApp();
 
@@ -50,6 +50,91 @@ test("Folder_WithFilesThatAreOnlyInICloud_NamesThemAndStoresTheOthers", async ()
   await tab.sees("2 files were not added");
   await tab.sees("Taxes/2024/return.pdf");
   expect(await contentsOf(vault)).toEqual({ "will.txt": "mine" });
+});
+
+test("Folder_UploadedAgain_SkipsOnlyEqualContentsAndAsksOnceAboutTheOthers", async () => {
+  const person = new Person();
+  const vault = await person.settleIn();
+  const tab = await (await app.newDevice()).enter(person);
+  const profile = tab.page.context();
+  const long = "x".repeat(1_100_000);
+  const papers = { "Büro.txt": "rent", "empty.txt": "", "film.mp4": `${long}1`, "will.txt": "mine", old: { "will.txt": "hers" } };
+  async function stored(): Promise<string[]> {
+    await vault.refresh();
+    const lines = (await VaultFolders.open(vault)).list().map(async ({ id, folder, name, version }) => {
+      return `${folder}/${name} v${version} ${(await (await vault.get(id)).data.text()).replace(long, "")}`.trim();
+    });
+    return (await Promise.all(lines)).sort();
+  }
+  await tab.sees("Your vault is ready");
+  await drop(tab, { Papers: { ...papers, "THUMBS.DB": "litter", "~$will.docx": "litter" } });
+  await tab.sees("5 files are stored");
+
+  // Both changes keep the size. The app cannot compare at first, and must not skip anything then.
+  const { "Büro.txt": rent, ...others } = papers;
+  const changed = { ...others, "Bu\u0308ro.txt": rent, "film.mp4": `${long}2`, "will.txt": "ours", "new.txt": "new" };
+  await profile.route("**/*/Read", (route) => route.abort());
+  await chooseFolder(tab, "Papers", { ...changed, "desktop.ini": "litter" });
+  await tab.sees("Your vault does not answer");
+  await tab.sees("1 of 6 stored");
+  await profile.unrouteAll();
+  await tab.page.evaluate("dispatchEvent(new Event('online'))");
+  await tab.sees("2 files differ from those in your vault");
+  await tab.sees("Papers/film.mp4");
+  await tab.inspect("changed-files");
+  await tab.press("Store as new version");
+  await tab.sees("3 files are stored. Skipped 3 files that you have already");
+  const all = ["Büro.txt v1 rent", "empty.txt v1", "film.mp4 v2 2", "new.txt v1 new", "old/will.txt v1 hers", "will.txt v2 ours"];
+  expect(await stored()).toEqual(all.map((line) => `Papers/${line}`));
+
+  // Another device changes an item, and this tab has not heard of that.
+  await open(tab, "Papers");
+  const { id, card } = vault.list().find(({ card }) => card.name === "new.txt")!;
+  await vault.putVersion(id, "wen", card);
+  await choose(tab, "Add files", file("new.txt", "new"));
+  await tab.press("Keep both");
+  await tab.sees("The file is stored");
+  await choose(tab, "Add files", file("new.txt", "new"));
+  await tab.sees("Skipped 1 file that you have already");
+  await tab.seesNoMore("Transfers");
+  await choose(tab, "Add files", file("will.txt", "unwanted"));
+  await tab.press("Skip");
+  await tab.seesNoMore("Transfers");
+  await choose(tab, "Add files", file("Thumbs.db", "picked"));
+  await tab.sees("The file is stored");
+
+  await open(tab, "old");
+  await open(tab, "will.txt");
+  await tab.press("Move");
+  await tab.press("One folder up");
+  await tab.press("Move here");
+  await tab.sees("Moved. A name was taken, so that item is now “will (2).txt”");
+  await tab.inspect("numbered");
+  await tab.press("Delete");
+  await choose(tab, "Add files", file("will (2).txt", Buffer.from("c4eee3eee2eef020e0f0e5ede4fb", "hex"), "text/plain"));
+  await tab.sees("The file is stored");
+  await tab.fill("Search", "will");
+  await open(tab, "will (2).txt", "In the trash");
+  await tab.press("Restore");
+  await tab.seesHeading("will (2) (2).txt");
+
+  await tab.press("Papers");
+  await open(tab, "will (2).txt");
+  await tab.sees("Договор аренды");
+  await tab.sees("The app has guessed");
+  await tab.inspect("guessed-encoding");
+  await tab.page.getByLabel("Encoding").selectOption("windows-1252");
+  await tab.sees("Äîãîâîð àðåíäû");
+  const name = "Договор аренды ".repeat(8).trim();
+  await tab.press("Rename");
+  await tab.fill("Name", name);
+  await tab.press("Save");
+  await tab.seesHeading(name);
+  expect((await downloaded(tab, "Download")).name).toBe(`${name}.txt`);
+
+  const atEnd = ["Thumbs.db v1 picked", "new (2).txt v1 new", "new.txt v2 wen", "will (2) (2).txt v1 hers", "will.txt v2 ours"];
+  expect(await stored()).toEqual(expect.arrayContaining(atEnd.map((line) => `Papers/${line}`)));
+  expect(vault.list()).toHaveLength(9);
 });
 
 longTest("Drop_OneFileIsCancelledWhileSharedIsOpen_StoresTheOthersAndReadsNoHistory", async () => {

@@ -12,7 +12,12 @@ test.each([
   [{ name: "", type: DATA }, "_"],
   [{ name: "nul", type: "text/plain" }, "_nul.txt"],
   [{ name: "C:bill\u202Efdp\n. ", type: DATA }, "C_bill_fdp_"],
-  [{ name: "😀".repeat(500), type: DATA }, "😀".repeat(48)],
+  [{ name: "😀".repeat(500), type: DATA }, "😀".repeat(63)],
+  [{ name: "n".repeat(251), type: DATA, file: "scan.pdf" }, `${"n".repeat(251)}.pdf`],
+  [{ name: "я".repeat(200), type: DATA, file: "scan.pdf" }, `${"я".repeat(125)}.pdf`],
+  [{ name: `${"n".repeat(300)}.docx`, type: DATA }, `${"n".repeat(250)}.docx`],
+  [{ name: `${"語".repeat(100)}.txt`, type: DATA, file: `${"語".repeat(100)}.txt` }, `${"語".repeat(83)}.txt`],
+  [{ name: `con${" ".repeat(300)}x`, type: "text/plain" }, "_con.txt"],
 ])("FileName_OfCard%#_IsSafe", (card, expected) => {
   expect(downloadName(card)).toBe(expected);
 });

@@ -83,7 +83,9 @@ test("Things_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =
   await tab.fill("Search", "img");
   await open(tab, "Passport");
   await tab.press("Delete");
-  await tab.sees("Nothing found");
+  await eventually(() => rowsOf(tab, "In the trash")).toEqual(["Passport"]);
+  expect(await rowsOf(tab)).toEqual([]);
+  await tab.inspect("search-trash");
   await tab.press("Trash (1)");
   await open(tab, "Passport", "Trash");
   await tab.sees("This is in the trash");
@@ -111,6 +113,7 @@ test("Drop_HostileEmptyAndLikeNamedFiles_AreStoredAndNeverRun", async () => {
   });
   await tab.sees("4 files are stored");
   await choose(tab, "Add files", file("page.html", "another"));
+  await tab.press("Keep both");
   await tab.sees("page (2).html");
   await drop(tab, { hollow: {} });
   await tab.sees("That folder has no files");
@@ -281,9 +284,10 @@ function multiplyTheList(): void {
     constructor() {
       super();
       this.port1.addEventListener("message", ({ data }) => {
-        const one = data?.value?.items?.[0];
+        const [one] = JSON.parse(data?.value?.slices?.[0] ?? "[]");
         if (one?.card?.name === "Many") {
-          data.value.items = Array.from({ length: 10_000 }, (_, at) => ({ ...one, id: `id${at}`, name: `Thing ${at}` }));
+          const copy = (at: number) => ({ ...one, id: `id${at}`, name: `Thing ${at}` });
+          data.value.slices = [0, 5000].map((start) => JSON.stringify(Array.from({ length: 5000 }, (_, at) => copy(start + at))));
         }
       });
     }

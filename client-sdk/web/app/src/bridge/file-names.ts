@@ -1,15 +1,25 @@
 /** The name of a download. It does not leave its folder or hide its ending, on any system. Pure. */
 import type { VaultItem } from "@custodian/client/vault";
 
-/** A character has at most 4 bytes, and file systems take 255. The rest is for the ending. */
-const LONGEST = 48;
+/** File systems take so many bytes of UTF-8. */
+const MOST_BYTES = 255;
 const UNSAFE = /[\p{C}\p{Zl}\p{Zp}/\\:*?"<>|]/gu;
 const DEVICE_OF_WINDOWS = /^(con|prn|aux|nul|conin\$|conout\$|(com|lpt)[\d¹²³]) *(\.|$)/i;
 const ENDING = /\.[a-z0-9]{1,10}$/i;
 
 /** A thing is saved under the name that the person sees. A file from a dropped folder has its path in that name, and loses it. */
 export function downloadName(card: VaultItem["card"]): string {
-  return card.file !== undefined && `/${card.name}`.endsWith(`/${card.file}`) ? card.file : nameOf(card);
+  return shortened(card.file !== undefined && `/${card.name}`.endsWith(`/${card.file}`) ? card.file : nameOf(card));
+}
+
+/** A name that is too long loses its last characters before the ending. */
+function shortened(name: string): string {
+  const fitting = (text: string, bytes: number): string => text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(bytes)).read);
+  if (fitting(name, MOST_BYTES) === name) {
+    return name;
+  }
+  const ending = ENDING.exec(name)?.[0] ?? "";
+  return safe(fitting(safe(name.slice(0, name.length - ending.length)), MOST_BYTES - ending.length)) + ending;
 }
 
 function nameOf({ name, type, file }: VaultItem["card"]): string {
@@ -18,7 +28,9 @@ function nameOf({ name, type, file }: VaultItem["card"]): string {
 }
 
 function safe(name: string): string {
-  const cut = Array.from(name.normalize("NFC").replace(UNSAFE, "_")).slice(0, LONGEST).join("");
-  const trimmed = cut.replace(/^[\s.]+|[\s.]+$/g, "");
+  const trimmed = name
+    .normalize("NFC")
+    .replace(UNSAFE, "_")
+    .replace(/^[\s.]+|[\s.]+$/g, "");
   return trimmed === "" || DEVICE_OF_WINDOWS.test(trimmed) ? `_${trimmed}` : trimmed;
 }

@@ -49,8 +49,8 @@ export interface Transfer {
   readonly id: number;
   readonly name: string;
   readonly size: number;
-  /** After `superseded` and `removed`, the person decides: the upload would undo something that they did later. */
-  readonly state: "queued" | VaultStage | "failed" | "superseded" | "removed";
+  /** The person decides after `changed`: an item has the name. And after `superseded` and `removed`: it would undo a later step. */
+  readonly state: "queued" | "comparing" | VaultStage | "failed" | "changed" | "superseded" | "removed";
   /** Of the present stage. */
   readonly percent: number;
   readonly problem?: Problem;
@@ -63,6 +63,8 @@ export interface TransferList {
   readonly open: readonly Transfer[];
   /** How many files were stored since the list was last empty. */
   readonly stored: number;
+  /** How many files the vault had already, in the same time. */
+  readonly skipped: number;
   /** Why all uploads wait. */
   readonly hold: Problem | undefined;
 }

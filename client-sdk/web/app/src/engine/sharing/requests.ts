@@ -57,7 +57,7 @@ export class Requests {
 
   async #newUpload(given: string | File, wish: string): Promise<Upload> {
     const { items } = await filingOf(this.session).list();
-    const name = new FreeNames(items.flatMap((item) => (item.folder === "" ? item.name : []))).take(wish);
+    const name = new FreeNames(items).take(wish);
     return typeof given === "string"
       ? new Upload({ file: new Blob([given]), card: { name, type: FACT } })
       : new Upload({ file: given, card: { name, file: tidy(given.name) } });

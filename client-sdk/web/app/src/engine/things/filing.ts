@@ -1,7 +1,7 @@
 import { type FiledItem, type FolderEdit, type FoldersState, type TrashedItem, VaultFolders } from "@custodian/client/folders";
 import type { AttributeId, VaultClient, VaultHistoryEvent } from "@custodian/client/vault";
 import type { OpenVault } from "../account/session.js";
-import { keyOf } from "./names.js";
+import { keyOf, renamingsOf } from "./names.js";
 
 export interface Folder {
   /** It stands for the folder in the address, which the browser keeps in its history. It is random, and ends with the worker. */
@@ -87,15 +87,26 @@ export class Filing {
     this.#unsaved.set(id, folder);
   }
 
-  async edit(edits: readonly FolderEdit[]): Promise<void> {
+  /** An item that comes into a folder where its name is taken gets a number. This returns those new names. */
+  async edit(edits: readonly FolderEdit[]): Promise<string[]> {
     const unsaved = [...this.#unsaved];
-    if (unsaved.length + edits.length > 0) {
-      await this.session.change(async () => {
-        await (await this.folders()).edit([...unsaved.map(([id, to]) => ({ kind: "move" as const, items: [id], to })), ...edits]);
-        unsaved.forEach(([id]) => this.#unsaved.delete(id));
-        edits.forEach((edit) => edit.kind === "moveFolder" && this.#moveIds(edit.path, edit.to));
-      });
+    const all = [...unsaved.map(([id, to]): FolderEdit => ({ kind: "move", items: [id], to })), ...edits];
+    if (all.length === 0) {
+      return [];
     }
+    return this.session.change(async () => {
+      const folders = await this.folders();
+      const arrived = new Set(all.flatMap((edit) => placedBy(edit, folders)));
+      await folders.edit(all);
+      unsaved.forEach(([id]) => this.#unsaved.delete(id));
+      edits.forEach((edit) => edit.kind === "moveFolder" && this.#moveIds(edit.path, edit.to));
+      // Only the edit has read what other devices did, so the numbers need a second write.
+      const renamings = renamingsOf((await this.list()).items, arrived);
+      if (renamings.length > 0) {
+        await folders.edit(renamings);
+      }
+      return renamings.map(({ name }) => name);
+    });
   }
 
   /** So the person stays in a folder that they rename. */
@@ -110,4 +121,12 @@ export class Filing {
     this.#ids.set(path, id);
     return id;
   }
+}
+
+/** The items to which an edit gives a folder or a name. */
+function placedBy(edit: FolderEdit, folders: VaultFolders): readonly AttributeId[] {
+  if (edit.kind === "moveFolder") {
+    return folders.list().flatMap(({ id, folder }) => (`${folder}/`.startsWith(`${edit.path}/`) ? id : []));
+  }
+  return edit.kind === "rename" ? [edit.item] : edit.kind === "move" || edit.kind === "restore" ? edit.items : [];
 }

@@ -9,6 +9,8 @@ import type { Transfers } from "./transfers.js";
 /** As the command `custody` stores a text. */
 export const FACT = "text/plain; charset=utf-8";
 
+const SLICE = 2000;
+
 export interface Thing {
   readonly newest: FiledItem;
   readonly isInTrash: boolean;
@@ -28,6 +30,15 @@ export class Things {
   /** The newest version of each. */
   async list(): Promise<Listing & { room: VaultQuota | undefined }> {
     return { ...(await filingOf(this.session).list()), room: this.session.vault.quota };
+  }
+
+  /** The same for the page, which would stand still while it copies and sorts a long list. So the items come sorted, as slices of JSON. */
+  async listInSlices(): Promise<Omit<Listing, "items"> & { room: VaultQuota | undefined; slices: string[] }> {
+    const { items, ...rest } = await this.list();
+    const { compare } = new Intl.Collator(undefined, { numeric: true });
+    const all = items.map((item) => ({ ...item, changed: item.changed.getTime() })).sort((one, other) => compare(one.name, other.name));
+    const starts = Array.from({ length: Math.ceil(all.length / SLICE) }, (_, at) => at * SLICE);
+    return { ...rest, slices: starts.map((start) => JSON.stringify(all.slice(start, start + SLICE))) };
   }
 
   /** Null if the vault has no such thing. */
@@ -94,7 +105,8 @@ export class Things {
     });
   }
 
-  async edit(edits: readonly FolderEdit[]): Promise<void> {
+  /** @returns The new names of the items that got a number. */
+  async edit(edits: readonly FolderEdit[]): Promise<string[]> {
     return filingOf(this.session).edit(edits);
   }
 
@@ -128,6 +140,6 @@ export class Things {
 
   async #free(wish: string, own: { id?: AttributeId; folder: string }): Promise<string> {
     const { items } = await this.list();
-    return new FreeNames(items.flatMap(({ id, name, folder }) => (id !== own.id && folder === own.folder ? name : []))).take(wish);
+    return new FreeNames(items.filter(({ id }) => id !== own.id)).take(wish, own.folder);
   }
 }

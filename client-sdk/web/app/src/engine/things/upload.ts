@@ -107,7 +107,7 @@ export class Upload {
   }
 }
 
-function explained(thrown: unknown): unknown {
+export function explained(thrown: unknown): unknown {
   const isUnreadable = thrown instanceof DOMException && ["NotReadableError", "NotFoundError"].includes(thrown.name);
   return isUnreadable ? ProblemError.of("fileUnreadable") : thrown;
 }

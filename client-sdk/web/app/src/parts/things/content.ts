@@ -28,15 +28,6 @@ export function formatOf(type: string, file = ""): string | undefined {
   return (/.\.((?!\d+$)[a-z\d]{2,7})$/i.exec(file) ?? /\/(?:x-)?([a-z\d]{2,7})(?:\+xml)?$/.exec(essenceOf(type)))?.[1]?.toUpperCase();
 }
 
-/** Reads UTF-8, and the two encodings in which Windows writes text files. */
-export function textOf(bytes: Uint8Array): string {
-  try {
-    return new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : "utf-8", { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("windows-1252").decode(bytes);
-  }
-}
-
 /** Noon of the day that a text such as `1990-04-17` names. Undefined for any other text. */
 export function dayOf(text: string): Date | undefined {
   const day = new Date(`${text}T12:00`);

@@ -6,7 +6,8 @@ import { useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
 import { ownNameOf } from "../../parts/sharing/kinds.js";
 import { ReadersName } from "../../parts/sharing/readers-name.js";
-import { dayOf, textOf } from "../../parts/things/content.js";
+import { dayOf } from "../../parts/things/content.js";
+import { readText } from "../../parts/things/encodings.js";
 import type { Choice } from "./draft.js";
 
 /** In bytes. A longer text is shown by its name, like a file. */
@@ -44,7 +45,7 @@ export function Chosen({ choice }: { choice: Exclude<Choice, { from: "typing" }>
 function Fact({ item, source }: { item: VaultItem; source: ReactNode }): ReactNode {
   const { id, version, card } = item;
   const formats = useFormats();
-  const read = async (): Promise<string> => textOf(new Uint8Array(await (await engine().things.read(id, version)).arrayBuffer()));
+  const read = async (): Promise<string> => readText(new Uint8Array(await (await engine().things.read(id, version)).arrayBuffer())).text;
   const { data, problem } = useOnce(read, `${id} ${version}`);
   const text = data ?? (problem ? card.name : "…");
   const day = dayOf(text);

@@ -110,16 +110,22 @@ function LeftInCloud(): ReactNode {
     paths.length > 0 && (
       <Notice tone="warning" title={t.onlyInCloud(paths.length)} actions={<Button onPress={() => leftInCloud.set([])}>{t.ok}</Button>}>
         <p>{t.download}</p>
-        <details open={paths.length <= 3}>
-          <summary>{t.which}</summary>
-          {paths.map((path) => (
-            <p key={path}>
-              <bdi>{path}</bdi>
-            </p>
-          ))}
-        </details>
+        <WhichFiles paths={paths} />
       </Notice>
     )
+  );
+}
+
+export function WhichFiles({ paths }: { paths: readonly string[] }): ReactNode {
+  return (
+    <details open={paths.length <= 3}>
+      <summary>{useTexts().addingFiles.which}</summary>
+      {paths.map((path, at) => (
+        <p key={at}>
+          <bdi>{path}</bdi>
+        </p>
+      ))}
+    </details>
   );
 }
 

@@ -7,6 +7,10 @@ export const MOST_FILES = 1000;
 /** Before macOS 14, such a hidden file stands for a file that is only in iCloud. It has none of the content. */
 const CLOUD_STUB = /^\.(.+)\.icloud$/;
 
+/** Windows, macOS, Office and network drives put these into folders, and hide them. A browser cannot see that they are hidden. */
+const SYSTEM_FILE = /^((eh)?thumbs(_vista)?\.db(:encryptable)?|desktop\.ini|icon\r|~\$.*|~wr[a-z]\d{4}\.tmp|.*:zone\.identifier)$/i;
+const SYSTEM_FOLDER = /^(\$recycle\.bin|system volume information|__macosx|@eadir)$/i;
+
 /** The path of the file for which this one stands, if it is a stub of iCloud. */
 export function onlyInCloud({ file, folders }: NewFile): string | undefined {
   const name = CLOUD_STUB.exec(file.name)?.[1];
@@ -59,5 +63,5 @@ async function* entriesOf(folder: FileSystemDirectoryEntry): AsyncIterable<FileS
 
 /** A stub of iCloud does not count: the person must hear that its file is missing. */
 function isHidden(name: string): boolean {
-  return name.startsWith(".") && !CLOUD_STUB.test(name);
+  return name.startsWith(".") ? !CLOUD_STUB.test(name) : SYSTEM_FILE.test(name) || SYSTEM_FOLDER.test(name);
 }

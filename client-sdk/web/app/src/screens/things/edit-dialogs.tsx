@@ -3,17 +3,19 @@ import { type ReactNode, useRef, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useLanguage, useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
-import { dayOf, textOf } from "../../parts/things/content.js";
+import { dayOf } from "../../parts/things/content.js";
+import { type Reading, readText } from "../../parts/things/encodings.js";
 import { inLanguage } from "../../texts/languages.js";
 import { Button } from "../../ui/button.js";
 import { Dialog, FormDialog } from "../../ui/dialog.js";
 import { Field } from "../../ui/fields.js";
+import { Notice } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { toast } from "../../ui/toast.js";
 import { isFact } from "./search.js";
 import { USUAL_FACTS, usualFact } from "./usual-facts.js";
 
-const LONGEST_NAME = 200;
+const LONGEST_NAME = 255;
 
 interface Closable {
   readonly onClose: () => void;
@@ -66,7 +68,7 @@ export function AddFactDialog({ items, into, onClose }: Closable & { items: read
 export function EditFactDialog(props: Closable & { item: FiledItem }): ReactNode {
   const t = useTexts().editDialogs;
   const { id, version } = props.item;
-  const query = useOnce(async () => textOf(new Uint8Array(await (await engine().things.read(id, version)).arrayBuffer())));
+  const query = useOnce(async () => readText(new Uint8Array(await (await engine().things.read(id, version)).arrayBuffer())));
   return query.data === undefined ? (
     <Dialog title={t.edit} onClose={props.onClose}>
       <Loaded query={query}>{() => null}</Loaded>
@@ -77,12 +79,12 @@ export function EditFactDialog(props: Closable & { item: FiledItem }): ReactNode
   );
 }
 
-function FactForm({ item, former, onClose }: Closable & { item: FiledItem; former: string }): ReactNode {
+function FactForm({ item, former, onClose }: Closable & { item: FiledItem; former: Reading }): ReactNode {
   const t = useTexts().editDialogs;
   const [name, setName] = useState(item.name);
-  const [text, setText] = useState(former);
+  const [text, setText] = useState(former.text);
   async function save(): Promise<void> {
-    if (name !== item.name || text !== former) {
+    if (name !== item.name || text !== former.text) {
       await engine().things.editFact(item, name, text.trim());
       toast(t.saved);
     }
@@ -91,6 +93,7 @@ function FactForm({ item, former, onClose }: Closable & { item: FiledItem; forme
     <FormDialog title={t.edit} action={t.save} isDisabled={!name.trim() || !text.trim()} onSubmit={save} onClose={onClose}>
       <Field label={t.what} maxLength={LONGEST_NAME} value={name} onChange={setName} />
       <ValueField name={name} text={text} onChange={setText} autoFocus />
+      {former.isGuessed && <Notice>{t.guessed}</Notice>}
       <p className="muted small">{t.keepsOld}</p>
     </FormDialog>
   );

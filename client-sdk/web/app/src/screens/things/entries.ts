@@ -1,7 +1,7 @@
 /** The rows of a list: folders and things, in their order. Pure. */
 import type { FiledItem } from "@custodian/client/folders";
 import type { Folder } from "../../engine/things/filing.js";
-import { folded, isFact } from "./search.js";
+import { isFact, spellingsOf } from "./search.js";
 
 export const ORDERS = ["name", "newest", "oldest", "largest"] as const;
 
@@ -54,13 +54,12 @@ export function folderEntries(folders: readonly Folder[], items: readonly FiledI
 /** Folders come first. By name, facts come before files, and `scan 2` before `scan 10`. */
 export function sorted<T extends Entry>(entries: readonly T[], order: Order, locale: string): T[] {
   const { compare } = new Intl.Collator(locale, { numeric: true });
-  const rankOf = (entry: Entry): number =>
-    ({
-      name: Number(isThing(entry) && !isFact(entry)),
-      newest: -Number(entry.changed),
-      oldest: Number(entry.changed),
-      largest: -entry.size,
-    })[order];
+  const rankOf = {
+    name: (entry: Entry) => Number(isThing(entry) && !isFact(entry)),
+    newest: ({ changed }: Entry) => -changed.getTime(),
+    oldest: ({ changed }: Entry) => changed.getTime(),
+    largest: ({ size }: Entry) => -size,
+  }[order];
   return entries
     .map((entry) => ({ entry, group: Number(isThing(entry)), rank: rankOf(entry) }))
     .sort((one, other) => one.group - other.group || one.rank - other.rank || compare(one.entry.name, other.entry.name))
@@ -68,17 +67,18 @@ export function sorted<T extends Entry>(entries: readonly T[], order: Order, loc
 }
 
 /** Makes a search that finds the entries whose name, file or folder has every typed word. One word at least is not in the folder alone. */
-export function searchIn(entries: readonly Entry[]): (typed: string) => Entry[] {
+export function searchIn<T extends Entry>(entries: readonly T[]): (typed: string) => T[] {
   let keys: readonly { own: string; folder: string }[] | undefined;
+  const has = (key: string, word: readonly string[]): boolean => word.some((spelling) => key.includes(spelling));
   return (typed) => {
-    const words = folded(typed).match(/\S+/g) ?? [];
+    const words = typed.match(/\S+/g)?.map(spellingsOf) ?? [];
     keys ??= entries.map((entry) => ({
-      own: folded(`${entry.name} ${(isThing(entry) && entry.card.file) || ""}`),
-      folder: folded(entry.folder),
+      own: spellingsOf(`${entry.name} ${(isThing(entry) && entry.card.file) || ""}`).join(" "),
+      folder: entry.folder && spellingsOf(entry.folder).join(" "),
     }));
     return entries.filter((_, at) => {
       const { own = "", folder = "" } = keys?.[at] ?? {};
-      return words.some((word) => own.includes(word)) && words.every((word) => own.includes(word) || folder.includes(word));
+      return words.some((word) => has(own, word)) && words.every((word) => has(own, word) || has(folder, word));
     });
   };
 }

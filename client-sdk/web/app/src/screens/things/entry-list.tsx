@@ -70,7 +70,7 @@ export function SelectionBar({ selection, children }: { selection: Selection<Ent
 interface EntryListProps<T extends Entry> {
   readonly label: string;
   readonly entries: readonly T[];
-  readonly selection: Selection<T>;
+  readonly selection: Selection<Entry>;
   readonly firstFocus: string | undefined;
   readonly detailOf: (entry: T) => string;
   /** The person opens a folder. */

@@ -11,6 +11,7 @@ import { toast } from "../../ui/toast.js";
 import { RenameDialog } from "./edit-dialogs.js";
 import { type Entry, isFolder, isThing, isWithin } from "./entries.js";
 import { FolderNameDialog, MoveDialog } from "./folder-dialogs.js";
+import { useWords } from "./words.js";
 
 type Change<T> = (chosen: readonly T[], onDone?: () => void) => void;
 
@@ -38,12 +39,13 @@ type Question = { readonly onDone?: () => void } & (
 
 export function useFiling(listing: Listing | undefined): Filing {
   const t = useTexts().trash;
+  const { doneWith } = useWords();
   const [question, ask] = useState<Question>();
   const { run, isRunning, problem } = useAction();
 
   async function restore(items: readonly string[], folders: readonly string[] = []): Promise<void> {
-    await engine().things.edit([...folders.map((path): FolderEdit => ({ kind: "makeFolder", path })), { kind: "restore", items }]);
-    toast(t.restored(items.length));
+    const made = folders.map((path): FolderEdit => ({ kind: "makeFolder", path }));
+    toast(doneWith(t.restored(items.length), await engine().things.edit([...made, { kind: "restore", items }])));
   }
 
   async function trash(chosen: readonly Entry[], onDone?: () => void): Promise<void> {

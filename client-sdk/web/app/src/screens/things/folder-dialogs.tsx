@@ -29,6 +29,7 @@ export function FolderNameDialog({
 }: DialogProps & { into: string; former?: FolderEntry }): ReactNode {
   const t = useTexts().folders;
   const ofEdits = useTexts().editDialogs;
+  const { doneWith } = useWords();
   // The dialog's own edit must not make the name look taken.
   const [listing] = useState(newest);
   const [typed, setTyped] = useState(former?.name ?? "");
@@ -38,8 +39,10 @@ export function FolderNameDialog({
   const fits = former ? canMove(listing, former.path, to) : isFolderPath(to);
   const mistake = !name ? undefined : !isFolderName(name) ? t.badName : !fits ? t.tooDeep : isTaken && !former ? t.taken : undefined;
   async function save(): Promise<void> {
-    await engine().things.edit([former ? { kind: "moveFolder", path: former.path, to } : { kind: "makeFolder", path: to }]);
-    toast(former ? ofEdits.saved : t.made);
+    const numbered = await engine().things.edit([
+      former ? { kind: "moveFolder", path: former.path, to } : { kind: "makeFolder", path: to },
+    ]);
+    toast(doneWith(former ? ofEdits.saved : t.made, numbered));
   }
   return (
     <FormDialog
@@ -71,6 +74,7 @@ export function MoveDialog({
 }: DialogProps & { chosen: readonly Entry[]; onDone?: () => void }): ReactNode {
   const t = useTexts().folders;
   const [listing] = useState(newest);
+  const { doneWith } = useWords();
   const moving = outermost(chosen);
   const folders = moving.filter(isFolder);
   const [at, setAt] = useState(moving.every(({ folder }) => folder === moving[0]?.folder) ? (moving[0]?.folder ?? "") : "");
@@ -81,11 +85,11 @@ export function MoveDialog({
   const mistake = !name ? undefined : !isFolderName(name) ? t.badName : isTakenIn(listing, to) ? t.taken : undefined;
   const merges = folders.some((folder) => isTakenIn(listing, join(to, folder.name), folder.path));
   async function move(): Promise<void> {
-    await engine().things.edit([
+    const numbered = await engine().things.edit([
       { kind: "move", items: moving.filter(isThing).map(({ id }) => id), to },
       ...folders.map((folder): FolderEdit => ({ kind: "moveFolder", path: folder.path, to: join(to, folder.name) })),
     ]);
-    toast(t.moved);
+    toast(doneWith(t.moved, numbered));
     onDone?.();
   }
   const isDisabled = !fits || mistake !== undefined || moving.every(({ folder }) => folder === to);

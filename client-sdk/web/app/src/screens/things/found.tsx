@@ -4,7 +4,7 @@ import type { Listing } from "../../engine/things/filing.js";
 import { useFormats } from "../../page/formats.js";
 import { useLocale, useTexts } from "../../page/language.js";
 import { Button } from "../../ui/button.js";
-import { Empty } from "../../ui/screen.js";
+import { Empty, Section } from "../../ui/screen.js";
 import { type Entry, type FolderEntry, isFolder, type Order, ORDERS, searchIn, sorted } from "./entries.js";
 import { EntryList, SelectionBar, useSelection } from "./entry-list.js";
 import type { Filing } from "./filing.js";
@@ -41,6 +41,8 @@ export function Found({ listing, folders, path, filing, tools, search, onSearch,
     () => sorted(typed ? find(typed) : all.filter(({ folder }) => folder === path), order, locale),
     [all, find, typed, path, order, locale],
   );
+  const findInTrash = useMemo(() => searchIn(listing.trash), [listing]);
+  const trashed = useMemo(() => (typed ? sorted(findInTrash(typed), order, locale) : []), [findInTrash, typed, order, locale]);
   const selection = useSelection(found);
   const [firstFocus, setFirstFocus] = useState(lastOpened);
   const maySelect = !use(IsReadOnly) && listing.canFile && found.length > 0;
@@ -77,19 +79,26 @@ export function Found({ listing, folders, path, filing, tools, search, onSearch,
         </div>
       )}
       <div className="summary muted small">
-        <span role="status">{(typed ? t.found : t.count)(formats.number(found.length))}</span>
+        <span role="status">{(typed ? t.found : t.count)(formats.number(found.length + trashed.length))}</span>
         {listing.trash.length > 0 && <a href={`${words.route}/trash`}>{ofTrash.link(formats.number(listing.trash.length))}</a>}
       </div>
       {found.length > 0 ? (
         <EntryList label={words.title} entries={found} {...{ selection, firstFocus, detailOf }} onFolder={() => onSearch("")} />
       ) : typed ? (
-        <Empty icon={SearchX} title={t.nothing} actions={<Button onPress={() => onSearch("")}>{t.showAll}</Button>}>
-          {t.nothingAdvice}
-        </Empty>
+        trashed.length === 0 && (
+          <Empty icon={SearchX} title={t.nothing} actions={<Button onPress={() => onSearch("")}>{t.showAll}</Button>}>
+            {t.nothingAdvice}
+          </Empty>
+        )
       ) : (
         <Empty icon={FolderOpen} title={ofFolders.empty}>
           {tools && ofFolders.emptyAdvice}
         </Empty>
+      )}
+      {trashed.length > 0 && !selection.isOn && (
+        <Section title={ofTrash.found}>
+          <EntryList label={ofTrash.found} entries={trashed} {...{ selection, firstFocus }} detailOf={words.trashDetailOf} />
+        </Section>
       )}
     </div>
   );

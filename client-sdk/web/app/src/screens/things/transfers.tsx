@@ -5,15 +5,17 @@ import { engine, useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
+import { useAction } from "../../page/work.js";
 import { Button, IconButton } from "../../ui/button.js";
 import { Badge, Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { Progress } from "../../ui/progress.js";
 import { toast } from "../../ui/toast.js";
+import { WhichFiles } from "./adding-files.js";
 import "./transfers.css";
 
 const MOST_SHOWN = 4;
-const NONE: TransferList = { open: [], stored: 0, hold: undefined };
+const NONE: TransferList = { open: [], stored: 0, skipped: 0, hold: undefined };
 
 /** The uploads and downloads, in a corner of every screen. */
 export function Transfers(): ReactNode {
@@ -23,11 +25,13 @@ export function Transfers(): ReactNode {
   return list.open.length > 0 && <Panel {...list} />;
 }
 
-function Panel({ open, stored, hold }: TransferList): ReactNode {
+function Panel({ open, stored, skipped, hold }: TransferList): ReactNode {
   const t = useTexts().transfers;
   const [isFolded, setIsFolded] = useState(false);
   const total = stored + open.filter(({ isUpload }) => isUpload).length;
-  const shown = open.toSorted((one, other) => rankOf(one) - rankOf(other)).slice(0, MOST_SHOWN);
+  const changed = open.filter(({ state }) => state === "changed");
+  const others = open.filter(({ state }) => state !== "changed");
+  const shown = others.toSorted((one, other) => rankOf(one) - rankOf(other)).slice(0, MOST_SHOWN);
   return (
     <section className={`transfers ${isFolded ? "folded" : ""}`} aria-label={t.title}>
       <header>
@@ -37,14 +41,16 @@ function Panel({ open, stored, hold }: TransferList): ReactNode {
       </header>
       <div className="stack tight" hidden={isFolded}>
         <ProblemNotice problem={hold} onRetry={wake} />
-        <ul>
+        {changed.length > 0 && !others.some(({ state }) => state === "comparing") && <ChangedFiles files={changed} />}
+        {skipped > 0 && <p className="muted small">{t.skipped(skipped)}</p>}
+        <ul hidden={shown.length === 0}>
           {shown.map((transfer) => (
             <Line key={transfer.id} {...transfer} />
           ))}
         </ul>
-        {open.length > 1 && (
+        {others.length > 1 && (
           <footer>
-            <span className="muted small">{open.length > shown.length && t.more(open.length - shown.length)}</span>
+            <span className="muted small">{others.length > shown.length && t.more(others.length - shown.length)}</span>
             <Button look="quiet" onPress={() => cancel(open.map(({ id }) => id))}>
               {t.cancelAll}
             </Button>
@@ -52,6 +58,27 @@ function Panel({ open, stored, hold }: TransferList): ReactNode {
         )}
       </div>
     </section>
+  );
+}
+
+/** One question for all files that differ from the items of their names. */
+function ChangedFiles({ files }: { files: readonly Transfer[] }): ReactNode {
+  const t = useTexts().transfers;
+  const { run, problem } = useAction();
+  const ids = files.map(({ id }) => id);
+  return (
+    <Notice tone="warning" title={t.changed(ids.length)}>
+      <div className="actions">
+        <Button look="primary" onPress={() => run(() => engine().transfers.storeChanged(ids, "version"))}>
+          {t.asVersion}
+        </Button>
+        <Button onPress={() => run(() => engine().transfers.storeChanged(ids, "copy"))}>{t.keepBoth}</Button>
+        <Button onPress={() => run(() => engine().transfers.cancel(ids))}>{t.skip}</Button>
+      </div>
+      <ProblemNotice problem={problem} />
+      <p className="muted small">{t.keepsEarlier}</p>
+      <WhichFiles paths={files.map(({ name }) => name)} />
+    </Notice>
   );
 }
 
@@ -81,7 +108,7 @@ function Line({ id, name, size, state, percent, problem, isUpload }: Transfer): 
           {t[state]}
         </Notice>
       ) : (
-        state !== "queued" && <Progress label={t[state]} share={percent / 100} />
+        state !== "queued" && state !== "changed" && <Progress label={t[state]} share={percent / 100} />
       )}
     </li>
   );
@@ -93,7 +120,7 @@ function rankOf(transfer: Transfer): number {
 }
 
 function needsPerson({ state }: Transfer): boolean {
-  return state === "failed" || state === "superseded" || state === "removed";
+  return state === "failed" || state === "changed" || state === "superseded" || state === "removed";
 }
 
 function wake(): void {
@@ -116,11 +143,11 @@ function useWaking(): void {
   }, [login]);
 }
 
-function useToastAtEnd({ open, stored }: TransferList): void {
+function useToastAtEnd({ open, stored, skipped }: TransferList): void {
   const t = useTexts().transfers;
-  const finished = open.length === 0 ? stored : 0;
+  const finished = open.length === 0 ? stored + skipped : 0;
   const told = useRef(finished);
-  const tell = useEffectEvent(() => toast(t.stored(finished)));
+  const tell = useEffectEvent(() => toast([stored && t.stored(stored), skipped && t.skipped(skipped)].filter(Boolean).join(". ")));
   useEffect(() => {
     if (finished > told.current) {
       tell();

@@ -1,7 +1,6 @@
 import { ListChecks, Trash2, Undo2 } from "lucide-react";
 import { type ReactNode, use, useMemo } from "react";
 import type { Listing } from "../../engine/things/filing.js";
-import { useFormats } from "../../page/formats.js";
 import { useLocale, useTexts } from "../../page/language.js";
 import type { Query } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
@@ -16,7 +15,7 @@ import { IsReadOnly, useWords } from "./words.js";
 export function Trash({ query, lastOpened }: { query: Query<Listing>; lastOpened: string | undefined }): ReactNode {
   const t = useTexts().trash;
   const ofFolders = useTexts().folders;
-  const [{ title, route }, { date }, locale] = [useWords(), useFormats(), useLocale()];
+  const [{ title, route, trashDetailOf }, locale] = [useWords(), useLocale()];
   const trash = query.data?.trash;
   const items = useMemo(
     () => sorted(trash ?? [], "name", locale).sort((one, other) => other.trashed.getTime() - one.trashed.getTime()),
@@ -61,13 +60,7 @@ export function Trash({ query, lastOpened }: { query: Query<Listing>; lastOpened
                   </Button>
                 </SelectionBar>
               )}
-              <EntryList
-                label={t.title}
-                entries={items}
-                selection={selection}
-                firstFocus={lastOpened}
-                detailOf={({ trashed, folder }) => `${folder && `\u2068${folder}\u2069 · `}${t.trashedOn} ${date(trashed)}`}
-              />
+              <EntryList label={t.title} entries={items} selection={selection} firstFocus={lastOpened} detailOf={trashDetailOf} />
             </div>
           )
         }

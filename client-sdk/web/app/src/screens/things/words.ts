@@ -1,5 +1,5 @@
 /** How the screens name and picture a thing. */
-import type { FiledItem } from "@custodian/client/folders";
+import type { FiledItem, TrashedItem } from "@custodian/client/folders";
 import type { VaultItem } from "@custodian/client/vault";
 import { File, FileText, Image, type LucideIcon, StickyNote } from "lucide-react";
 import { createContext, use } from "react";
@@ -24,12 +24,15 @@ interface Words {
   readonly detailOf: (item: VaultItem) => string;
   /** For a row, in which a phone has no room for more. */
   readonly shortDetailOf: (item: VaultItem) => string;
+  readonly trashDetailOf: (item: TrashedItem) => string;
+  /** Says that a step is done, and which names got a number. */
+  readonly doneWith: (done: string, numbered: readonly string[]) => string;
 }
 
 export function useWords(): Words {
   const t = useTexts().things;
   const formats = useFormats();
-  const ofSheet = useTexts().sheetVault;
+  const { sheetVault: ofSheet, folders: ofFolders, trash: ofTrash } = useTexts();
   const [title, route] = use(IsReadOnly) ? [ofSheet.things, SHEET_ROUTE] : [t.title, "#/things"];
   const sizeOf = (item: VaultItem): string => (isFact(item) ? "" : `${formats.size(item.size)} · `);
   return {
@@ -39,6 +42,8 @@ export function useWords(): Words {
     nameOf: ({ name }) => name || t.unnamed,
     detailOf: (item) => `${sizeOf(item)}${t.saved} ${formats.date(item.changed)}`,
     shortDetailOf: (item) => sizeOf(item) + formats.dateAndTime(item.changed),
+    trashDetailOf: ({ trashed, folder }) => `${folder && `\u2068${folder}\u2069 · `}${ofTrash.trashedOn} ${formats.date(trashed)}`,
+    doneWith: (done, numbered) => (numbered.length > 0 ? `${done}. ${ofFolders.numbered(numbered)}` : done),
   };
 }
 

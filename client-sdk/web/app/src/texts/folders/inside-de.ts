@@ -31,6 +31,10 @@ export const folders: typeof English.folders = {
   moveHere: "Hierher verschieben",
   up: "Einen Ordner nach oben",
   moved: "Verschoben",
+  numbered: (names) =>
+    names.length === 1
+      ? `Ein Name war vergeben. Der Eintrag heißt jetzt „${names.join()}“`
+      : `${names.length} Namen waren vergeben und haben jetzt eine Nummer`,
   damaged: "Ihre Ordner lassen sich nicht lesen",
   damagedAdvice:
     "Alle Einträge sind da, auch die aus dem Papierkorb, unter den Namen, mit denen sie gespeichert wurden. Sie können sie neu in Ordner sortieren.",
@@ -53,6 +57,7 @@ export const trash: typeof English.trash = {
   notUndone: "Das hat nicht geklappt. Stellen Sie es aus dem Papierkorb wieder her.",
   restore: "Wiederherstellen",
   restored: (count) => `${count === 0 ? "Ordner" : things(count)} wiederhergestellt`,
+  found: "Im Papierkorb",
   isHere: "Dieser Eintrag liegt im Papierkorb.",
   shared: "Löschen und Freigaben beenden?",
   endsShares: (shared, all) =>

@@ -31,6 +31,8 @@ export const folders = {
   moveHere: "Move here",
   up: "One folder up",
   moved: "Moved",
+  numbered: (names: readonly string[]) =>
+    names.length === 1 ? `A name was taken, so that item is now “${names.join()}”` : `${names.length} names were taken, and got a number`,
   damaged: "Your folders cannot be read",
   damagedAdvice:
     "All your items are here, also those from the trash, under the names that they were stored with. You can sort them into folders again.",
@@ -53,6 +55,7 @@ export const trash = {
   notUndone: "That did not work. Restore it from the trash.",
   restore: "Restore",
   restored: (count: number) => (count === 0 ? "Folder restored" : `${things(count)} restored`),
+  found: "In the trash",
   isHere: "This is in the trash.",
   shared: "Delete, and stop sharing?",
   endsShares: (shared: number, all: number) =>

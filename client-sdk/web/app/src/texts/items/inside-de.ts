@@ -34,6 +34,12 @@ export const transfers: typeof English.transfers = {
   title: "Übertragungen",
   count: (stored: number, total: number) => `${stored} von ${total} gespeichert`,
   stored: (count: number) => (count === 1 ? "Die Datei ist gespeichert" : `${count} Dateien sind gespeichert`),
+  skipped: (count) => (count === 1 ? "1 Datei übersprungen, die Sie schon haben" : `${count} Dateien übersprungen, die Sie schon haben`),
+  changed: (count) => (count === 1 ? "1 Datei ist anders als die im Tresor" : `${count} Dateien sind anders als die im Tresor`),
+  asVersion: "Als neue Version speichern",
+  keepBoth: "Beide behalten",
+  skip: "Überspringen",
+  keepsEarlier: "Bei einer neuen Version bleibt die frühere erhalten. Behalten Sie beide, bekommt der Name der neuen Datei eine Nummer.",
   more: (count: number) => `und ${count} weitere`,
   stopped: "Angehalten",
   hide: "Übertragungen verbergen",
@@ -41,6 +47,7 @@ export const transfers: typeof English.transfers = {
   cancel: (name: string) => `${name} abbrechen`,
   cancelAll: "Alle abbrechen",
   queued: "Wartet",
+  comparing: "Wird mit dem Tresor verglichen",
   encrypting: "Wird verschlüsselt",
   uploading: "Wird hochgeladen",
   downloading: "Wird heruntergeladen",
@@ -64,6 +71,7 @@ export const editDialogs: typeof English.editDialogs = {
   save: "Speichern",
   saved: "Gespeichert",
   cancel: "Abbrechen",
+  guessed: "Die App hat die Kodierung dieses Textes geraten. Prüfen Sie die Buchstaben, bevor Sie speichern.",
   keepsOld: "Dabei entsteht eine neue Version. Die frühere bleibt, bis Sie sie löschen.",
 };
 

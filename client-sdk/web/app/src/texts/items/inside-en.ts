@@ -31,6 +31,13 @@ export const transfers = {
   title: "Transfers",
   count: (stored: number, total: number) => `${stored} of ${total} stored`,
   stored: (count: number) => (count === 1 ? "The file is stored" : `${count} files are stored`),
+  skipped: (count: number) => (count === 1 ? "Skipped 1 file that you have already" : `Skipped ${count} files that you have already`),
+  changed: (count: number) =>
+    count === 1 ? "1 file differs from the one in your vault" : `${count} files differ from those in your vault`,
+  asVersion: "Store as new version",
+  keepBoth: "Keep both",
+  skip: "Skip",
+  keepsEarlier: "With a new version, the earlier one stays. If you keep both, the new file's name gets a number.",
   more: (count: number) => `and ${count} more`,
   stopped: "Stopped",
   hide: "Hide the transfers",
@@ -38,6 +45,7 @@ export const transfers = {
   cancel: (name: string) => `Cancel ${name}`,
   cancelAll: "Cancel all",
   queued: "Waiting",
+  comparing: "Comparing with your vault",
   encrypting: "Encrypting",
   uploading: "Uploading",
   downloading: "Downloading",
@@ -61,6 +69,7 @@ export const editDialogs = {
   save: "Save",
   saved: "Saved",
   cancel: "Cancel",
+  guessed: "The app has guessed this text's encoding. Check the letters before you save.",
   keepsOld: "This makes a new version. The former one stays until you delete it.",
 };
 

@@ -17,6 +17,8 @@ export const preview: typeof English.preview = {
   firstPages: (shown, all) => `Die ersten ${shown} von ${all} Seiten`,
   zoomIn: "Vergrößern",
   zoomOut: "Verkleinern",
+  guessed: "Die App hat die Kodierung dieses Textes geraten. Wenn Buchstaben falsch aussehen, wählen Sie eine andere.",
+  encoding: "Kodierung",
   copy: "Kopieren",
   copied: "Kopiert",
   notCopied: "Dieser Browser lässt die App nicht kopieren. Markieren Sie den Text und kopieren Sie ihn selbst.",

@@ -15,6 +15,8 @@ export const preview = {
   firstPages: (shown: number, all: number) => `The first ${shown} of ${all} pages`,
   zoomIn: "Zoom in",
   zoomOut: "Zoom out",
+  guessed: "The app has guessed this text's encoding. If letters look wrong, choose another one.",
+  encoding: "Encoding",
   copy: "Copy",
   copied: "Copied",
   notCopied: "This browser does not let the app copy. Select the text, and copy it yourself.",
