@@ -1,3 +1,4 @@
+import { VaultError, type VaultFailure } from "@custodian/client/vault";
 import { expect, test } from "vitest";
 import { FreeNames, renamingsOf, tidy } from "../src/engine/things/names.js";
 import { isAmong } from "../src/engine/things/repeats.js";
@@ -101,6 +102,16 @@ test.each([
   }
 
   expect(await isAmong(new Blob(["abcd"]), [item("stored")], { getVersion } as never, {})).toBe(isSame);
+});
+
+test("FileAgain_WhoseStoredItemIsDamaged_CountsAsChangedButNotWhileTheVaultIsAway", async () => {
+  const compare = (failure: VaultFailure) => {
+    const getVersion = () => Promise.reject(new VaultError(failure, "it fails"));
+    return isAmong(new Blob([]), [item("stored")], { getVersion } as never, {});
+  };
+
+  expect(await compare("untrustworthy")).toBe(false);
+  await expect(compare("unavailable")).rejects.toMatchObject({ failure: "unavailable" });
 });
 
 test("Day_OnlyOneThatExists_IsADate", () => {

@@ -1,6 +1,6 @@
 /** Tells whether a folder has a file already. A mistake here would drop a file, so only equal bytes count. */
 import type { FiledItem } from "@custodian/client/folders";
-import type { TransferOptions, VaultClient, VaultItem } from "@custodian/client/vault";
+import { type TransferOptions, type VaultClient, VaultError, type VaultItem } from "@custodian/client/vault";
 import { type Placed, placeOf } from "./names.js";
 
 /** A file, with the folder and the name that it should get. */
@@ -47,10 +47,18 @@ export async function isAmong(file: Blob, items: readonly VaultItem[], vault: Va
         compared.bytes += stored.length;
       },
     });
-    await vault.getVersion(id, version, { ...options, into });
-    if (compared.isEqual && compared.bytes === file.size) {
+    const isWhole = await vault.getVersion(id, version, { ...options, into }).then(() => true, falseIfDamaged);
+    if (isWhole && compared.isEqual && compared.bytes === file.size) {
       return true;
     }
   }
   return false;
+}
+
+/** The person may bring the file because the stored one no longer opens. */
+function falseIfDamaged(thrown: unknown): false {
+  if (thrown instanceof VaultError && (thrown.failure === "untrustworthy" || thrown.failure === "notFound")) {
+    return false;
+  }
+  throw thrown;
 }
