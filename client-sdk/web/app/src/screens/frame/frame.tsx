@@ -1,5 +1,5 @@
 import { Lock } from "lucide-react";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useDeferredValue, useState } from "react";
 import { countUnkept, lockAllTabs, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
@@ -13,6 +13,8 @@ import { type Place, PLACES } from "./places.js";
 export function Frame({ place, children }: { place: Place; children: ReactNode }): ReactNode {
   const t = useTexts().frame;
   const { login, user } = useSite();
+  // The navigation and the first screen together would hold up the page for too long.
+  const isDrawn = useDeferredValue(true, false);
   return (
     <div className="frame">
       <header>
@@ -27,7 +29,7 @@ export function Frame({ place, children }: { place: Place; children: ReactNode }
         </nav>
         <LockButton onLock={lockAllTabs} />
       </header>
-      <main className="stack">{children}</main>
+      <main className="stack">{isDrawn && children}</main>
       <footer>
         <bdi>{user?.name}</bdi>
         <LanguageChoice />

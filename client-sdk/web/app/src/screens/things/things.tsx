@@ -1,4 +1,7 @@
-import { type ReactNode, useState } from "react";
+import type { FiledItem } from "@custodian/client/folders";
+import type { VaultQuota } from "@custodian/client/vault";
+import { type ReactNode, useDeferredValue, useState } from "react";
+import type { Listing } from "../../engine/things/filing.js";
 import { engine } from "../../page/engine.js";
 import { useRoute } from "../../page/route.js";
 import { useQuery } from "../../page/work.js";
@@ -12,7 +15,9 @@ import "./folders.css";
 /** A folder, the trash, or one thing. Back in the list, the person finds their search and their place again. */
 export function Things(): ReactNode {
   const [, place = "", folderId] = useRoute();
-  const query = useQuery(() => engine().things.list());
+  const newest = useQuery(readListing);
+  // React draws a deferred value in steps, with frames between them.
+  const query = { ...newest, data: useDeferredValue(newest.data) };
   const [search, setSearch] = useState("");
   const [order, setOrder] = useState<Order>("name");
   const here = place === "in" ? folderId : place;
@@ -28,4 +33,17 @@ export function Things(): ReactNode {
   ) : (
     <ThingPage key={place} id={place} listing={query.data} />
   );
+}
+
+/** The page can draw between two slices. */
+async function readListing(): Promise<Listing & { room: VaultQuota | undefined }> {
+  const { slices, ...rest } = await engine().things.listInSlices();
+  const items: FiledItem[] = [];
+  for (const slice of slices) {
+    if (items.length > 0) {
+      await new Promise((resolve) => setTimeout(resolve));
+    }
+    items.push(...(JSON.parse(slice) as FiledItem[]).map((item) => ({ ...item, changed: new Date(item.changed) })));
+  }
+  return { ...rest, items };
 }
