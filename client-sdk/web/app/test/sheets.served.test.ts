@@ -307,9 +307,12 @@ test("Unlock_TheVaultDoesNotTakeAMissingPass_ShowsTheSheetAndRepairsIt", async (
   await tab.press("See my sheets");
   await tab.sees("Until this works, your sheets may not open your vault");
   await tab.inspect("sheet-no-pass");
-  await tab.page.context().unrouteAll();
+  // The app also tries by itself. That must not take the button away before it is pressed.
+  const pressed = Promise.withResolvers<void>();
+  await tab.page.context().route("**/PutSlot", (route) => pressed.promise.then(() => route.continue()));
 
   await tab.press("Repair: Sheet 1 “For Erik”");
+  pressed.resolve();
 
   await tab.seesNoMore("Opens no items");
   expect(await passes()).toBe(1);
