@@ -308,11 +308,12 @@ test("Unlock_TheVaultDoesNotTakeAMissingPass_ShowsTheSheetAndRepairsIt", async (
   await tab.sees("Until this works, your sheets may not open your vault");
   await tab.inspect("sheet-no-pass");
   // The app also tries by itself. That must not take the button away before it is pressed.
-  const pressed = Promise.withResolvers<void>();
-  await tab.page.context().route("**/PutSlot", (route) => pressed.promise.then(() => route.continue()));
+  let release!: () => void;
+  const pressed = new Promise<void>((resolve) => (release = resolve));
+  await tab.page.context().route("**/PutSlot", (route) => pressed.then(() => route.continue()));
 
   await tab.press("Repair: Sheet 1 “For Erik”");
-  pressed.resolve();
+  release();
 
   await tab.seesNoMore("Opens no items");
   expect(await passes()).toBe(1);

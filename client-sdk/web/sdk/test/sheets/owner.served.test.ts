@@ -1,5 +1,8 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
+import { CustodianLogKeys } from "../../src/custody/index.js";
 import { makeRoot } from "../../src/new-key/index.js";
 import {
   beginSheet,
@@ -260,7 +263,7 @@ test("Sheet_WithALabel_ShowsItOnlyToItsKeyAndOpensAsEver", async () => {
 
 test("SheetHistory_OfTwoSheetsUnderOneNumber_HasEachEventOnceAndLeavesALiarOut", async () => {
   const owner = new SheetOwner();
-  expect(await readSheetHistory(owner.custodians)).toMatchObject({ events: [], signedBy: ALL });
+  expect(await readSheetHistory(owner.custodians)).toMatchObject({ events: [], signedBy: [] });
   const first = await owner.print(SHORT);
   await claimAndOpen(holderOf(first));
   await stopSheet(owner.custodians, first);
@@ -269,12 +272,13 @@ test("SheetHistory_OfTwoSheetsUnderOneNumber_HasEachEventOnceAndLeavesALiarOut",
   const isAtAll = async () => (await readSheetHistory(owner.custodians)).events.find(({ id }) => id === second.id)?.nodes.length;
   await expect.poll(isAtAll, { timeout: PATIENT.patienceMs, interval: 250 }).toBe(ALL.length);
   owner.line.lie(["node-1"], "History", ({ entries }) => entries.splice(1, 1));
+  const logKeys = CustodianLogKeys.parse(await readFile(join(realm.folder, "log-keys.json"), "utf8"));
 
-  const { events, nodes } = await readSheetHistory(owner.custodians);
+  const { events, nodes, signedBy } = await readSheetHistory(owner.user.device({ fetch: owner.line.fetch, logKeys }));
 
   const kindsOf = (sheet: { id: string }) => events.flatMap(({ id, kind }) => (id === sheet.id ? kind : [])).sort();
   expect([kindsOf(first), kindsOf(second)]).toEqual([["claimed", "deleted", "made", "openedByToken", "stopped"], ["made"]]);
-  expect([nodes.get("node-1")?.condition, events[0]!.nodes.toSorted()]).toEqual(["faulty", ALL.slice(1)]);
+  expect([nodes.get("node-1")?.condition, events[0]!.nodes.toSorted(), signedBy]).toEqual(["faulty", ALL.slice(1), ALL.slice(1)]);
 });
 
 test("Tidying_OfASheetThatADeviceLeftAtTwoNodes_DeletesItAfterAQuarterOfAnHour", async () => {
