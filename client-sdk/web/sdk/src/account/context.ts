@@ -1,6 +1,6 @@
+import { ownNameOf } from "../cryptography/set-names.js";
 import type { CustodianClient } from "../custody/client.js";
 import type { CallOptions } from "../custody/options.js";
-import { ownNameOf } from "../custody/protocol/set-names.js";
 import type { AccountDescription } from "../custody/results.js";
 import type { ServiceCustody } from "../custody/service-custody.js";
 import type { UserServers } from "../new-key/options.js";

@@ -9,7 +9,7 @@ export * from "./errors.js";
 export type * from "./history/results.js";
 export { mainAccountOf } from "./main-account.js";
 export type * from "./options.js";
-export type { StretchingCost } from "./protocol/header.js";
+export type { StretchingCost } from "../cryptography/header.js";
 export type { RecoverResult } from "./recover-result.js";
 export type * from "./results.js";
 export { hintsAfterWrong, type LookAlike, lookAlikesIn, type SecretHint, throwIfWeak } from "./secrets/advice.js";

@@ -1,7 +1,7 @@
 import { toHex } from "../base/bytes.js";
+import { accountIdOf } from "../cryptography/header.js";
+import { ownNameOf } from "../cryptography/set-names.js";
 import type { User } from "../transport/token.js";
-import { accountIdOf } from "./protocol/header.js";
-import { ownNameOf } from "./protocol/set-names.js";
 
 /**
  * The id of a login's main account, as a node's webhook has it in `account`: 64 hexadecimal digits. Store it beside each user.

@@ -1,8 +1,8 @@
+import type { StretchingCost } from "../cryptography/header.js";
 import type { CustodianLogKeys } from "../log/log-keys.js";
 import type { TransportOptions } from "../transport/server.js";
 import type { SubjectClaim } from "../transport/token.js";
 import type { AttemptStore } from "./attempt-store.js";
-import type { StretchingCost } from "./protocol/header.js";
 import type { CustodyProgress, RecordId } from "./results.js";
 import type { NodeId } from "./set.js";
 

@@ -1,7 +1,7 @@
+import { CHEAPEST, MOST_ATTEMPTS } from "../cryptography/header.js";
 import { CustodianClient } from "./client.js";
 import type { AccountHistory } from "./history/results.js";
 import type { CallOptions, CustodianClientOptions, RecoverOptions } from "./options.js";
-import { CHEAPEST, MOST_ATTEMPTS } from "./protocol/header.js";
 import type { RecoverResult } from "./recover-result.js";
 import type { AccountDescription, EnrollResult, RecordId, RemovalResult } from "./results.js";
 import { PUBLIC_SECRET } from "./secrets/advice.js";

@@ -1,8 +1,8 @@
 import * as v from "valibot";
 import { FieldError, read, readFile, textThat, wholeNumber } from "../base/json.js";
 import { isName, NAME_RULE } from "../base/text.js";
+import { MOST_PARTICIPANTS } from "../cryptography/header.js";
 import { addressFields, type TrustOptions } from "../transport/address.js";
-import { MOST_PARTICIPANTS } from "./protocol/header.js";
 
 export type NodeId = string;
 

@@ -2,6 +2,8 @@
 import { p256 } from "@noble/curves/nist.js";
 import { toBase64Url } from "../base/base64.js";
 import { zero } from "../base/bytes.js";
+import type { Header } from "../cryptography/header.js";
+import { SigningKey } from "../cryptography/signatures.js";
 import { chosenRecord } from "../custody/account/choice.js";
 import { obstacles } from "../custody/account/destroying.js";
 import type { CustodianClient } from "../custody/client.js";
@@ -9,8 +11,6 @@ import { RecordChangedError } from "../custody/errors.js";
 import { AccountQuery } from "../custody/flows/account-query.js";
 import { requireNodes } from "../custody/flows/usual-state.js";
 import type { CallOptions } from "../custody/options.js";
-import type { Header } from "../custody/protocol/header.js";
-import { SigningKey } from "../custody/protocol/signatures.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import { Calls } from "../vault/account/calls.js";
 import type { Session } from "../vault/account/session.js";

@@ -1,8 +1,8 @@
 /** Nodes and vault have the same calls for notices. This file hides how each is reached. */
+import { ownNameOf } from "../cryptography/set-names.js";
 import { isTombstone } from "../custody/account/node-view.js";
 import type { CustodianClient } from "../custody/client.js";
 import type { Operation } from "../custody/flows/operation.js";
-import { ownNameOf } from "../custody/protocol/set-names.js";
 import type { NodeId } from "../custody/set.js";
 import { Custody } from "../generated/custodian/v1/custody_pb.js";
 import type { NoticeState } from "../generated/custodian/v1/notices_pb.js";

@@ -1,9 +1,9 @@
 /** Deleting needs the key that the sheet holds. A login alone destroys nothing. */
 import { fromBase64Url } from "../base/base64.js";
 import { toHex, zero } from "../base/bytes.js";
+import type { Header } from "../cryptography/header.js";
+import { sheetNameOf } from "../cryptography/set-names.js";
 import type { Operation } from "../custody/flows/operation.js";
-import type { Header } from "../custody/protocol/header.js";
-import { sheetNameOf } from "../custody/protocol/set-names.js";
 import type { NodeId } from "../custody/set.js";
 import { Custody } from "../generated/custodian/v1/custody_pb.js";
 import { RecordState } from "../generated/custodian/v1/messages_pb.js";

@@ -1,10 +1,10 @@
 /** Making a sheet (sheets.md, section 7). */
 import { zero } from "../base/bytes.js";
 import { isName } from "../base/text.js";
+import { nodesOf } from "../cryptography/header.js";
+import { sheetNameOf } from "../cryptography/set-names.js";
 import { payloadFor } from "../custody/flows/new-record.js";
 import type { CallOptions } from "../custody/options.js";
-import { nodesOf } from "../custody/protocol/header.js";
-import { sheetNameOf } from "../custody/protocol/set-names.js";
 import type { NodeId } from "../custody/set.js";
 import { madeFor } from "../new-key/roots.js";
 import { changeAddresses, readNotices } from "../notices/flows.js";

@@ -1,9 +1,9 @@
 /** What has happened to the user's sheets, from the nodes' logs (sheets.md, section 7, "The history"). */
+import { sheetNameOf } from "../cryptography/set-names.js";
 import type { CustodianClient } from "../custody/client.js";
 import { type NodeLog, readLog } from "../custody/flows/history.js";
 import { gather } from "../custody/history/merge.js";
 import type { CallOptions } from "../custody/options.js";
-import { sheetNameOf } from "../custody/protocol/set-names.js";
 import type { NodeId } from "../custody/set.js";
 import type { NodeEntry } from "../log/entry.js";
 import type { NodeOutcome } from "../transport/outcome.js";

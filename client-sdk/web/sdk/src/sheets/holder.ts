@@ -1,15 +1,15 @@
 import { Arrivals } from "../base/arrivals.js";
 import { equalBytes } from "../base/bytes.js";
 import { within } from "../base/time.js";
+import { openEnvelope, zeroPayload } from "../cryptography/envelope.js";
+import { accountIdOf, CHEAPEST, MOST_ATTEMPTS } from "../cryptography/header.js";
+import { sheetNameOf } from "../cryptography/set-names.js";
 import { shortage } from "../custody/account/description.js";
 import { MemoryAttemptStore } from "../custody/attempt-store.js";
 import type { CustodianClient } from "../custody/client.js";
 import { Attempt } from "../custody/flows/attempt.js";
 import { Operation, type Settings } from "../custody/flows/operation.js";
 import type { CallOptions } from "../custody/options.js";
-import { openEnvelope, zeroPayload } from "../custody/protocol/envelope.js";
-import { accountIdOf, CHEAPEST, MOST_ATTEMPTS } from "../custody/protocol/header.js";
-import { sheetNameOf } from "../custody/protocol/set-names.js";
 import type { CustodianSet, NodeId } from "../custody/set.js";
 import { Custody } from "../generated/custodian/v1/custody_pb.js";
 import type { SecretPayload } from "../generated/custodian/v1/messages_pb.js";

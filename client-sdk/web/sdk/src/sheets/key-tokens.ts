@@ -2,7 +2,7 @@
 import { p256 } from "@noble/curves/nist.js";
 import { toBase64Url } from "../base/base64.js";
 import { bytesOf } from "../base/bytes.js";
-import type { SigningKey } from "../custody/protocol/signatures.js";
+import type { SigningKey } from "../cryptography/signatures.js";
 import type { User } from "../transport/token.js";
 
 const LIFE_S = 300;

@@ -1,10 +1,10 @@
 /** The keys of a recovery sheet (sheets.md, section 2). */
 import { expand, extract, hkdf } from "@noble/hashes/hkdf.js";
 import { bytesOf, labelled, sha256, toHex, zero } from "../base/bytes.js";
-import { WORD } from "../custody/protocol/curve.js";
-import { ownNameOf } from "../custody/protocol/set-names.js";
-import { signingKey } from "../custody/protocol/record-keys.js";
-import type { SigningKey } from "../custody/protocol/signatures.js";
+import { WORD } from "../cryptography/curve.js";
+import { signingKey } from "../cryptography/record-keys.js";
+import { ownNameOf } from "../cryptography/set-names.js";
+import type { SigningKey } from "../cryptography/signatures.js";
 import { TypedSecret } from "../custody/secrets/typed-secret.js";
 import type { SheetCode } from "./code.js";
 

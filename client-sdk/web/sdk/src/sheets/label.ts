@@ -2,7 +2,7 @@
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { hmac } from "@noble/hashes/hmac.js";
 import { bytesOf, concat, equalBytes, sha256, xor, zero } from "../base/bytes.js";
-import { WORD } from "../custody/protocol/curve.js";
+import { WORD } from "../cryptography/curve.js";
 
 /** In bytes of UTF-8. */
 const LONGEST_LABEL = 48;

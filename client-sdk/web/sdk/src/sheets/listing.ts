@@ -1,8 +1,8 @@
 import { zero } from "../base/bytes.js";
+import { ownNameOf } from "../cryptography/set-names.js";
 import type { CustodianClient } from "../custody/client.js";
 import type { Operation } from "../custody/flows/operation.js";
 import type { CallOptions } from "../custody/options.js";
-import { ownNameOf } from "../custody/protocol/set-names.js";
 import type { NodeOutcomes } from "../custody/results.js";
 import type { NodeId } from "../custody/set.js";
 import { Custody } from "../generated/custodian/v1/custody_pb.js";

@@ -1,13 +1,13 @@
 /** Stores one sheet at the nodes (sheets.md, section 7, "Making a sheet", steps 3 and 4). */
 import { create } from "@bufbuild/protobuf";
+import { CHEAPEST, isSameRecord, MOST_ATTEMPTS, nodesOf } from "../cryptography/header.js";
+import { sheetNameOf } from "../cryptography/set-names.js";
 import { AccountView } from "../custody/account/account-view.js";
 import { shortage } from "../custody/account/description.js";
 import { TokenRejectedError } from "../custody/errors.js";
 import { NewRecord, payloadFor, type SheetPlan } from "../custody/flows/new-record.js";
 import type { Operation } from "../custody/flows/operation.js";
 import { prepare } from "../custody/flows/preparation.js";
-import { CHEAPEST, isSameRecord, MOST_ATTEMPTS, nodesOf } from "../custody/protocol/header.js";
-import { sheetNameOf } from "../custody/protocol/set-names.js";
 import { Custody } from "../generated/custodian/v1/custody_pb.js";
 import { RecordState, SheetKind as WireKind, SheetTermsSchema } from "../generated/custodian/v1/messages_pb.js";
 import { isTokenTrouble } from "../transport/outcome.js";

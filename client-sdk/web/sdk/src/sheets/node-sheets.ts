@@ -1,9 +1,9 @@
 /** Checks what one node shows of sheets (sheets.md, sections 3 and 7). Pure. */
 import { equalBytes, toHex } from "../base/bytes.js";
 import { FieldError } from "../base/json.js";
+import { accountIdOf, CHEAPEST, type Header, nodesOf, parseHeader } from "../cryptography/header.js";
+import { sheetNameOf, sheetNumberOf } from "../cryptography/set-names.js";
 import { demand, isTombstone } from "../custody/account/node-view.js";
-import { accountIdOf, CHEAPEST, type Header, nodesOf, parseHeader } from "../custody/protocol/header.js";
-import { sheetNameOf, sheetNumberOf } from "../custody/protocol/set-names.js";
 import type { RecordId } from "../custody/results.js";
 import type { CustodianSet, NodeId } from "../custody/set.js";
 import {

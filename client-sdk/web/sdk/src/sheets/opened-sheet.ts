@@ -1,5 +1,5 @@
 import { zero } from "../base/bytes.js";
-import { SigningKey } from "../custody/protocol/signatures.js";
+import { SigningKey } from "../cryptography/signatures.js";
 import { KeyTokens } from "./key-tokens.js";
 
 /** What a recovery sheet gave back. Anybody can make a sheet, so ask `mayBecomeRoot` before you store anything under its key. */

@@ -1,9 +1,9 @@
 /** A sheet's recovery key follows from the key that it keeps. So a device with that key knows its sheets, and owns them. */
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { bytesOf, equalBytes, sha256, zero } from "../base/bytes.js";
-import { WORD } from "../custody/protocol/curve.js";
-import type { Header } from "../custody/protocol/header.js";
-import { RecordKeys } from "../custody/protocol/record-keys.js";
+import { WORD } from "../cryptography/curve.js";
+import type { Header } from "../cryptography/header.js";
+import { RecordKeys } from "../cryptography/record-keys.js";
 
 /** The caller zeroes it. */
 export function recoveryKeyOf(key: Uint8Array, recordId: Uint8Array): Uint8Array {

@@ -1,6 +1,6 @@
 /** The answers of all nodes, sorted by sheet (sheets.md, section 7). Pure. */
 import { toHex } from "../base/bytes.js";
-import { nodesOf } from "../custody/protocol/header.js";
+import { nodesOf } from "../cryptography/header.js";
 import type { CustodianSet, NodeId } from "../custody/set.js";
 import type { NodeSheets, SheetHeader, SheetReport } from "./node-sheets.js";
 

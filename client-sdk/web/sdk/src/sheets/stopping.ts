@@ -1,9 +1,9 @@
 /** Stopping and resuming need only the login. */
 import { fromHex } from "../base/bytes.js";
+import { nodesOf } from "../cryptography/header.js";
+import { sheetNameOf, sheetNumberOf } from "../cryptography/set-names.js";
 import type { CustodianClient } from "../custody/client.js";
 import type { CallOptions } from "../custody/options.js";
-import { nodesOf } from "../custody/protocol/header.js";
-import { sheetNameOf, sheetNumberOf } from "../custody/protocol/set-names.js";
 import type { NodeOutcomes } from "../custody/results.js";
 import type { NodeId } from "../custody/set.js";
 import { Custody } from "../generated/custodian/v1/custody_pb.js";

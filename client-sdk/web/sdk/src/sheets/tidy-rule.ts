@@ -1,7 +1,7 @@
 /** What a device changes after unlocking (sheets.md, section 7, "After unlocking"). Pure. It needs a threshold's word for each change. */
 import { fromBase64Url, toBase64Url } from "../base/base64.js";
 import { toHex } from "../base/bytes.js";
-import { sheetNameOf, sheetNumberOf } from "../custody/protocol/set-names.js";
+import { sheetNameOf, sheetNumberOf } from "../cryptography/set-names.js";
 import type { RecordId } from "../custody/results.js";
 import type { SheetPass } from "../vault/slots/passes.js";
 import type { SheetHeader } from "./node-sheets.js";

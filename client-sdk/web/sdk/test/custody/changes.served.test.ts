@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
+import { parseHeader } from "../../src/cryptography/header.js";
 import { TooLittleMemoryError } from "../../src/custody/errors.js";
-import { parseHeader } from "../../src/custody/protocol/header.js";
 import { TypedSecret } from "../../src/custody/secrets/typed-secret.js";
 import { Line } from "../harness/line.js";
 import { CHEAP, realm, User } from "../harness/user.js";

@@ -2,7 +2,7 @@ import { create } from "@bufbuild/protobuf";
 import { p256 } from "@noble/curves/nist.js";
 import { beforeAll, expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
-import { makeHeader, parseHeader } from "../../src/custody/protocol/header.js";
+import { makeHeader, parseHeader } from "../../src/cryptography/header.js";
 import { ParticipantSchema, RecordState, RecordStatusSchema } from "../../src/generated/custodian/v1/messages_pb.js";
 import { Line } from "../harness/line.js";
 import { realm, User } from "../harness/user.js";

@@ -1,8 +1,8 @@
 /** Headers and reports for tests of the pure rules. A record's name gives its record_id and its owner key. */
 import { bytesOf, sha256 } from "../../src/base/bytes.js";
+import { type Header, makeHeader } from "../../src/cryptography/header.js";
+import { SigningKey } from "../../src/cryptography/signatures.js";
 import type { Report } from "../../src/custody/account/node-view.js";
-import { type Header, makeHeader } from "../../src/custody/protocol/header.js";
-import { SigningKey } from "../../src/custody/protocol/signatures.js";
 import { RecordState } from "../../src/generated/custodian/v1/messages_pb.js";
 
 const ownerOf = (name: string) => new SigningKey(sha256(bytesOf(name)));

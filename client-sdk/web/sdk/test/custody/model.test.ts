@@ -1,5 +1,6 @@
 /** The model of every state has a copy of this client's rules in C#. Both must give exactly the results of one file. */
 import { expect, test } from "vitest";
+import type { Header } from "../../src/cryptography/header.js";
 import { AccountView, type Destruction, type ShownRecord } from "../../src/custody/account/account-view.js";
 import { recordsToTry } from "../../src/custody/account/choice.js";
 import {
@@ -12,7 +13,6 @@ import {
   outOfReach,
 } from "../../src/custody/account/destroying.js";
 import type { Report } from "../../src/custody/account/node-view.js";
-import type { Header } from "../../src/custody/protocol/header.js";
 import { CustodianSet } from "../../src/custody/set.js";
 import { readJson } from "../harness/repository.js";
 import { headerOf, reportOf } from "./made-up.js";

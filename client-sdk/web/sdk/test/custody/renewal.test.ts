@@ -1,12 +1,12 @@
 /** Retired, gone and unknown nodes. Both SDKs give exactly the results of one file. */
 import { expect, test } from "vitest";
+import type { Header } from "../../src/cryptography/header.js";
 import { AccountView } from "../../src/custody/account/account-view.js";
 import { chosenRecord } from "../../src/custody/account/choice.js";
 import { absence } from "../../src/custody/account/description.js";
 import { afterRecovery, hindranceToChange, obstacles, quorumOf } from "../../src/custody/account/destroying.js";
 import type { Report } from "../../src/custody/account/node-view.js";
 import { renewalOf } from "../../src/custody/account/renewal.js";
-import type { Header } from "../../src/custody/protocol/header.js";
 import { CustodianSet } from "../../src/custody/set.js";
 import { readJson } from "../harness/repository.js";
 import { headerOf, reportOf } from "./made-up.js";

@@ -1,9 +1,9 @@
 /** The scenarios that keep the clients from drifting apart. This client may refuse more, and must never destroy more. */
 import { expect, test } from "vitest";
+import type { Header } from "../../src/cryptography/header.js";
 import { AccountView, type Destruction } from "../../src/custody/account/account-view.js";
 import { chosenRecord, hasAttemptsToSpare } from "../../src/custody/account/choice.js";
 import { afterChange, afterRecovery, forDeletion, lacksAnswers, obstacles, onRequest } from "../../src/custody/account/destroying.js";
-import type { Header } from "../../src/custody/protocol/header.js";
 import { CustodianSet } from "../../src/custody/set.js";
 import { RecordState } from "../../src/generated/custodian/v1/messages_pb.js";
 import { readJson } from "../harness/repository.js";

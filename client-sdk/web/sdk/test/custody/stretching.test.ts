@@ -1,6 +1,6 @@
 import { create } from "@bufbuild/protobuf";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { CHEAPEST } from "../../src/custody/protocol/header.js";
+import { CHEAPEST } from "../../src/cryptography/header.js";
 import { prepareStretching, stretch } from "../../src/custody/secrets/stretching.js";
 import { KdfParametersSchema } from "../../src/generated/custodian/v1/messages_pb.js";
 

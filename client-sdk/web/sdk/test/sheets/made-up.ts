@@ -1,8 +1,8 @@
 /** Turns the shared scenarios into the nodes' answers. They pass the client's own checks, as those of real nodes do. */
 import { create } from "@bufbuild/protobuf";
 import { bytesOf, sha256 } from "../../src/base/bytes.js";
-import { accountIdOf, CHEAPEST, makeHeader } from "../../src/custody/protocol/header.js";
-import { SigningKey } from "../../src/custody/protocol/signatures.js";
+import { accountIdOf, CHEAPEST, makeHeader } from "../../src/cryptography/header.js";
+import { SigningKey } from "../../src/cryptography/signatures.js";
 import { CustodianSet } from "../../src/custody/set.js";
 import {
   DescribeResponseSchema,

@@ -1,6 +1,6 @@
 import { fromBinary, toBinary } from "@bufbuild/protobuf";
 import { expect, test } from "vitest";
-import { makeHeader } from "../../src/custody/protocol/header.js";
+import { makeHeader } from "../../src/cryptography/header.js";
 import { SheetsResponseSchema } from "../../src/generated/custodian/v1/messages_pb.js";
 import { absenceOf, heldSheet, standingOf, toClaim, wouldAnswer } from "../../src/sheets/holder-view.js";
 import { readSheets, type SheetHeader } from "../../src/sheets/node-sheets.js";

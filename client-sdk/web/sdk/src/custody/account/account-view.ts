@@ -1,6 +1,6 @@
 import { toHex } from "../../base/bytes.js";
+import { type Header, isSameRecord, nodesOf } from "../../cryptography/header.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
-import { type Header, isSameRecord, nodesOf } from "../protocol/header.js";
 import type { RecordAttempts } from "../results.js";
 import type { CustodianSet, NodeId } from "../set.js";
 import type { NodeView, Report } from "./node-view.js";

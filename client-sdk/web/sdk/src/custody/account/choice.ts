@@ -1,6 +1,6 @@
 /** Which record counts, and in which order a secret is tried (protocol.md, section 14). */
+import { isSigned } from "../../cryptography/signatures.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
-import { isSigned } from "../protocol/signatures.js";
 import type { RecordAttempts } from "../results.js";
 import type { AccountView, ShownRecord } from "./account-view.js";
 

@@ -1,7 +1,7 @@
 /** Turns a view of the account into what apps see. */
+import { type Header, nodesOf } from "../../cryptography/header.js";
 import { isTokenTrouble } from "../../transport/outcome.js";
 import { type CustodyError, RecordLostError, RecordNotFoundError, TokenRejectedError, TooFewNodesError } from "../errors.js";
-import { type Header, nodesOf } from "../protocol/header.js";
 import type { AccountDescription, LeftoverRecord, NodeOutcomes, RecordSummary } from "../results.js";
 import type { NodeId } from "../set.js";
 import type { AccountView, ShownRecord } from "./account-view.js";

@@ -2,8 +2,8 @@
  * When this client destroys a record. It follows the rules of protocol.md, section 14, and is stricter: it changes only an account in a
  * usual state, and a recovery retires a record only when every participant has the present one in effect.
  */
+import { type Header, nodesOf } from "../../cryptography/header.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
-import { type Header, nodesOf } from "../protocol/header.js";
 import type { RecordId } from "../results.js";
 import type { NodeId } from "../set.js";
 import type { AccountView, Destruction, ShownRecord } from "./account-view.js";

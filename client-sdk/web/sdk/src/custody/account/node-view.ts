@@ -1,10 +1,10 @@
 /** Checks one node's answer to Describe (protocol.md, sections 9 and 14). */
 import { equalBytes, toHex } from "../../base/bytes.js";
 import { FieldError } from "../../base/json.js";
+import { WORD } from "../../cryptography/curve.js";
+import { type Header, nodesOf, parseHeader, RECORD_ID_SIZE } from "../../cryptography/header.js";
 import { type DescribeResponse, RecordState, type RecordStatus } from "../../generated/custodian/v1/messages_pb.js";
 import { faulty, type NodeOutcome } from "../../transport/outcome.js";
-import { WORD } from "../protocol/curve.js";
-import { type Header, nodesOf, parseHeader, RECORD_ID_SIZE } from "../protocol/header.js";
 import type { CustodianSet, NodeId } from "../set.js";
 
 /** A live record as one node shows it. */

@@ -1,5 +1,5 @@
 /** When a record needs a renewal, and whether a client makes it unasked (protocol.md, section 14, "Renew"). */
-import { type Header, nodesOf } from "../protocol/header.js";
+import { type Header, nodesOf } from "../../cryptography/header.js";
 import type { RecordId } from "../results.js";
 import type { NodeId } from "../set.js";
 import type { AccountView } from "./account-view.js";

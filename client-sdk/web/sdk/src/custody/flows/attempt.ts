@@ -1,15 +1,15 @@
 import { Arrivals } from "../../base/arrivals.js";
 import { equalBytes, randomBytes, sha256, toHex, xor, zero } from "../../base/bytes.js";
 import { within } from "../../base/time.js";
+import { WORD } from "../../cryptography/curve.js";
+import type { Header } from "../../cryptography/header.js";
+import { Blinding } from "../../cryptography/oprf.js";
+import { RecordKeys } from "../../cryptography/record-keys.js";
+import { interpolate, type Share } from "../../cryptography/shamir.js";
+import { isSigned, type SigningKey } from "../../cryptography/signatures.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import type { EvaluateResponse, RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import { faulty } from "../../transport/outcome.js";
-import { WORD } from "../protocol/curve.js";
-import type { Header } from "../protocol/header.js";
-import { Blinding } from "../protocol/oprf.js";
-import { RecordKeys } from "../protocol/record-keys.js";
-import { interpolate, type Share } from "../protocol/shamir.js";
-import { isSigned, type SigningKey } from "../protocol/signatures.js";
 import type { NodeId } from "../set.js";
 import type { Operation } from "./operation.js";
 

@@ -1,6 +1,6 @@
+import type { SigningKey } from "../../cryptography/signatures.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import type { Destruction } from "../account/account-view.js";
-import type { SigningKey } from "../protocol/signatures.js";
 import type { NodeId } from "../set.js";
 import type { Operation } from "./operation.js";
 

@@ -1,3 +1,4 @@
+import type { Header } from "../../cryptography/header.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import { RecordState, type SecretPayload } from "../../generated/custodian/v1/messages_pb.js";
 import { isTokenTrouble } from "../../transport/outcome.js";
@@ -5,7 +6,6 @@ import type { AccountView } from "../account/account-view.js";
 import { summaryOf } from "../account/description.js";
 import { afterChange } from "../account/destroying.js";
 import { type CustodyError, EnrollmentRefusedError, TokenRejectedError } from "../errors.js";
-import type { Header } from "../protocol/header.js";
 import type { EnrollResult } from "../results.js";
 import type { TypedSecret } from "../secrets/typed-secret.js";
 import type { NodeId } from "../set.js";

@@ -1,5 +1,10 @@
 import { create } from "@bufbuild/protobuf";
 import { equalBytes, fromHex, randomBytes, sha256, xor, zero } from "../../base/bytes.js";
+import { WORD } from "../../cryptography/curve.js";
+import { LONGEST_PAYLOAD, openEnvelope, sealEnvelope, sizeOf, zeroPayload } from "../../cryptography/envelope.js";
+import { type Header, makeHeader, RECORD_ID_SIZE, type StretchingCost } from "../../cryptography/header.js";
+import { RecordKeys } from "../../cryptography/record-keys.js";
+import { shareOf } from "../../cryptography/shamir.js";
 import {
   FormerOwnerSchema,
   type KdfParameters,
@@ -11,11 +16,6 @@ import {
 import type { AccountView } from "../account/account-view.js";
 import { KeyTooLargeError } from "../errors.js";
 import type { EnrollOptions } from "../options.js";
-import { WORD } from "../protocol/curve.js";
-import { LONGEST_PAYLOAD, openEnvelope, sealEnvelope, sizeOf, zeroPayload } from "../protocol/envelope.js";
-import { type Header, makeHeader, RECORD_ID_SIZE, type StretchingCost } from "../protocol/header.js";
-import { RecordKeys } from "../protocol/record-keys.js";
-import { shareOf } from "../protocol/shamir.js";
 import type { NodeId } from "../set.js";
 import type { OpenedRecord } from "./opened-record.js";
 import type { Operation } from "./operation.js";

@@ -1,10 +1,10 @@
 import { p256 } from "@noble/curves/nist.js";
 import { hmac } from "@noble/hashes/hmac.js";
 import { equalBytes, sha256, toHex, zero } from "../../base/bytes.js";
+import { zeroPayload } from "../../cryptography/envelope.js";
+import { type Header, RECORD_ID_SIZE } from "../../cryptography/header.js";
+import { SigningKey } from "../../cryptography/signatures.js";
 import type { SecretPayload } from "../../generated/custodian/v1/messages_pb.js";
-import { zeroPayload } from "../protocol/envelope.js";
-import { type Header, RECORD_ID_SIZE } from "../protocol/header.js";
-import { SigningKey } from "../protocol/signatures.js";
 import type { RecordId } from "../results.js";
 import type { TypedSecret } from "../secrets/typed-secret.js";
 

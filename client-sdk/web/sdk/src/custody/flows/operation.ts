@@ -1,11 +1,11 @@
 import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
+import { accountIdOf, type StretchingCost } from "../../cryptography/header.js";
 import { ANSWERED, type NodeOutcome, UNANSWERED } from "../../transport/outcome.js";
 import { Server } from "../../transport/server.js";
 import { checkToken, noToken, type User } from "../../transport/token.js";
 import { quorumOf } from "../account/destroying.js";
 import type { AttemptStore } from "../attempt-store.js";
 import type { CallOptions, CustodianClientOptions } from "../options.js";
-import { accountIdOf, type StretchingCost } from "../protocol/header.js";
 import type { CustodyProgress, CustodyStage, NodeOutcomes } from "../results.js";
 import type { CustodianSet, NodeId } from "../set.js";
 

@@ -1,9 +1,9 @@
 import { zero } from "../../base/bytes.js";
+import { Blinding } from "../../cryptography/oprf.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import type { DepositRequest } from "../../generated/custodian/v1/messages_pb.js";
 import { faulty } from "../../transport/outcome.js";
 import { shortage } from "../account/description.js";
-import { Blinding } from "../protocol/oprf.js";
 import type { TypedSecret } from "../secrets/typed-secret.js";
 import type { NodeId } from "../set.js";
 import type { NewRecord } from "./new-record.js";

@@ -1,10 +1,10 @@
 import { zero } from "../../base/bytes.js";
+import { openEnvelope } from "../../cryptography/envelope.js";
 import type { AccountView, ShownRecord } from "../account/account-view.js";
 import { chosenRecord, hasAttemptsToSpare, recordsToTry } from "../account/choice.js";
 import { absence, foreignAttempts, leftoversOf, shortage } from "../account/description.js";
 import { type CustodyError, DamagedRecordError, LockedError, TooLittleMemoryError, WrongSecretError } from "../errors.js";
 import type { RecoverOptions } from "../options.js";
-import { openEnvelope } from "../protocol/envelope.js";
 import { RecoverResult } from "../recover-result.js";
 import type { SettlementReport } from "../results.js";
 import type { TypedSecret } from "../secrets/typed-secret.js";

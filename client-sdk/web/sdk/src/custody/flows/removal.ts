@@ -1,7 +1,7 @@
+import type { Header } from "../../cryptography/header.js";
 import { leftoversOf } from "../account/description.js";
 import { forDeletion, onRequest, outOfReach } from "../account/destroying.js";
 import { RecordChangedError, SeveralKeysError } from "../errors.js";
-import type { Header } from "../protocol/header.js";
 import type { RecordId, RemovalResult } from "../results.js";
 import type { NodeId } from "../set.js";
 import { AccountQuery } from "./account-query.js";

@@ -1,11 +1,11 @@
 /** What follows a recovery in the background (protocol.md, section 14, "Recover", steps 5 to 7). */
+import type { Header } from "../../cryptography/header.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import { faulty } from "../../transport/outcome.js";
 import type { AccountView } from "../account/account-view.js";
 import { foreignAttempts, leftoversOf } from "../account/description.js";
 import { afterRecovery, quorumOf } from "../account/destroying.js";
 import { renewalOf } from "../account/renewal.js";
-import type { Header } from "../protocol/header.js";
 import type { RecordId, SettlementReport } from "../results.js";
 import { type AccountQuery, ownAttempts } from "./account-query.js";
 import type { Attempt, Match } from "./attempt.js";

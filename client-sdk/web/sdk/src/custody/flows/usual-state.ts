@@ -1,3 +1,5 @@
+import type { Header } from "../../cryptography/header.js";
+import type { SigningKey } from "../../cryptography/signatures.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import type { AccountView } from "../account/account-view.js";
@@ -5,8 +7,6 @@ import { chosenRecord } from "../account/choice.js";
 import { leftoversOf, shortageForChange, summaryOf } from "../account/description.js";
 import { hindranceToChange, lacksAnswers, obstacles } from "../account/destroying.js";
 import { AlreadyEnrolledError, EnrollmentRefusedError, OutdatedSetError, RecordChangedError, SeveralKeysError } from "../errors.js";
-import type { Header } from "../protocol/header.js";
-import type { SigningKey } from "../protocol/signatures.js";
 import type { RecordId } from "../results.js";
 import type { NodeId } from "../set.js";
 import { AccountQuery } from "./account-query.js";

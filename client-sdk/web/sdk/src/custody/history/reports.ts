@@ -1,5 +1,5 @@
+import { MOST_ATTEMPTS } from "../../cryptography/header.js";
 import type { NodeEntry } from "../../log/entry.js";
-import { MOST_ATTEMPTS } from "../protocol/header.js";
 import type { RecordId } from "../results.js";
 import type { NodeId } from "../set.js";
 import type { HistoryEventKind } from "./results.js";

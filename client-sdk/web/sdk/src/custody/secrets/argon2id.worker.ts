@@ -1,4 +1,4 @@
-import { stretchHere, type StretchRequest } from "./argon2id.js";
+import { stretchHere, type StretchRequest } from "../../cryptography/argon2id.js";
 
 addEventListener("message", (event: MessageEvent<StretchRequest>) => {
   stretchHere(event.data).then((stretched) => postMessage(stretched, { transfer: stretched ? [stretched.buffer] : [] }), reportError);

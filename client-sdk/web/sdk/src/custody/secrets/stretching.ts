@@ -1,6 +1,6 @@
+import type { StretchRequest } from "../../cryptography/argon2id.js";
 import type { KdfParameters } from "../../generated/custodian/v1/messages_pb.js";
 import { TooLittleMemoryError } from "../errors.js";
-import type { StretchRequest } from "./argon2id.js";
 
 const WORKER_FAILED = "the worker for Argon2id failed; the page's policy must allow 'wasm-unsafe-eval'";
 const WORKER_NOT_LOADED = "the worker for Argon2id was not loaded; the site may have a new version, or its policy forbids workers";
@@ -34,7 +34,7 @@ export async function stretch(secret: Uint8Array, kdf: KdfParameters, signal?: A
 }
 
 async function stretchInNode(request: StretchRequest): Promise<Uint8Array | undefined> {
-  const { stretchHere } = await import("./argon2id.js");
+  const { stretchHere } = await import("../../cryptography/argon2id.js");
   return stretchHere(request);
 }
 

@@ -1,7 +1,7 @@
 import { bytesOf, toHex, zero } from "../../base/bytes.js";
 import { isWellFormed } from "../../base/text.js";
+import type { Header } from "../../cryptography/header.js";
 import { UnsupportedSecretError } from "../errors.js";
-import type { Header } from "../protocol/header.js";
 import { stretch } from "./stretching.js";
 
 /** The text without U+FEFF at its start, which editors write and nobody types. */

@@ -1,6 +1,6 @@
 import { fromBase64Url } from "../../base/base64.js";
-import { accountIdOf } from "../../custody/protocol/header.js";
-import { sheetNumberOf } from "../../custody/protocol/set-names.js";
+import { accountIdOf } from "../../cryptography/header.js";
+import { sheetNumberOf } from "../../cryptography/set-names.js";
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { AccountLog, type HistoryPage, LogFault } from "../../log/account-log.js";
 import { readVaultEntry, type VaultEntry } from "../../log/entry.js";

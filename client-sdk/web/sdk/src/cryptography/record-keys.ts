@@ -1,6 +1,6 @@
 import { numberToBytesBE } from "@noble/curves/utils.js";
 import { expand, extract } from "@noble/hashes/hkdf.js";
-import { bytesOf, equalBytes, sha256, zero } from "../../base/bytes.js";
+import { bytesOf, equalBytes, sha256, zero } from "../base/bytes.js";
 import { scalarFrom, WORD } from "./curve.js";
 import type { Header } from "./header.js";
 import { SigningKey } from "./signatures.js";

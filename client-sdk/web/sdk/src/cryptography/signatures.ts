@@ -1,6 +1,6 @@
 /** What owner, confirm and claim keys sign (protocol.md, section 10; sheets.md, section 3). */
 import { p256 } from "@noble/curves/nist.js";
-import { concat, equalBytes, labelled, sha256, u8, u64, zero } from "../../base/bytes.js";
+import { concat, equalBytes, labelled, sha256, u8, u64, zero } from "../base/bytes.js";
 import type { Header } from "./header.js";
 
 /** One signed statement about one record, for one node. */

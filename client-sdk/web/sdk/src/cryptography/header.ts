@@ -1,16 +1,15 @@
 /** A record's header (protocol.md, section 9). */
 import { create, fromBinary, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
-import { equalBytes, labelled, sha256, toHex } from "../../base/bytes.js";
-import { FieldError } from "../../base/json.js";
-import { isName } from "../../base/text.js";
+import { equalBytes, labelled, sha256, toHex } from "../base/bytes.js";
+import { FieldError } from "../base/json.js";
+import { isName } from "../base/text.js";
 import {
   type KdfParameters,
   type RecordHeader,
   RecordHeaderSchema,
   SheetKind,
   type SheetTerms,
-} from "../../generated/custodian/v1/messages_pb.js";
-import type { User } from "../../transport/token.js";
+} from "../generated/custodian/v1/messages_pb.js";
 import { decompress, WORD } from "./curve.js";
 import { sheetNumberOf } from "./set-names.js";
 
@@ -46,7 +45,7 @@ export interface Header extends Readonly<RecordHeader> {
   readonly id: string;
 }
 
-export function accountIdOf(setId: string, user: User): Uint8Array {
+export function accountIdOf(setId: string, user: { readonly issuer: string; readonly subject: string }): Uint8Array {
   return sha256(labelled("custodian/v1 account", setId, user.issuer, user.subject));
 }
 

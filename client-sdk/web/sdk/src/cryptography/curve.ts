@@ -1,8 +1,8 @@
 /** P-256 as the protocol uses it: points travel as their x-coordinate (protocol.md, sections 2 and 6). */
 import { p256 } from "@noble/curves/nist.js";
 import { bytesToNumberBE, numberToBytesBE } from "@noble/curves/utils.js";
-import { toBase64Url } from "../../base/base64.js";
-import { concat, u8, unshared } from "../../base/bytes.js";
+import { toBase64Url } from "../base/base64.js";
+import { concat, u8, unshared } from "../base/bytes.js";
 
 export type Point = typeof p256.Point.BASE;
 

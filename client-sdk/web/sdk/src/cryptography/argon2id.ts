@@ -1,6 +1,6 @@
 import { argon2id } from "hash-wasm";
-import { zero } from "../../base/bytes.js";
-import type { StretchingCost } from "../protocol/header.js";
+import { zero } from "../base/bytes.js";
+import type { StretchingCost } from "./header.js";
 
 export interface StretchRequest extends StretchingCost {
   /** It is zeroed. */

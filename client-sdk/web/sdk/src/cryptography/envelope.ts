@@ -1,7 +1,7 @@
 /** The encrypted key (protocol.md, section 8). */
 import { fromBinary, toBinary } from "@bufbuild/protobuf";
-import { concat, pad, randomBytes, u8, u64, unpad, unshared, zero } from "../../base/bytes.js";
-import { type SecretPayload, SecretPayloadSchema } from "../../generated/custodian/v1/messages_pb.js";
+import { concat, pad, randomBytes, u8, u64, unpad, unshared, zero } from "../base/bytes.js";
+import { type SecretPayload, SecretPayloadSchema } from "../generated/custodian/v1/messages_pb.js";
 
 const VERSION = 1;
 const NONCE_SIZE = 12;

@@ -1,7 +1,7 @@
 /** The device's side of the oblivious function (protocol.md, section 6). */
 import { p256, p256_hasher } from "@noble/curves/nist.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
-import { bytesOf, labelled, randomBytes, sha256, zero } from "../../base/bytes.js";
+import { bytesOf, labelled, randomBytes, sha256, zero } from "../base/bytes.js";
 import { liftX, multiplyX, scalarFrom, WORD } from "./curve.js";
 
 const DST = "custodian/v1 P256_XMD:SHA-256_SSWU_RO_";
