@@ -20,7 +20,6 @@ an hour, and 3 GB of disk while it runs. Nothing else should run at the same tim
                   recovery    from the secret to the key at simulated round trips
                   command     custody recover, native, as the installed tool and on .NET, against clevis decrypt
                   argon2id    against the argon2 command and two packages
-                  shamir      split and combine against libgfshare
                   scale       a million accounts against a thousand
                   sheets      a claim among a million recovery sheets against a thousand, and a made-up token against a forged one
                   log         the audit log: its cost for an Evaluate, and a million entries
@@ -98,18 +97,12 @@ prepare_browser() {
 
 measure() {
   local peers programs=()
-  mapfile -t peers < <(lacking argon2:argon2 /usr/include/libgfshare.h:libgfshare-dev cc:gcc /usr/include/stdio.h:libc6-dev \
-    /usr/libexec/tangd:tang-common clevis:clevis socat:socat curl:curl age:age)
+  mapfile -t peers < <(lacking argon2:argon2 /usr/libexec/tangd:tang-common clevis:clevis socat:socat curl:curl age:age)
   # If need_packages cannot install them, it ends its shell. So it runs in a subshell.
   (need_packages "${peers[@]}") || echo "without ${peers[*]}: their rows are skipped" >&2
 
   command -v nginx >/dev/null || take_file nginx /usr/sbin/nginx
   export PATH="$PATH:$folder"
-
-  if [ -e /usr/include/libgfshare.h ] && command -v cc >/dev/null 2>&1; then
-    cc -O2 -o "$folder/gfshare" "$here/Custodian.Benchmarks/peers/gfshare.c" -lgfshare
-    programs+=(--gfshare "$folder/gfshare")
-  fi
 
   echo "building" >&2
   quiet_build "$here/Custodian.Benchmarks"

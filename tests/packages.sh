@@ -18,7 +18,7 @@ fi
 cache=$(dotnet nuget locals global-packages --list | sed 's/^[^:]*: //')
 end() {
   rm -rf "$folder"
-  [ -z "$cache" ] || rm -rf "$cache"/custodian.{protocol,client,client.testing,cli,vault.protocol,vault.client}/"$version"
+  [ -z "$cache" ] || rm -rf "$cache"/custodian.{cryptography,protocol,client,client.testing,cli,vault.protocol,vault.client}/"$version"
 }
 trap end EXIT
 

@@ -1,5 +1,4 @@
 using System.Text;
-using Custodian.Client.Stretching;
 using Org.BouncyCastle.Crypto.Generators;
 using Org.BouncyCastle.Crypto.Parameters;
 

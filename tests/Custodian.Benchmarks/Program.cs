@@ -5,8 +5,7 @@ using Custodian.Benchmarks;
 // tests/bench.sh runs this program. It prints the comparisons as a Markdown table and writes them as JSON. If a compared program is
 // missing, its row says that it was skipped.
 Patient.SwitchOff();
-string? gfshare = null,
-    native = null,
+string? native = null,
     tool = null,
     json = null;
 int runs = 1;
@@ -16,9 +15,6 @@ for (int i = 1; isUnderstood && i < args.Length; i += 2)
 {
     switch (args[i])
     {
-        case "--gfshare":
-            gfshare = args[i + 1];
-            break;
         case "--native":
             native = args[i + 1];
             break;
@@ -51,7 +47,6 @@ for (int i = 1; isUnderstood && i < args.Length; i += 2)
     ("recovery", RecoveryBenchmark.Run),
     ("command", () => CommandBenchmark.Run(native, tool)),
     ("argon2id", Argon2idBenchmark.Run),
-    ("shamir", () => ShamirBenchmark.Run(gfshare)),
     ("scale", ScaleBenchmark.Run),
     ("sheets", SheetsBenchmark.Run),
     ("log", LogBenchmark.Run),
@@ -73,7 +68,7 @@ if (args is ["isolation", .. var rest])
 if (!isUnderstood || only.Exists(name => !benchmarks.Any(b => b.Name == name)))
 {
     Console.Error.WriteLine($"usage: compare [--only {string.Join('|', benchmarks.Select(b => b.Name))}]...");
-    Console.Error.WriteLine("               [--runs N] [--gfshare PROGRAM] [--native PROGRAM] [--tool PROGRAM] [--json FILE]");
+    Console.Error.WriteLine("               [--runs N] [--native PROGRAM] [--tool PROGRAM] [--json FILE]");
     Console.Error.WriteLine("       isolation [sessions [rounds]]   operations through the HSM's process against the bare module");
     return 2;
 }
@@ -82,7 +77,7 @@ JsonArray rows = [];
 JsonObject whole = new()
 {
     ["machine"] = Machine.ToJson(),
-    ["versions"] = Machine.Versions("softhsm2", "argon2", "libgfshare2", "tang-common", "clevis", "age", "nginx", "chromium"),
+    ["versions"] = Machine.Versions("softhsm2", "argon2", "tang-common", "clevis", "age", "nginx", "chromium"),
     ["rows"] = rows,
 };
 for (int run = 1; run <= runs; run++)

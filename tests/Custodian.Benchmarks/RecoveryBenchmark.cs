@@ -1,5 +1,4 @@
 using Custodian.Client;
-using Custodian.Client.Stretching;
 using Custodian.Protocol.Wire;
 
 namespace Custodian.Benchmarks;

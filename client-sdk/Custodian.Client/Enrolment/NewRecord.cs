@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Client.Sharing;
 
 namespace Custodian.Client.Enrolment;
 
@@ -44,14 +43,14 @@ internal sealed class NewRecord : IDisposable
             Shamir.Split(recoveryKey, plan.Threshold, Indexes(plan), shares);
             keys = RecordKeys.Derive(recoveryKey, plan.RecordId);
             byte[] nonce = RandomNumberGenerator.GetBytes(Limits.EnvelopeNonceSize);
-            byte[] envelope = Protocol.Envelope.Seal(keys.EnvelopeKey, nonce, payload, plan.AccountId, plan.RecordId, plan.Generation);
+            byte[] envelope = Cryptography.Envelope.Seal(keys.EnvelopeKey, nonce, payload, plan.AccountId, plan.RecordId, plan.Generation);
             var header = Header.Create(
                 plan with
                 {
                     Commitment = keys.Commitment.ToArray(),
                     OwnerPublicKey = keys.Owner.PublicKey.ToArray(),
                     ConfirmPublicKey = keys.Confirm.PublicKey.ToArray(),
-                    EnvelopeDigest = Protocol.Envelope.Digest(envelope),
+                    EnvelopeDigest = Cryptography.Envelope.Digest(envelope),
                 }
             );
             ThrowIfDamaged(keys, header, envelope);

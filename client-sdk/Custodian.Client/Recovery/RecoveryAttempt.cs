@@ -1,7 +1,6 @@
 using System.Threading.Channels;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
-using Custodian.Client.Sharing;
 using Custodian.Client.Transport;
 
 namespace Custodian.Client.Recovery;

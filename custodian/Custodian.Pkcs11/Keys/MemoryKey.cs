@@ -1,4 +1,4 @@
-using Custodian.Protocol;
+using Custodian.Cryptography;
 
 namespace Custodian.Pkcs11.Keys;
 

@@ -54,6 +54,13 @@ public sealed class ConstantTimeTests
     public void ScalarMultiplication_MethodWithLoops_HasNoOtherBranch(string method, int loops) =>
         Assert.Equal(Enumerable.Repeat("blt.s", loops), Offences(typeof(ScalarMultiplication).GetMethod(method, Declared)!));
 
+    /// <summary>Their loops count over the bits of a byte.</summary>
+    [Theory]
+    [InlineData(nameof(Gf256.Multiply), "bge.s")]
+    [InlineData(nameof(Gf256.Invert), "blt.s")]
+    public void Gf256_MethodWithALoop_HasNoOtherBranch(string method, string jump) =>
+        Assert.Equal([jump], Offences(typeof(Gf256).GetMethod(method, Declared)!));
+
     [Fact]
     public void Scan_MethodsThatBranchCompareOrIndex_FindsThem()
     {

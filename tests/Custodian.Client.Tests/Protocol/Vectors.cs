@@ -91,7 +91,7 @@ internal sealed class VectorCase(JsonElement json)
         };
 
     internal Header Header() =>
-        Protocol.Header.TryParse(Hex("header"), out Header? header, out FieldFault? fault)
+        Cryptography.Header.TryParse(Hex("header"), out Header? header, out FieldFault? fault)
             ? header
             : throw new InvalidOperationException(fault.ToString());
 }

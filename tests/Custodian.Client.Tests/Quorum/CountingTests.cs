@@ -1,6 +1,5 @@
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
-using Custodian.Client.Sharing;
 
 namespace Custodian.Client.Tests;
 

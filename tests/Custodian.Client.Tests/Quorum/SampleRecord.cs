@@ -54,7 +54,7 @@ internal sealed class SampleRecord
                 OwnerPublicKey = keys.Owner.PublicKey.ToArray(),
                 ConfirmPublicKey = keys.Confirm.PublicKey.ToArray(),
                 MaxAttempts = maxAttempts,
-                EnvelopeDigest = Protocol.Envelope.Digest(Draws.Bytes("envelope", 285)),
+                EnvelopeDigest = Cryptography.Envelope.Digest(Draws.Bytes("envelope", 285)),
             }
         );
         return new SampleRecord(header, keys);

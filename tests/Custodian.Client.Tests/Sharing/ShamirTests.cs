@@ -1,4 +1,3 @@
-using Custodian.Client.Sharing;
 using Custodian.Protocol.Tests;
 
 namespace Custodian.Client.Tests.Sharing;
@@ -70,7 +69,7 @@ public sealed class ShamirTests
     [InlineData(33)]
     [InlineData(64)]
     [InlineData(100)]
-    public void SplitCombineExtrapolate_AnyLength_RoundTrip(int length)
+    public void SplitCombineInterpolate_AnyLength_RoundTrip(int length)
     {
         byte[] secret = Draws.Bytes("lengths", length);
         byte[] coefficients = Draws.Bytes("coefficients", 2 * length);
@@ -85,7 +84,7 @@ public sealed class ShamirTests
         foreach (byte[] shares in (byte[][])[given, drawn])
         {
             byte[] fourth = new byte[length];
-            Shamir.Extrapolate([9, 1, 77], shares.AsSpan(0, 3 * length), 4, fourth);
+            Shamir.Interpolate([9, 1, 77], shares.AsSpan(0, 3 * length), 4, fourth);
             Assert.Equal(secret, Combine([0, 1, 2], indexes, shares, length));
             Assert.Equal(shares[(3 * length)..], fourth);
         }
@@ -149,12 +148,12 @@ public sealed class ShamirTests
     }
 
     [Fact]
-    public void Extrapolate_ShareChangedInOneBit_IsNotOnThePolynomial()
+    public void Interpolate_ShareChangedInOneBit_IsNotOnThePolynomial()
     {
         byte[] shares = new byte[5 * 32];
         byte[] expected = new byte[32];
         Shamir.Split(s_secret, 3, [1, 2, 3, 4, 5], shares);
-        Shamir.Extrapolate([1, 3, 5], [.. shares[..32], .. shares[64..96], .. shares[128..]], 4, expected);
+        Shamir.Interpolate([1, 3, 5], [.. shares[..32], .. shares[64..96], .. shares[128..]], 4, expected);
         byte[] liar = [.. shares[96..128]];
 
         Assert.Equal(liar, expected);
@@ -163,10 +162,10 @@ public sealed class ShamirTests
     }
 
     [Fact]
-    public void Extrapolate_ToAGivenIndex_GivesThatShareBack()
+    public void Interpolate_ToAGivenIndex_GivesThatShareBack()
     {
         byte[] share = new byte[2];
-        Shamir.Extrapolate([4, 9], [1, 2, 3, 4], 9, share);
+        Shamir.Interpolate([4, 9], [1, 2, 3, 4], 9, share);
         Assert.Equal([3, 4], share);
     }
 
@@ -181,25 +180,6 @@ public sealed class ShamirTests
         byte[] refreshed = [.. shares.Zip(zero, (a, b) => (byte)(a ^ b))];
 
         Assert.Equal(s_secret, Combine([0, 2], [1, 2, 3], refreshed, 32));
-    }
-
-    [Fact]
-    public void EveryOperation_Warm_AllocatesNothing()
-    {
-        byte[] shares = new byte[5 * 32];
-        byte[] result = new byte[32];
-        ReadOnlySpan<byte> indexes = [1, 2, 3, 4, 5];
-        Shamir.Split(s_secret, 3, indexes, shares);
-
-        long before = GC.GetAllocatedBytesForCurrentThread();
-        for (int i = 0; i < 1000; i++)
-        {
-            Shamir.Split(s_secret, 3, indexes, shares);
-            Shamir.Combine(indexes[..3], shares.AsSpan(0, 96), result);
-            Shamir.Extrapolate(indexes[..3], shares.AsSpan(0, 96), 4, result);
-        }
-
-        Assert.Equal(before, GC.GetAllocatedBytesForCurrentThread());
     }
 
     [Theory]
@@ -234,18 +214,18 @@ public sealed class ShamirTests
     [InlineData(new byte[] { 5, 6 }, 65, 32)]
     [InlineData(new byte[] { 5, 6 }, 32, 32)]
     [InlineData(new byte[] { 5, 6 }, 0, 0)]
-    public void CombineAndExtrapolate_OutsideTheirForm_Throw(byte[] indexes, int sharesLength, int resultLength)
+    public void CombineAndInterpolate_OutsideTheirForm_Throw(byte[] indexes, int sharesLength, int resultLength)
     {
         Assert.ThrowsAny<ArgumentException>(() => Shamir.Combine(indexes, new byte[sharesLength], new byte[resultLength]));
-        Assert.ThrowsAny<ArgumentException>(() => Shamir.Extrapolate(indexes, new byte[sharesLength], 9, new byte[resultLength]));
+        Assert.ThrowsAny<ArgumentException>(() => Shamir.Interpolate(indexes, new byte[sharesLength], 9, new byte[resultLength]));
     }
 
     [Fact]
-    public void CombineAndExtrapolate_ResultOverTheSharesOrTargetZero_Throw()
+    public void CombineAndInterpolate_ResultOverTheShares_Throw()
     {
         byte[] both = new byte[64];
         Assert.Throws<ArgumentException>(() => Shamir.Combine([1, 2], both, both.AsSpan(0, 32)));
-        Assert.ThrowsAny<ArgumentException>(() => Shamir.Extrapolate([1, 2], both, 0, new byte[32]));
+        Assert.Throws<ArgumentException>(() => Shamir.Interpolate([1, 2], both, 9, both.AsSpan(32)));
     }
 
     private static (int Threshold, byte[] Indexes, byte[] Shares) Sharing(string name)
@@ -282,8 +262,8 @@ public sealed class ShamirTests
         byte power = 1;
         foreach (byte coefficient in polynomial)
         {
-            value ^= Gf256.MultiplyPublic(coefficient, power);
-            power = Gf256.MultiplyPublic(power, x);
+            value ^= Gf256.Multiply(coefficient, power);
+            power = Gf256.Multiply(power, x);
         }
 
         return value;

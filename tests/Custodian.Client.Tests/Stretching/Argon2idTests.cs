@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Custodian.Client.Stretching;
 
 namespace Custodian.Client.Tests.Stretching;
 

@@ -1,5 +1,3 @@
-using Custodian.Client.Stretching;
-
 namespace Custodian.Client.Tests.Stretching;
 
 public sealed class Blake2bTests

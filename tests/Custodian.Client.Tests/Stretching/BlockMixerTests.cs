@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Custodian.Client.Stretching;
 
 namespace Custodian.Client.Tests.Stretching;
 

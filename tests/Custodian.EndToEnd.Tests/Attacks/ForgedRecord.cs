@@ -38,7 +38,7 @@ internal sealed class ForgedRecord : IDisposable
             EnvelopeDigest = new byte[32],
         };
         fields = change?.Invoke(fields) ?? fields;
-        byte[] envelope = Protocol.Envelope.Seal(
+        byte[] envelope = Cryptography.Envelope.Seal(
             keys.EnvelopeKey,
             RandomNumberGenerator.GetBytes(Limits.EnvelopeNonceSize),
             "\n\x01k"u8,
@@ -46,7 +46,7 @@ internal sealed class ForgedRecord : IDisposable
             id,
             fields.Generation
         );
-        return new ForgedRecord(Header.Create(fields with { EnvelopeDigest = Protocol.Envelope.Digest(envelope) }), keys, envelope);
+        return new ForgedRecord(Header.Create(fields with { EnvelopeDigest = Cryptography.Envelope.Digest(envelope) }), keys, envelope);
     }
 
     internal static ImmutableArray<HeaderParticipant> Participants(IEnumerable<NodeProcess> nodes) =>

@@ -1,6 +1,5 @@
 using Custodian.Client;
 using Custodian.Client.Operations;
-using Custodian.Client.Sharing;
 using Custodian.Client.Stretching;
 using Custodian.Protocol.Wire;
 

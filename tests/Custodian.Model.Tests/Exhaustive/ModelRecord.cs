@@ -25,7 +25,7 @@ internal sealed class ModelRecord
                 Commitment = _keys.Commitment.ToArray(),
                 OwnerPublicKey = _keys.Owner.PublicKey.ToArray(),
                 ConfirmPublicKey = _keys.Confirm.PublicKey.ToArray(),
-                EnvelopeDigest = Custodian.Protocol.Envelope.Digest(Envelope),
+                EnvelopeDigest = Cryptography.Envelope.Digest(Envelope),
             }
         );
     }
