@@ -1,5 +1,5 @@
 using Custodian.Client.Stretching;
-using Custodian.Protocol.Tests;
+using Custodian.Cryptography.Tests;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
 using Mono.Cecil;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Custodian.Client.Stretching;
-using Custodian.Protocol.Tests;
+using Custodian.Cryptography.Tests;
 
 namespace Custodian.Client.Tests.Stretching;
 

@@ -1,10 +1,10 @@
 using System.Reflection;
 using Mono.Cecil;
 
-namespace Custodian.Client.Tests;
+namespace Custodian.Cryptography.Tests;
 
 /// <summary>Checks in the compiled code that an auditor can read Custodian.Cryptography on its own.</summary>
-public sealed class CryptographyBoundaryTests
+public sealed class BoundaryTests
 {
     private static readonly Assembly s_cryptography = typeof(Oprf).Assembly;
 

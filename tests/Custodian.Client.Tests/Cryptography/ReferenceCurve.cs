@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 /// <summary>
 /// A second, simple implementation of P-256 and RFC 9380. It uses big integers, affine coordinates and the formulas of section 6.6.2 with

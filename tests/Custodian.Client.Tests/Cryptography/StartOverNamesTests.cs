@@ -1,4 +1,4 @@
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 /// <summary>Tests the names under which users start over (protocol.md section 3).</summary>
 public sealed class StartOverNamesTests

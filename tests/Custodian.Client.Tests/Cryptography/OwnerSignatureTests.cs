@@ -1,7 +1,7 @@
 using System.Numerics;
 using Custodian.Protocol.Wire;
 
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 public sealed class OwnerSignatureTests
 {

@@ -1,4 +1,4 @@
-namespace Custodian.Client.Tests.Stretching;
+namespace Custodian.Cryptography.Tests;
 
 public sealed class Blake2bTests
 {

@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 /// <summary>Tests that hold for the arithmetic modulo n with any n.</summary>
 internal sealed class ResidueContract<TModulus>(BigInteger modulus, Func<Residue<TModulus>, Residue<TModulus>> invert)

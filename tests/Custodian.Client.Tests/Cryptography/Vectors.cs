@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 /// <summary>The published test vectors of the protocol.</summary>
 internal static class Vectors

@@ -1,7 +1,7 @@
 using System.Numerics;
 using System.Text.Json;
 
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 public sealed class HashToCurveTests
 {

@@ -1,7 +1,7 @@
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 public sealed class HeaderTests
 {

@@ -1,6 +1,6 @@
 using Custodian.Protocol.Wire;
 
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 public sealed class HeaderMalleabilityTests
 {

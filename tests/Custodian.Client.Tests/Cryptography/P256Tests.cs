@@ -1,6 +1,6 @@
 using System.Numerics;
 
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 public sealed class P256Tests
 {

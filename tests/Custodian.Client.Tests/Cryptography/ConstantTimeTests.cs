@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Reflection.Emit;
 
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 /// <summary>
 /// Checks the compiled field code, as its documentation promises. Arithmetic on secret digits must have no conditional jump, no comparison

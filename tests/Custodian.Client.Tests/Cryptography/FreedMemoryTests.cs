@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 /// <summary>
 /// Checks that the platform's cryptography leaves no key in freed memory. A thread gets the memory that it has freed when it allocates

@@ -1,4 +1,4 @@
-namespace Custodian.Client.Tests.Sharing;
+namespace Custodian.Cryptography.Tests;
 
 public sealed class Gf256Tests
 {

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 public sealed class EnvelopePayloadTests
 {

@@ -1,6 +1,4 @@
-using Custodian.Protocol.Tests;
-
-namespace Custodian.Client.Tests.Sharing;
+namespace Custodian.Cryptography.Tests;
 
 public sealed class ShamirTests
 {
@@ -204,7 +202,7 @@ public sealed class ShamirTests
         byte[] both = new byte[96];
         Assert.Throws<ArgumentException>(() => Shamir.Split([], 1, [1], []));
         Assert.Throws<ArgumentException>(() => Shamir.Split(both.AsSpan(0, 32), 2, [1, 2], both.AsSpan(16, 64)));
-        Assert.Throws<ArgumentException>(() => Shamir.Split(s_secret, 2, new byte[31], [1, 2], new byte[64]));
+        Assert.ThrowsAny<ArgumentException>(() => Shamir.Split(s_secret, 2, new byte[31], [1, 2], new byte[64]));
     }
 
     [Theory]

@@ -1,4 +1,4 @@
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Cryptography.Tests;
 
 public sealed class OprfTests
 {

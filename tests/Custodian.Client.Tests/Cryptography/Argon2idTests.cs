@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace Custodian.Client.Tests.Stretching;
+namespace Custodian.Cryptography.Tests;
 
 public sealed class Argon2idTests
 {

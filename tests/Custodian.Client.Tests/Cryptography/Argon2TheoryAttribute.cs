@@ -1,4 +1,4 @@
-namespace Custodian.Client.Tests.Stretching;
+namespace Custodian.Cryptography.Tests;
 
 /// <summary>A test that needs Debian's argon2 command. It is skipped with a reason if that is not installed.</summary>
 internal sealed class Argon2TheoryAttribute : TheoryAttribute

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Custodian.Client.Tests.Stretching;
+namespace Custodian.Cryptography.Tests;
 
 /// <summary>Every instruction set of this machine must give the same result as the portable code.</summary>
 public sealed unsafe class BlockMixerTests
