@@ -52,7 +52,7 @@ export class YearlyVisitor extends Person {
     if (this.sdk === "browser") {
       return this.visit(day, this.app().unlock(SECRET));
     }
-    this.check(await visitInDotnet(this.world, this.name, ["unlock", SECRET]));
+    this.check(day, await visitInDotnet(this.world, this.name, ["unlock", SECRET]));
     await this.checkRecord(day);
   }
 

@@ -69,7 +69,8 @@ export abstract class Person {
   protected async visit(day: Day, unlocking: Promise<UnlockedAccount>): Promise<void> {
     await during(unlocking, async (unlocked) => {
       const attention = await unlocked.attention();
-      this.check({ key: digestOf(unlocked.key), passport: await passportIn(unlocked.vault), attention: attention.map(({ kind }) => kind) });
+      const kinds = attention.map(({ kind }) => kind);
+      this.check(day, { key: digestOf(unlocked.key), passport: await passportIn(unlocked.vault), attention: kinds });
       for (const entry of attention) {
         await this.#attend(day, unlocked, entry);
       }
@@ -77,9 +78,11 @@ export abstract class Person {
     await this.checkRecord(day);
   }
 
-  protected check({ key, passport, attention }: Seen): void {
+  protected check(day: Day, { key, passport, attention }: Seen): void {
+    // A node without its HSM answers, and stores no record. So an unasked renewal fails, and the app asks for one at the other nodes.
+    const expected = day.events.some(({ kind }) => kind === "loseHsm") ? [...this.mayBeAsked, "renewalDue"] : this.mayBeAsked;
     expect([key, passport]).toEqual([this.key, this.passport]);
-    expect(attention.filter((kind) => !this.mayBeAsked.includes(kind as AttentionKind))).toEqual([]);
+    expect(attention.filter((kind) => !expected.includes(kind as AttentionKind))).toEqual([]);
     attention.forEach((kind) => this.asked.add(kind));
   }
 
