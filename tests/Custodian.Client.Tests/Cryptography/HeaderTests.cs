@@ -222,7 +222,7 @@ public sealed class HeaderTests
         header.Generation = 1UL << 62;
         header.CreatedUnixMs = -1;
         header.MaxAttempts = 100;
-        header.Kdf = new Wire.KdfParameters
+        header.Kdf = new KdfParameters
         {
             Salt = Zeros(64),
             MemoryKib = 1048576,
@@ -253,7 +253,7 @@ public sealed class HeaderTests
             ClaimPublicKey = header.OwnerPublicKey,
             PassPublicKey = header.ConfirmPublicKey,
             WaitS = 90 * 86_400,
-            Kind = Wire.SheetKind.Drawer,
+            Kind = SheetKind.Drawer,
         };
     }
 }
