@@ -78,4 +78,7 @@ internal sealed record Decision<T>
 }
 
 /// <summary>The answer of Deposit, Activate, Confirm, Retire and Delete: the record's state, and its attempts where they matter.</summary>
-internal sealed record StateAnswer(RecordState State, uint AttemptsRemaining);
+internal sealed record StateAnswer(RecordState State, uint AttemptsRemaining)
+{
+    internal static StateAnswer Of(StoredRecord record) => new(record.State, record.AttemptsRemaining);
+}

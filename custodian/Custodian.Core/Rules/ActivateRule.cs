@@ -28,7 +28,7 @@ internal static class ActivateRule
         return record.State switch
         {
             RecordState.Pending => Activate(account, record),
-            RecordState.Active => Decision<StateAnswer>.Keep(new StateAnswer(record.State, record.AttemptsRemaining)),
+            RecordState.Active => Decision<StateAnswer>.Keep(StateAnswer.Of(record)),
             _ => Decision<StateAnswer>.Refuse(RefusalReason.WrongState),
         };
     }
@@ -44,10 +44,6 @@ internal static class ActivateRule
     private static Decision<StateAnswer> Activate(Account account, StoredRecord pending)
     {
         (Account next, StoredRecord active) = Promote(account, pending);
-        return Decision<StateAnswer>.Write(
-            new StateAnswer(active.State, active.AttemptsRemaining),
-            next,
-            AuditEvent.Of(AuditKind.Activated, active)
-        );
+        return Decision<StateAnswer>.Write(StateAnswer.Of(active), next, AuditEvent.Of(AuditKind.Activated, active));
     }
 }

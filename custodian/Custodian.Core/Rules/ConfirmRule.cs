@@ -26,15 +26,16 @@ internal static class ConfirmRule
             return Decision<StateAnswer>.Refuse(RefusalReason.BadSignature);
         }
 
-        if (record.FindCharge(call.Attempt) is { } charge && charge.Sequence == call.Sequence && call.Sequence > record.ConfirmedSequence)
+        // The sequence ties a Confirm to one charge. Otherwise a replay could erase a later guess with the same attempt_id.
+        bool namesCharge = record.FindCharge(call.Attempt)?.Sequence == call.Sequence;
+        bool isAfterLastConfirm = call.Sequence > record.ConfirmedSequence;
+        if (namesCharge && isAfterLastConfirm)
         {
             return Reset(account, record, call);
         }
 
         bool repeated = record.ConfirmedAttempt == call.Attempt && record.ConfirmedSequence == call.Sequence;
-        return repeated
-            ? Decision<StateAnswer>.Keep(new StateAnswer(record.State, record.AttemptsRemaining))
-            : Decision<StateAnswer>.Refuse(RefusalReason.AttemptUnknown);
+        return repeated ? Decision<StateAnswer>.Keep(StateAnswer.Of(record)) : Decision<StateAnswer>.Refuse(RefusalReason.AttemptUnknown);
     }
 
     private static Decision<StateAnswer> Reset(Account account, StoredRecord record, ConfirmCall call)
@@ -51,11 +52,7 @@ internal static class ConfirmRule
             (next, reset) = ActivateRule.Promote(next, reset);
         }
 
-        return Decision<StateAnswer>.Write(
-            new StateAnswer(reset.State, reset.AttemptsRemaining),
-            next,
-            AuditEvent.Of(AuditKind.Confirmed, reset, call.Attempt)
-        );
+        return Decision<StateAnswer>.Write(StateAnswer.Of(reset), next, AuditEvent.Of(AuditKind.Confirmed, reset, call.Attempt));
     }
 
     private static bool IsSigned(StoredRecord record, ConfirmCall call, AccountId account, NodeId node)

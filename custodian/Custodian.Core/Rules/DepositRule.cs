@@ -47,9 +47,7 @@ internal static class DepositRule
         bool same =
             stored.Header.Hash.Span.SequenceEqual(deposit.Header.Hash.Span)
             && CryptographicOperations.FixedTimeEquals(stored.MaskedShareDigest.Span, SHA256.HashData(deposit.MaskedShare.Span));
-        return same
-            ? Decision<StateAnswer>.Keep(new StateAnswer(stored.State, stored.AttemptsRemaining))
-            : Decision<StateAnswer>.Refuse(RefusalReason.RecordConflict);
+        return same ? Decision<StateAnswer>.Keep(StateAnswer.Of(stored)) : Decision<StateAnswer>.Refuse(RefusalReason.RecordConflict);
     }
 
     /// <summary>
@@ -65,10 +63,12 @@ internal static class DepositRule
 
         byte[] body = SignatureBody.Deposit(header.Hash.Span, deposit.MaskedShare.Span);
         var place = new SignedPlace(node, account, header.RecordId);
-        return !place.IsSigned(SignaturePurpose.Deposit, header.OwnerPublicKey, body, deposit.DepositSignature)
-                ? new Refusal(RefusalReason.BadSignature)
-            : deposit.Sheet is { } sheet ? SheetDepositRule.Verify(deposit, sheet, place)
-            : null;
+        if (!place.IsSigned(SignaturePurpose.Deposit, header.OwnerPublicKey, body, deposit.DepositSignature))
+        {
+            return new Refusal(RefusalReason.BadSignature);
+        }
+
+        return deposit.Sheet is { } sheet ? SheetDepositRule.Verify(deposit, sheet, place) : null;
     }
 
     /// <summary>Checks whether the account has a place for the record. Returns null if it has.</summary>
@@ -101,11 +101,7 @@ internal static class DepositRule
 
         StoredRecord record = NewRecord(deposit, sealedPart, nowMs);
         Account remaining = account.Pending is { } displaced ? account.Destroy(displaced, DestroyReason.Replaced) : account;
-        return Decision<StateAnswer>.Write(
-            new StateAnswer(record.State, record.AttemptsRemaining),
-            remaining.Add(record),
-            AuditEvent.Of(AuditKind.Deposited, record)
-        );
+        return Decision<StateAnswer>.Write(StateAnswer.Of(record), remaining.Add(record), AuditEvent.Of(AuditKind.Deposited, record));
     }
 
     private static StoredRecord NewRecord(Deposit deposit, ReadOnlyMemory<byte> sealedPart, long nowMs) =>

@@ -37,15 +37,12 @@ internal static class EvaluateRule
 
         if (record.FindCharge(attempt) is not { Evaluations: 1 } charge || charge.Sequence != sequence)
         {
-            return Decision<StateAnswer>.Keep(new StateAnswer(record.State, record.AttemptsRemaining));
+            return Decision<StateAnswer>.Keep(StateAnswer.Of(record));
         }
 
         StoredRecord refunded = record with { Charges = record.Charges.Remove(charge) };
-        return Decision<StateAnswer>.Write(
-            new StateAnswer(refunded.State, refunded.AttemptsRemaining),
-            account.With(refunded),
-            AuditEvent.Of(AuditKind.Refunded, refunded, attempt)
-        );
+        AuditEvent entry = AuditEvent.Of(AuditKind.Refunded, refunded, attempt);
+        return Decision<StateAnswer>.Write(StateAnswer.Of(refunded), account.With(refunded), entry);
     }
 
     /// <summary>As <see cref="Decide"/>, for an account without times in the future.</summary>
@@ -88,11 +85,7 @@ internal static class EvaluateRule
         ulong sequence = record.LastSequence + 1;
         var charge = new Charge(call.Attempt, call.BlindedDigest, nowMs, sequence, Evaluations: 1);
         StoredRecord charged = record with { Charges = record.Charges.Add(charge), LastSequence = sequence };
-        return Decision<EvaluateGrant>.Write(
-            new EvaluateGrant(charged, sequence),
-            account.With(charged),
-            AuditEvent.Of(AuditKind.Charged, charged, call.Attempt)
-        );
+        return Grant(account, charged, charge, AuditKind.Charged);
     }
 
     private static Decision<EvaluateGrant> Resend(Account account, StoredRecord record, Charge charged, EvaluateCall call)
@@ -111,10 +104,9 @@ internal static class EvaluateRule
 
         Charge again = charged with { Evaluations = 2 };
         StoredRecord resent = record with { Charges = record.Charges.Replace(charged, again) };
-        return Decision<EvaluateGrant>.Write(
-            new EvaluateGrant(resent, charged.Sequence),
-            account.With(resent),
-            AuditEvent.Of(AuditKind.Resent, resent, call.Attempt)
-        );
+        return Grant(account, resent, again, AuditKind.Resent);
     }
+
+    private static Decision<EvaluateGrant> Grant(Account account, StoredRecord next, Charge charge, AuditKind kind) =>
+        Decision<EvaluateGrant>.Write(new(next, charge.Sequence), account.With(next), AuditEvent.Of(kind, next, charge.Attempt));
 }

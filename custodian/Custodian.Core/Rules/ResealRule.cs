@@ -16,10 +16,6 @@ internal static class ResealRule
         }
 
         StoredRecord next = record with { SealedPart = resealed };
-        return Decision<StateAnswer>.Write(
-            new StateAnswer(next.State, next.AttemptsRemaining),
-            account.With(next),
-            AuditEvent.Of(AuditKind.Resealed, next)
-        );
+        return Decision<StateAnswer>.Write(StateAnswer.Of(next), account.With(next), AuditEvent.Of(AuditKind.Resealed, next));
     }
 }

@@ -20,11 +20,7 @@ internal static class RestoreRule
 
         Account next = account with { Records = [.. account.Records.Select(Limit)] };
         StoredRecord newest = next.Records.MaxBy(r => r.Header.Generation)!;
-        return Decision<StateAnswer>.Write(
-            new StateAnswer(newest.State, newest.AttemptsRemaining),
-            next,
-            AuditEvent.Of(AuditKind.Restored, newest)
-        );
+        return Decision<StateAnswer>.Write(StateAnswer.Of(newest), next, AuditEvent.Of(AuditKind.Restored, newest));
     }
 
     /// <summary>

@@ -13,33 +13,33 @@ internal static class SheetEvaluateRule
 {
     /// <summary>For the sheet's token: only while the sheet is open.</summary>
     internal static Decision<EvaluateGrant> ByToken(Account account, EvaluateCall call, long nowMs) =>
-        SheetRule.Decide<EvaluateGrant>(account, call.Record, nowMs, (corrected, record, sheet) => SheetWait.PhaseOf(record, nowMs) switch
+        SheetRule.Decide<EvaluateGrant>(account, call.Record, nowMs, (corrected, record, sheet) =>
+        {
+            SheetPhase phase = SheetWait.PhaseOf(record, nowMs);
+            if (phase.State == SheetState.Waiting)
             {
-                { State: SheetState.Open } => Grant(
-                    corrected,
-                    record,
-                    sheet.Evaluated with
-                    {
-                        ByTokenMs = nowMs,
-                    },
-                    AuditKind.SheetEvaluatedByToken,
-                    call
-                ),
-                { State: SheetState.Waiting } waiting => Decision<EvaluateGrant>.Refuse(SheetRule.Delayed(waiting.UntilMs - nowMs)),
-                _ => Decision<EvaluateGrant>.Refuse(RefusalReason.WrongState),
-            });
+                return Decision<EvaluateGrant>.Refuse(SheetRule.Delayed(phase.UntilMs - nowMs));
+            }
+
+            return phase.State == SheetState.Open
+                ? Grant(corrected, record, sheet.Evaluated with { ByTokenMs = nowMs }, AuditKind.SheetEvaluatedByToken, call)
+                : Decision<EvaluateGrant>.Refuse(RefusalReason.WrongState);
+        });
 
     /// <summary>For the login together with the claim key: only a sheet for the drawer, unless it is stopped. Its claim stays as it is.</summary>
     internal static Decision<EvaluateGrant> ByLogin(Account account, EvaluateCall call, ClaimProof proof, NodeId node, long nowMs) =>
-        SheetRule.Decide<EvaluateGrant>(account, call.Record, nowMs, (corrected, record, sheet) => !IsSigned(
-                record.Header,
-                call,
-                proof,
-                node
-            )
-                ? Decision<EvaluateGrant>.Refuse(RefusalReason.BadSignature)
-            : record.Header.Sheet!.Kind != SheetKind.Drawer || sheet.IsStopped ? Decision<EvaluateGrant>.Refuse(RefusalReason.WrongState)
-            : Grant(corrected, record, sheet.Evaluated with { ByLoginMs = nowMs }, AuditKind.SheetEvaluatedByLogin, call));
+        SheetRule.Decide<EvaluateGrant>(account, call.Record, nowMs, (corrected, record, sheet) =>
+        {
+            if (!IsSigned(record.Header, call, proof, node))
+            {
+                return Decision<EvaluateGrant>.Refuse(RefusalReason.BadSignature);
+            }
+
+            bool opensByLogin = record.Header.Sheet!.Kind == SheetKind.Drawer && !sheet.IsStopped;
+            return opensByLogin
+                ? Grant(corrected, record, sheet.Evaluated with { ByLoginMs = nowMs }, AuditKind.SheetEvaluatedByLogin, call)
+                : Decision<EvaluateGrant>.Refuse(RefusalReason.WrongState);
+        });
 
     private static bool IsSigned(Header header, EvaluateCall call, ClaimProof proof, NodeId node) =>
         new SignedPlace(node, header.AccountId, header.RecordId).IsSigned(

@@ -8,20 +8,18 @@ internal static class SheetRule
 {
     /// <summary>Starts the wait of an idle sheet.</summary>
     internal static Decision<StoredRecord> Claim(Account account, RecordId id, long nowMs) =>
-        Decide<StoredRecord>(account, id, nowMs, (corrected, record, sheet) => SheetWait.PhaseOf(record, nowMs).State switch
+        Decide<StoredRecord>(account, id, nowMs, (corrected, record, sheet) =>
+        {
+            SheetState state = SheetWait.PhaseOf(record, nowMs).State;
+            if (state == SheetState.Stopped)
             {
-                SheetState.Idle => Write(
-                    corrected,
-                    record,
-                    sheet with
-                    {
-                        Claim = SheetWait.Of(record).Begin(nowMs),
-                    },
-                    AuditKind.SheetClaimed
-                ),
-                SheetState.Stopped => Decision<StoredRecord>.Refuse(RefusalReason.WrongState),
-                _ => Decision<StoredRecord>.Keep(record),
-            });
+                return Decision<StoredRecord>.Refuse(RefusalReason.WrongState);
+            }
+
+            return state == SheetState.Idle
+                ? Write(corrected, record, sheet with { Claim = SheetWait.Of(record).Begin(nowMs) }, AuditKind.SheetClaimed)
+                : Decision<StoredRecord>.Keep(record);
+        });
 
     /// <summary>Stores the warning that is due, if the account has a sheet with one. The node calls this by itself.</summary>
     internal static Decision<StoredRecord> Warn(Account account, long nowMs) =>

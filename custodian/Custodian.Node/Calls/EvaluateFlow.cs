@@ -57,11 +57,24 @@ internal sealed class EvaluateFlow(
             ? writes.Limit(scope, ApplyRule(account, set, pointed, scope.Holder as ClaimKeyHolder)).By(scope.Login)
             : Decision<EvaluateGrant>.Refuse(RefusalReason.StorageUnavailable);
 
-    private Decision<EvaluateGrant> ApplyRule(Account account, SetId set, PointedEvaluate pointed, ClaimKeyHolder? holder) =>
-        holder?.Check(account, set, pointed.Call.Record) is { } refusal ? Decision<EvaluateGrant>.Refuse(refusal)
-        : holder is not null ? SheetEvaluateRule.ByToken(account, pointed.Call, store.NowMs())
-        : pointed.Proof is { } proof ? SheetEvaluateRule.ByLogin(account, pointed.Call, proof, profile.Node, store.NowMs())
-        : EvaluateRule.Decide(account, pointed.Call, profile.Attempts, store.NowMs());
+    private Decision<EvaluateGrant> ApplyRule(Account account, SetId set, PointedEvaluate pointed, ClaimKeyHolder? holder)
+    {
+        if (holder is not null)
+        {
+            // A sheet's token opens only its own sheet.
+            return holder.Check(account, set, pointed.Call.Record) is { } refusal
+                ? Decision<EvaluateGrant>.Refuse(refusal)
+                : SheetEvaluateRule.ByToken(account, pointed.Call, store.NowMs());
+        }
+
+        // A request for a sheet has a proof, and costs no attempt. So this rule refuses a record that is no sheet.
+        if (pointed.Proof is { } proof)
+        {
+            return SheetEvaluateRule.ByLogin(account, pointed.Call, proof, profile.Node, store.NowMs());
+        }
+
+        return EvaluateRule.Decide(account, pointed.Call, profile.Attempts, store.NowMs());
+    }
 
     private async Task<Outcome<EvaluateResponse>> EvaluateAsync(
         HsmAdmission admission,

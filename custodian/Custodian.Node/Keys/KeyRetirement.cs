@@ -12,17 +12,19 @@ internal static class KeyRetirement
         NewestUse(report, purpose)?.SinceMs + (long)(Limits.SealedKeyLifetime + report.CallTime).TotalMilliseconds;
 
     /// <summary>Everything that still needs the version, in words for the operator. Empty if it can be destroyed.</summary>
-    internal static IEnumerable<string> Obstacles(KeyReport report, KeyPurpose purpose, uint version) =>
-        report.Status.Refusal is { } refusal
-            ? [refusal]
-            :
-            [
-                .. version == report.Status.Newest(purpose)
-                    ? ["it is the newest version, which new data needs; run 'custodian keys rotate' first"]
-                    : (string[])[],
-                .. purpose == KeyPurpose.Audit ? [] : DataUnder(report.Use, purpose, version).Concat(RecentCalls(report, purpose)),
-                .. LaggingReplicas(report, purpose),
-            ];
+    internal static IEnumerable<string> Obstacles(KeyReport report, KeyPurpose purpose, uint version)
+    {
+        if (report.Status.Refusal is { } refusal)
+        {
+            return [refusal];
+        }
+
+        bool isNewest = version == report.Status.Newest(purpose);
+        bool protectsData = purpose != KeyPurpose.Audit;
+        string[] newest = isNewest ? ["it is the newest version, which new data needs; run 'custodian keys rotate' first"] : [];
+        string[] data = protectsData ? [.. DataUnder(report.Use, purpose, version), .. RecentCalls(report, purpose)] : [];
+        return [.. newest, .. data, .. LaggingReplicas(report, purpose)];
+    }
 
     /// <summary>The live replicas that may still make data or signatures under an older version, in words for the operator.</summary>
     internal static IEnumerable<string> LaggingReplicas(KeyReport report, KeyPurpose purpose) =>
