@@ -26,7 +26,7 @@ internal sealed class BlindChange(KeyCommandContext call, KeyOptions options, bo
         SecretBytes ownerKey = stored ?? ofVault ?? throw Failures.NoOwnerKeyHere();
 
         // Only the record's own key opens its owner key in the vault, and only if there is no other record. So nothing is destroyed.
-        await RequireWordAsync(ofVault is not null ? true : await CheckAsync(key, held, cancellation), cancellation);
+        await RequireWordAsync(ofVault is not null ? Tristate.Yes : await CheckAsync(key, held, cancellation), cancellation);
         return await ReplaceAsync(ownerKey, key, cancellation);
     }
 
@@ -39,7 +39,7 @@ internal sealed class BlindChange(KeyCommandContext call, KeyOptions options, bo
         // A script with --set has no marks, and is asked nothing.
         AccountDescription? held =
             call.State is null && call.Caller.IsScript ? null : await call.Client.DescribeAsync(call.Progress, cancellation);
-        if (await CheckAsync(key, held, cancellation) is null && !mayReplace && !call.Caller.IsScript)
+        if (await CheckAsync(key, held, cancellation) == Tristate.Unknown && !mayReplace && !call.Caller.IsScript)
         {
             call.Reporter.Warn(CannotBeChecked, "if you are not sure of the file, press Ctrl-C");
         }
@@ -50,18 +50,18 @@ internal sealed class BlindChange(KeyCommandContext call, KeyOptions options, bo
     private string CannotBeChecked =>
         $"this device cannot check whether {File} is the key that your custodians keep: if it is another one, they destroy theirs";
 
-    /// <summary>Returns whether the present record holds this very key; null if this device cannot tell.</summary>
+    /// <summary>Returns whether the present record holds this very key.</summary>
     /// <exception cref="CommandFailedException">A key or a vault would be lost by mistake.</exception>
-    private async Task<bool?> CheckAsync(SecretBytes key, AccountDescription? held, CancellationToken cancellation)
+    private async Task<Tristate> CheckAsync(SecretBytes key, AccountDescription? held, CancellationToken cancellation)
     {
-        bool? isSame =
-            held?.Record is { } record && call.State is { } state ? key.WithBytes(new KeptKey(state.Folder, record.Id).Is) : null;
-        if (isSame == false)
+        KeptKey? kept = held?.Record is { } record && call.State is { } state ? new KeptKey(state.Folder, record.Id) : null;
+        Tristate isSame = kept is null ? Tristate.Unknown : key.WithBytes(kept.Is);
+        if (isSame == Tristate.No)
         {
             options.RequirePrivate(call, key);
         }
 
-        if (isSame == false && !mayReplace)
+        if (isSame == Tristate.No && !mayReplace)
         {
             call.Caller.Object(
                 "another_key",
@@ -73,18 +73,18 @@ internal sealed class BlindChange(KeyCommandContext call, KeyOptions options, bo
         options.Vaults.BeforeBlindChange(call, key, isSame);
         LeftoverRecord[] unread = LeftoverRemoval.Unread(call, held?.Leftovers ?? [], key);
         options.Vaults.BeforeRemoval(call, key, unread);
-        await options.Vaults.AskVaultAsync(call, keys: [], hasUnread: isSame != true || unread.Length > 0, key, cancellation);
+        await options.Vaults.AskVaultAsync(call, keys: [], hasUnread: isSame != Tristate.Yes || unread.Length > 0, key, cancellation);
         await LeftoverRemoval.ConfirmAsync(call, unread, cancellation);
         return isSame;
     }
 
-    private Task RequireWordAsync(bool? isSame, CancellationToken cancellation)
+    private Task RequireWordAsync(Tristate isSame, CancellationToken cancellation)
     {
         string effect = isSame switch
         {
-            true => $"{File} is the key that your custodians keep",
-            false => $"your custodians will destroy the key that they have, and keep {File}",
-            null => CannotBeChecked,
+            Tristate.Yes => $"{File} is the key that your custodians keep",
+            Tristate.No => $"your custodians will destroy the key that they have, and keep {File}",
+            _ => CannotBeChecked,
         };
         call.Progress.Pause();
         return TypedConfirmation.RequireAsync(

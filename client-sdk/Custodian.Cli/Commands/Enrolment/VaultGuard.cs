@@ -37,7 +37,7 @@ internal sealed class VaultGuard
     internal void BeforeEnrolment(KeyCommandContext call, SecretBytes key)
     {
         // With --set, the key may be for another app.
-        foreach (KnownVault vault in call.State is null ? [] : Vaults(call).Where(v => !v.HasOwnRoot && v.OpensWith(key) == false))
+        foreach (KnownVault vault in call.State is null ? [] : Vaults(call).Where(v => !v.HasOwnRoot && v.OpensWith(key) == Tristate.No))
         {
             call.Caller.Object(
                 Code,
@@ -51,12 +51,11 @@ internal sealed class VaultGuard
     /// <exception cref="CommandFailedException">A vault may need one of them.</exception>
     internal void BeforeChange(KeyCommandContext call, SecretBytes next, SecretBytes[] former)
     {
-        BeforeChange(call, next, vault => former.Any(key => vault.OpensWith(key) ?? !vault.HasOwnRoot), isAnotherKey: true);
+        BeforeChange(call, next, vault => former.Any(key => MayNeed(vault, key)), isAnotherKey: true);
 
         // Until this device has opened a vault, the file that was set up is only a claim. The vault may well be under the former key.
-        foreach (
-            KnownVault vault in Vaults(call).Where(v => former.Length > 0 && v.Stores.IsEmpty && !v.HasOwnRoot && v.OpensWith(next) == true)
-        )
+        IEnumerable<KnownVault> neverOpened = Vaults(call).Where(vault => vault is { Stores.IsEmpty: true, HasOwnRoot: false });
+        foreach (KnownVault vault in neverOpened.Where(vault => former.Length > 0 && vault.OpensWith(next) == Tristate.Yes))
         {
             call.Caller.Object(
                 Code,
@@ -68,10 +67,18 @@ internal sealed class VaultGuard
     }
 
     /// <summary>Before a change without the old secret. Nobody can read the former key then.</summary>
-    /// <param name="isSame">Whether the custodians keep this very key; null if this device cannot tell.</param>
+    /// <param name="isSame">Whether the custodians keep this very key.</param>
     /// <exception cref="CommandFailedException">A vault may need the former key.</exception>
-    internal void BeforeBlindChange(KeyCommandContext call, SecretBytes next, bool? isSame) =>
-        BeforeChange(call, next, vault => isSame != true && NeedsKey(call, vault) != false, isAnotherKey: isSame == false);
+    internal void BeforeBlindChange(KeyCommandContext call, SecretBytes next, Tristate isSame)
+    {
+        // The same key stays, so no vault is cut off.
+        if (isSame == Tristate.Yes)
+        {
+            return;
+        }
+
+        BeforeChange(call, next, vault => NeedsKey(call, vault) != Tristate.No, isAnotherKey: isSame == Tristate.No);
+    }
 
     /// <summary>Before a change that also destroys records whose key nobody has seen. One of them may be the last with a vault's root.</summary>
     /// <exception cref="CommandFailedException">A vault may need one of them.</exception>
@@ -89,13 +96,13 @@ internal sealed class VaultGuard
         List<KnownVault> doubts = [];
         foreach (KnownVault vault in Vaults(call))
         {
-            bool? needsKey = NeedsKey(call, vault);
-            if (needsKey == true)
+            Tristate needsKey = NeedsKey(call, vault);
+            if (needsKey == Tristate.Yes)
             {
                 string message = $"this key opens your vault {vault.Id}: without your custodians, the vault is lost with this device";
                 call.Caller.Object(Code, message, CopyFirst, stopsScripts: true);
             }
-            else if (needsKey is null)
+            else if (needsKey == Tristate.Unknown)
             {
                 doubts.Add(vault);
             }
@@ -136,7 +143,7 @@ internal sealed class VaultGuard
             }
         }
 
-        bool hasOtherRoot = SetUp(call) is { } vault && NeedsKey(call, vault) == false;
+        bool hasOtherRoot = SetUp(call) is { } vault && NeedsKey(call, vault) == Tristate.No;
         if (hasUnread && !hasOtherRoot && await NeedsAsync(call, key: null, staying, cancellation))
         {
             throw CutOff(call, "a key that custody cannot read may open", staying);
@@ -179,27 +186,36 @@ internal sealed class VaultGuard
 
     /// <summary>After custody start-over, the key in use opens the vault, and the command is about another copy.</summary>
     private bool IsOfAnotherCopy(KeyCommandContext call) =>
-        call.State?.IsKeyInUse == false && SetUp(call) is { } vault && call.Roots.Ties.Of(vault.Id)?.State == RootState.Kept;
+        call.State is { IsKeyInUse: false } && SetUp(call) is { } vault && call.Roots.Ties.Of(vault.Id)?.State == RootState.Kept;
 
     /// <param name="isAnotherKey">Whether it is certain that a key is destroyed.</param>
     private void BeforeChange(KeyCommandContext call, SecretBytes next, Func<KnownVault, bool> mayNeedFormer, bool isAnotherKey)
     {
-        foreach (KnownVault vault in Vaults(call).Where(vault => vault.OpensWith(next) != true && mayNeedFormer(vault)))
+        foreach (KnownVault vault in Vaults(call).Where(vault => vault.OpensWith(next) != Tristate.Yes && mayNeedFormer(vault)))
         {
-            string verb = vault.OpensWith(next) is null ? "may not" : "does not";
+            string verb = vault.OpensWith(next) == Tristate.Unknown ? "may not" : "does not";
             call.Caller.Object(Code, $"your vault {vault.Id} {verb} open with the new key", ChangeRootFirst, stopsScripts: isAnotherKey);
         }
     }
 
-    /// <summary>Whether a vault needs the key that the command is about; null if this device cannot tell.</summary>
-    private static bool? NeedsKey(KeyCommandContext call, KnownVault vault) =>
-        (call.Roots.Ties.Of(vault.Id)?.State, call.State?.IsKeyInUse) switch
+    /// <summary>If this device cannot tell, a vault may need every key, unless the person keeps its root themselves.</summary>
+    private static bool MayNeed(KnownVault vault, SecretBytes key) =>
+        vault.OpensWith(key) switch
+        {
+            Tristate.Yes => true,
+            Tristate.No => false,
+            _ => !vault.HasOwnRoot,
+        };
+
+    /// <summary>Whether a vault needs the key that the command is about.</summary>
+    private static Tristate NeedsKey(KeyCommandContext call, KnownVault vault) =>
+        (call.Roots.Ties.Of(vault.Id)?.State, call.State) switch
         {
             // After custody start-over, the key in use opens the vault, and the command is about another copy.
-            (RootState.Kept, false) => false,
-            (RootState.Kept, _) => true,
-            (RootState.Apart, true) => false,
-            _ => vault.HasOwnRoot ? false : null,
+            (RootState.Kept, { IsKeyInUse: false }) => Tristate.No,
+            (RootState.Kept, _) => Tristate.Yes,
+            (RootState.Apart, { IsKeyInUse: true }) => Tristate.No,
+            _ => vault.HasOwnRoot ? Tristate.No : Tristate.Unknown,
         };
 
     private ImmutableArray<KnownVault> Vaults(KeyCommandContext call) => IsWaived(call.Parsed) ? [] : KnownVault.All(call.Environment);

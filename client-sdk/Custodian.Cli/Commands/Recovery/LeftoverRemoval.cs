@@ -100,7 +100,7 @@ internal static class LeftoverRemoval
         [
             .. from leftover in leftovers
             where leftover.Reason is not (LeftoverReason.SameKey or LeftoverReason.OtherKey)
-            where call.State is null || staying.WithBytes(new KeptKey(call.State.Folder, leftover.Record.Id).Is) != true
+            where call.State is null || staying.WithBytes(new KeptKey(call.State.Folder, leftover.Record.Id).Is) != Tristate.Yes
             select leftover,
         ];
 

@@ -69,7 +69,7 @@ internal sealed class TheftFiles
     {
         try
         {
-            return SecretFile.Read(file, key.Is) == true;
+            return SecretFile.Read(file, key.Is) == Tristate.Yes;
         }
         catch (CommandFailedException)
         {

@@ -14,41 +14,46 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
     /// <summary>The record's owner key, for the caller to dispose; null if it is not on this device.</summary>
     internal SecretBytes? OwnerKey() => SavedAccount.OwnerKey(folder, record);
 
-    /// <summary>Whether the record holds these very bytes; null if this device cannot tell.</summary>
-    internal bool? Is(ReadOnlySpan<byte> key)
+    /// <summary>Whether the record holds these very bytes.</summary>
+    internal Tristate Is(ReadOnlySpan<byte> key)
     {
         try
         {
             if (SavedAccount.Find(folder, $"{record}{MarkSuffix}") is not { } path || KeyMark.Parse(File.ReadAllText(path)) is not { } mark)
             {
-                return null;
+                return Tristate.Unknown;
             }
 
             using SecretBytes? ownerKey = mark.Salt is null ? OwnerKey() : null;
-            return mark.Fits(record, ownerKey, key);
+            if (mark.Salt is null && ownerKey is null)
+            {
+                return Tristate.Unknown;
+            }
+
+            return mark.Fits(record, ownerKey, key) ? Tristate.Yes : Tristate.No;
         }
         catch (Exception error) when (error is CommandFailedException or IOException or UnauthorizedAccessException)
         {
-            return null;
+            return Tristate.Unknown;
         }
     }
 
-    /// <summary>Whether the key opens a vault with this root, perhaps in another spelling; null if this device cannot tell.</summary>
-    internal bool? Opens(ReadOnlySpan<byte> root)
+    /// <summary>Whether the key opens a vault with this root, perhaps in another spelling.</summary>
+    internal Tristate Opens(ReadOnlySpan<byte> root)
     {
-        if (Is(root) is not false and var isExact)
+        if (Is(root) is not Tristate.No and var isExact)
         {
             return isExact;
         }
 
         using var spellings = RootSpellings.Of(root);
-        foreach (byte[] key in spellings.All.Where(spelling => Is(spelling) == true))
+        foreach (byte[] key in spellings.All.Where(spelling => Is(spelling) == Tristate.Yes))
         {
             using var tried = RootSpellings.Of(key);
-            return tried.Contains(root);
+            return tried.Contains(root) ? Tristate.Yes : Tristate.No;
         }
 
-        return false;
+        return Tristate.No;
     }
 
     /// <summary>Keeps the mark, if the key may have one. Without it, commands say that they cannot check the key.</summary>

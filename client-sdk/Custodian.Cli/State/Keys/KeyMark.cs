@@ -32,9 +32,8 @@ internal sealed record KeyMark(string Mac, string? Salt)
 
     internal string ToText() => Salt is null ? $"{Mac}\n" : $"{Mac} {Salt}\n";
 
-    /// <summary>Whether this is the mark of a key; null if that takes the owner key, and it is missing.</summary>
-    internal bool? Fits(RecordId record, SecretBytes? ownerKey, ReadOnlySpan<byte> key) =>
-        Salt is null && ownerKey is null ? null : Mac == Compute(record, Salt, ownerKey, key);
+    /// <summary>Whether this is the mark of a key. A mark without a salt needs the owner key.</summary>
+    internal bool Fits(RecordId record, SecretBytes? ownerKey, ReadOnlySpan<byte> key) => Mac == Compute(record, Salt, ownerKey, key);
 
     private static string Compute(RecordId record, string? salt, SecretBytes? ownerKey, ReadOnlySpan<byte> key)
     {

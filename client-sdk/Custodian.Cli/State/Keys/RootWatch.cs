@@ -43,8 +43,8 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
     /// <param name="isOnlyOne">False if another root may open it too: during a change of the root, or under another login.</param>
     internal void NoteRoot(VaultId vault, ReadOnlySpan<byte> root, bool isOnlyOne)
     {
-        bool? opens = LastKey?.Opens(root);
-        if (opens == true || isOnlyOne)
+        Tristate opens = LastKey?.Opens(root) ?? Tristate.Unknown;
+        if (opens == Tristate.Yes || isOnlyOne)
         {
             Keep(Ties.With(vault, opens));
         }

@@ -15,7 +15,7 @@ internal static class SavedKeyFile
         try
         {
             var watch = RootWatch.OfLastUser(environment);
-            return watch is { KeyFile: { } path, LastKey: { } key } && IsLasting(path) && SecretFile.Read(path, key.Is) == true
+            return watch is { KeyFile: { } path, LastKey: { } key } && IsLasting(path) && SecretFile.Read(path, key.Is) == Tristate.Yes
                 ? path
                 : null;
         }

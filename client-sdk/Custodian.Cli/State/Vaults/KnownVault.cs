@@ -40,46 +40,54 @@ internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores
     internal static KnownVault? Find(CommandEnvironment environment, VaultId id) =>
         All(environment).FirstOrDefault(vault => vault.Id == id);
 
-    /// <summary>Whether <c>custody</c> can open it with this key; null if this device cannot tell.</summary>
-    internal bool? OpensWith(SecretBytes key) => key.WithBytes(OpensWith);
+    /// <summary>Whether <c>custody</c> can open it with this key.</summary>
+    internal Tristate OpensWith(SecretBytes key) => key.WithBytes(OpensWith);
 
     /// <inheritdoc cref="OpensWith(SecretBytes)"/>
-    internal bool? OpensWith(ReadOnlySpan<byte> key)
+    internal Tristate OpensWith(ReadOnlySpan<byte> key)
     {
         using var spellings = RootSpellings.Of(key);
-        bool?[] answers = [.. from store in Stores from root in spellings.All select IsUnder(store, root)];
-        return Stores.IsEmpty ? IsInRootFile(spellings)
-            : answers.Contains(true) ? true
-            : answers.Contains(null) ? null
-            : false;
+        if (Stores.IsEmpty)
+        {
+            return IsInRootFile(spellings);
+        }
+
+        // One account that opens is enough. One store that cannot be read rules out a No.
+        Tristate[] answers = [.. from store in Stores from root in spellings.All select IsUnder(store, root)];
+        return answers.Contains(Tristate.Yes) ? Tristate.Yes : answers.FirstOrDefault(answer => answer == Tristate.Unknown, Tristate.No);
     }
 
     /// <summary>How many accounts at the vault have this very root. Each is of another login.</summary>
-    internal int LoginsOf(byte[] root) => Stores.Count(store => IsUnder(store, root) == true);
+    internal int LoginsOf(byte[] root) => Stores.Count(store => IsUnder(store, root) == Tristate.Yes);
 
-    /// <summary>Null if the file cannot be read. For example, sudo custody vault list has left one that belongs to root.</summary>
-    private bool? IsUnder(IVaultStore store, byte[] root)
+    /// <summary>Unknown if the file cannot be read. For example, sudo custody vault list has left one that belongs to root.</summary>
+    private Tristate IsUnder(IVaultStore store, byte[] root)
     {
         try
         {
-            return VaultClient.IsKnownRoot(root, Id, store);
+            return VaultClient.IsKnownRoot(root, Id, store) ? Tristate.Yes : Tristate.No;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return null;
+            return Tristate.Unknown;
         }
     }
 
-    /// <summary>Null if no file is set up, or it cannot be read.</summary>
-    private bool? IsInRootFile(RootSpellings spellings)
+    /// <summary>Unknown if no file is set up, or it cannot be read.</summary>
+    private Tristate IsInRootFile(RootSpellings spellings)
     {
+        if (Saved?.RootPath is not { } path || !File.Exists(path))
+        {
+            return Tristate.Unknown;
+        }
+
         try
         {
-            return Saved?.RootPath is { } path && File.Exists(path) ? SecretFile.Read(path, spellings.Contains) : null;
+            return SecretFile.Read(path, spellings.Contains) ? Tristate.Yes : Tristate.No;
         }
         catch (CommandFailedException)
         {
-            return null;
+            return Tristate.Unknown;
         }
     }
 

@@ -40,14 +40,17 @@ internal sealed record RootTies(string? Record, ImmutableDictionary<string, Root
     internal RootTie? Of(VaultId vault) => Vaults.GetValueOrDefault(vault.Value);
 
     /// <summary>The same after a comparison with the key of <see cref="Record"/>.</summary>
-    /// <param name="opens">Whether that key opens the vault; null if that could not be found out.</param>
-    internal RootTies With(VaultId vault, bool? opens)
+    /// <param name="opens">Whether that key opens the vault.</param>
+    internal RootTies With(VaultId vault, Tristate opens)
     {
-        RootState state =
-            opens == true ? RootState.Kept
-            : Of(vault)?.State is null or RootState.Apart ? RootState.Apart
-            : RootState.Parted;
-        return opens is null || Record is null ? this : this with { Vaults = Vaults.SetItem(vault.Value, new RootTie(Record, state)) };
+        if (opens == Tristate.Unknown || Record is null)
+        {
+            return this;
+        }
+
+        RootState ifClosed = Of(vault)?.State is null or RootState.Apart ? RootState.Apart : RootState.Parted;
+        RootState state = opens == Tristate.Yes ? RootState.Kept : ifClosed;
+        return this with { Vaults = Vaults.SetItem(vault.Value, new RootTie(Record, state)) };
     }
 
     /// <summary>The same for a vault whose past no longer counts.</summary>

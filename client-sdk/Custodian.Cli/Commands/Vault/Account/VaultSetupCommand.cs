@@ -64,7 +64,7 @@ internal static class VaultSetupCommand
 
     /// <summary>Whether the app has made the root for a level without custodians, and none are known to keep a copy.</summary>
     private static bool IsWithoutCustodians(CommandEnvironment environment, VaultRoot root) =>
-        (root.IsMadeForOwner || root.IsOfService) && RootWatch.OfLastUser(environment).LastKey?.Opens(root.Bytes) != true;
+        (root.IsMadeForOwner || root.IsOfService) && RootWatch.OfLastUser(environment).LastKey?.Opens(root.Bytes) != Tristate.Yes;
 
     /// <summary>Does not ask the vault. If it has no account yet, the first command that opens it checks the root again.</summary>
     private static void Keep(Caller caller, SavedVault vault, VaultRoot? root)
@@ -73,7 +73,7 @@ internal static class VaultSetupCommand
         VaultId id = vault.Place.Id;
         var watch = RootWatch.OfLastUser(environment);
         KnownVault? opened = KnownVault.Find(environment, id) is { Stores.IsEmpty: false } known ? known : null;
-        if (root is not null && !vault.IsOwnRoot && opened?.OpensWith(root.Bytes) != true)
+        if (root is not null && !vault.IsOwnRoot && opened?.OpensWith(root.Bytes) != Tristate.Yes)
         {
             NewRoot.RequireSecret(caller, root.Name, root.Bytes);
             NewRoot.RequireKept(caller, root.Name, root.Bytes, watch.LastKey);
@@ -95,7 +95,7 @@ internal static class VaultSetupCommand
             watch.NoteRoot(id, root.Bytes, isOnlyOne: true);
         }
 
-        if (watch.LastKey?.Is(root.Bytes) is null)
+        if (watch.LastKey?.Is(root.Bytes) is null or Tristate.Unknown)
         {
             reporter.Step($"this device cannot tell yet whether your custodians keep exactly the key in {root.Name}: run custody check");
         }

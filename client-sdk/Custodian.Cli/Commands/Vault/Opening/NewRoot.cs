@@ -37,9 +37,9 @@ internal static class NewRoot
     /// <exception cref="CommandFailedException">It is another one.</exception>
     internal static void RequireKept(Caller caller, string name, ReadOnlySpan<byte> root, KeptKey? key)
     {
-        if (key?.Is(root) == false)
+        if (key?.Is(root) == Tristate.No)
         {
-            string how = key.Opens(root) == true ? " exactly, because its line ends differ" : "";
+            string how = key.Opens(root) == Tristate.Yes ? " exactly, because its line ends differ" : "";
             caller.Object(
                 "root_not_kept",
                 $"{name} is not the key that your custodians keep{how}: a vault under it may be lost with this device",

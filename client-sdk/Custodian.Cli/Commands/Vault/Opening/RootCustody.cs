@@ -80,8 +80,8 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
     internal async Task<bool> RequireKeptAsync(VaultRoot root, CancellationToken cancellation)
     {
         const string Own = "if you keep this root yourself, add --own-root";
-        bool? isKept = root.IsKept ? true : await KeepsAsync(root, cancellation);
-        if (isKept == false)
+        Tristate isKept = root.IsKept ? Tristate.Yes : await KeepsAsync(root, cancellation);
+        if (isKept == Tristate.No)
         {
             bool wasKept = RootWatch.OfLastUser(caller.Environment).Ties.Of(place.Id)?.State == RootState.Kept;
             caller.Object(
@@ -91,7 +91,7 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
                 stopsScripts: wasKept
             );
         }
-        else if (isKept is null)
+        else if (isKept == Tristate.Unknown)
         {
             caller.Reporter.Warn(
                 $"this device cannot check whether your custodians keep the key in {root.Name}",
@@ -99,14 +99,14 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
             );
         }
 
-        return isKept == true;
+        return isKept == Tristate.Yes;
     }
 
     /// <summary>Call it before a vault is begun. Another device may have replaced the key that this one remembers, as after a theft.</summary>
     /// <exception cref="CommandFailedException">The root is a remembered one, and they are not known to keep it.</exception>
     internal async Task RefuseOutdatedAsync(VaultRoot root, CancellationToken cancellation)
     {
-        if (root.IsRemembered && await KeepsAsync(root, cancellation) != true)
+        if (root.IsRemembered && await KeepsAsync(root, cancellation) != Tristate.Yes)
         {
             throw new CommandFailedException(
                 ExitCode.Conflict,
@@ -117,32 +117,34 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         }
     }
 
-    /// <summary>Null if that cannot be found out. A person is asked for the secret if nothing else tells.</summary>
-    private async Task<bool?> KeepsAsync(VaultRoot root, CancellationToken cancellation)
+    /// <summary>Whether the custodians keep this root. A person is asked for the secret if nothing else tells.</summary>
+    private async Task<Tristate> KeepsAsync(VaultRoot root, CancellationToken cancellation)
     {
         if (!IsSetUp)
         {
-            return null;
+            return Tristate.Unknown;
         }
 
         CommandEnvironment environment = caller.Environment;
-        bool? isKept = await DescribeAsync(cancellation) switch
+        Tristate isKept = await DescribeAsync(cancellation) switch
         {
-            { Absence: RecordNotFoundException or RecordLostException } => false,
-            { Record: { } record } account when !IsFinal(account, record) => false,
+            { Absence: RecordNotFoundException or RecordLostException } => Tristate.No,
+            { Record: { } record } account when !IsFinal(account, record) => Tristate.No,
             { Record: { } record } when StateFolder.Of(environment) is { } folder => new KeptKey(folder, record.Id).Opens(root.Bytes),
 
             // Nobody answers. The last key that this device saw may be outdated, so it counts only against the root.
-            null or { Record: null } when caller.IsScript && RootWatch.OfLastUser(environment).LastKey?.Opens(root.Bytes) == false => false,
-            _ => null,
+            null or { Record: null } when caller.IsScript && DiffersFromLastKey() => Tristate.No,
+            _ => Tristate.Unknown,
         };
-        if (isKept is not null || caller.IsScript)
+        if (isKept != Tristate.Unknown || caller.IsScript)
         {
             return isKept;
         }
 
         using VaultRoot recovered = await RecoverAsync(cancellation);
-        return recovered.IsKept && recovered.StandsFor(root);
+        return recovered.IsKept && recovered.StandsFor(root) ? Tristate.Yes : Tristate.No;
+
+        bool DiffersFromLastKey() => RootWatch.OfLastUser(environment).LastKey?.Opens(root.Bytes) == Tristate.No;
     }
 
     /// <summary>Whether a record is in effect, and no newer one can still take its place.</summary>
@@ -159,7 +161,7 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
     /// <summary>Gives a vault that has just begun under a key's file the owner key that this device keeps. No failure counts.</summary>
     internal async Task KeepOwnerKeyAsync(VaultRoot root, KeptKey? last, VaultOptions vault, CancellationToken cancellation)
     {
-        if (!root.IsRecovered && VaultRoots.MadeFor(root.Bytes) == RootHolder.Custodians && last?.Is(root.Bytes) == true && IsSetUp)
+        if (!root.IsRecovered && VaultRoots.MadeFor(root.Bytes) == RootHolder.Custodians && last?.Is(root.Bytes) == Tristate.Yes && IsSetUp)
         {
             await ((Task)AskAsync(KeepAsync, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

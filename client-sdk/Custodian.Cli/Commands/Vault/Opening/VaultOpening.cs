@@ -101,7 +101,7 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
         }
 
         bool isOnlyOne = !client.IsRootChanging && vault.Stores.Length == 1;
-        if (isOnlyOne && root.IsMadeForOwner && _watch.LastKey?.Opens(opened) != true)
+        if (isOnlyOne && root.IsMadeForOwner && _watch.LastKey?.Opens(opened) != Tristate.Yes)
         {
             // The person has left the custodians in the app.
             _watch.Forget(vault.Id);
