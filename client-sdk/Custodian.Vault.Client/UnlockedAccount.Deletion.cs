@@ -67,7 +67,9 @@ public sealed partial class UnlockedAccount
         SettlementReport settled = await Recovered.Settlement.ConfigureAwait(false);
         AccountDescription kept = (await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false)).WithRecord();
         AccountException.ThrowIf(!HasEveryAnswer(kept.Nodes), AccountProblem.NodesMissing);
-        if (kept.Record!.Id != Recovered.Record.Id || settled.Leftovers.Concat(kept.Leftovers).Any(other => other.IsHeld))
+        bool isReplaced = kept.Record!.Id != Recovered.Record.Id;
+        bool holdsAnother = settled.Leftovers.Concat(kept.Leftovers).Any(other => other.IsHeld);
+        if (isReplaced || holdsAnother)
         {
             throw new SeveralKeysException(1, kept.Leftovers, kept.Nodes);
         }

@@ -48,8 +48,6 @@ internal sealed record HeldRecord(Header Header, ImmutableArray<ReportedRecord> 
 internal static class Ranking
 {
     /// <summary>The <paramref name="rank"/>-th highest value, 1 being the highest; 0 when there are fewer values.</summary>
-    internal static int Highest(IEnumerable<int> values, int rank) => values.OrderDescending().ElementAtOrDefault(rank - 1);
-
-    /// <summary>The same for generations.</summary>
-    internal static ulong Highest(IEnumerable<ulong> values, int rank) => values.OrderDescending().ElementAtOrDefault(rank - 1);
+    internal static T Highest<T>(IEnumerable<T> values, int rank)
+        where T : struct => values.OrderDescending().ElementAtOrDefault(rank - 1);
 }

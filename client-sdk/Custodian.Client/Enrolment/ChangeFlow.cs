@@ -44,7 +44,7 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
         CustodianClientOptions options = operation.Core.Options;
         if (options.IsUnasked && RenewalRule.Decide(operation.Set, now, options.TimeProvider.GetUtcNow()).When != RenewalTime.Now)
         {
-            throw new EnrollmentRefusedException(options.NodesNeeded(operation.Set), stored: 0, retryAfter: null, now.View.Outcomes);
+            throw Refused(now.View);
         }
 
         if (RetirementRule.Decide(now) is not { IsRefused: true } verdict)
@@ -78,15 +78,12 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
         }
 
         AccountView now = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
-        return now.Nodes.Any(node => node.InState(WireState.Pending)?.Header.IsSameAs(recovered.Header) == true)
-            ? throw new EnrollmentRefusedException(
-                operation.Core.Options.NodesNeeded(operation.Set),
-                stored: 0,
-                retryAfter: null,
-                now.Outcomes
-            )
-            : now;
+        bool isStillPending = now.Nodes.Any(n => n.InState(WireState.Pending) is { } pending && pending.Header.IsSameAs(recovered.Header));
+        return isStillPending ? throw Refused(now) : now;
     }
+
+    private EnrollmentRefusedException Refused(AccountView view) =>
+        new(operation.Core.Options.NodesNeeded(operation.Set), stored: 0, retryAfter: null, view.Outcomes);
 
     private EnrolmentFlow Enrolment(Situation now) => new(operation, now.View, owners, recovered.Header, now);
 

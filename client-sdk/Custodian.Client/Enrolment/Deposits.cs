@@ -49,14 +49,17 @@ internal sealed class Deposits(Operation operation, AccountView view, OwnerKeyRi
     /// </summary>
     internal async Task UndoAsync(NewRecord record, ImmutableArray<PreparedNode> prepared)
     {
-        bool displaced = _isDisplacing && prepared.Any(p => PendingAt(p.Node) is not null && MayHold(p.Node));
-        bool stays = displaced && prepared.Count(p => PendingAt(p.Node) is null) < operation.Set.Threshold;
-        await Task.WhenAll(
-                prepared
-                    .Where(p => MayHold(p.Node) && (PendingAt(p.Node) is null ? !stays : _isDisplacing))
-                    .Select(p => operation.DeleteAsync(p.Node, record.Header, WireState.Pending, record.Keys.Owner, operation.Core.Closing))
-            )
-            .ConfigureAwait(false);
+        NodeId[] nodes = [.. prepared.Select(p => p.Node)];
+        NodeId[] free = [.. nodes.Where(node => PendingAt(node) is null)];
+        bool hasDisplaced = _isDisplacing && nodes.Except(free).Any(MayHold);
+        bool staysAtFree = hasDisplaced && free.Length < operation.Set.Threshold;
+        await Task.WhenAll(nodes.Where(MayHold).Where(Goes).Select(DeleteAsync)).ConfigureAwait(false);
+
+        // A node with another PENDING record got a Deposit only if the displacing had begun.
+        bool Goes(NodeId node) => free.Contains(node) ? !staysAtFree : _isDisplacing;
+
+        Task DeleteAsync(NodeId node) =>
+            operation.DeleteAsync(node, record.Header, WireState.Pending, record.Keys.Owner, operation.Core.Closing);
     }
 
     /// <summary>

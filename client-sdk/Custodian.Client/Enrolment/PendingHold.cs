@@ -23,7 +23,7 @@ internal static class PendingHold
             ? RecordChoice.Shown(view.Nodes).Where(r => IsPending(r) && view.CouldBeHeld(r))
             : [];
         HeldRecord? present = view.Choice.All.Concat(threatened).OrderByDescending(r => r.IsActiveSomewhere).FirstOrDefault();
-        return givesUpPending && present?.IsActiveSomewhere == false ? null : present;
+        return givesUpPending && present is { IsActiveSomewhere: false } ? null : present;
     }
 
     /// <summary>

@@ -61,8 +61,9 @@ internal sealed class ReplacedRecordCleanup(Operation operation, AccountView vie
         call.DeletesAs is null ? record.Keys.Owner : owners.Find(call.Record)!;
 
     private bool MayHoldOld(NodeId node, ImmutableArray<DestructiveCall> done) =>
-        view.At(node)?.Live.Any(s => s.State != WireState.Pending && !done.Any(c => c.Destroys(s)))
-        ?? (done.IsEmpty && owners.Replaced?.TryGetIndex(node, out _) == true);
+        view.At(node) is { } shown
+            ? shown.Live.Any(s => s.State != WireState.Pending && !done.Any(c => c.Destroys(s)))
+            : done.IsEmpty && owners.Replaced is { } replaced && replaced.TryGetIndex(node, out _);
 
     private NodeOutcome WhyLeft(NodeId node, ImmutableArray<NodeId> stored) =>
         stored.Contains(node)

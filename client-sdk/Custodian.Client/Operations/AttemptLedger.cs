@@ -26,7 +26,7 @@ internal sealed class AttemptLedger
     /// <param name="mayHaveActed">Whether the answer to some send was lost, so that the node may have charged it.</param>
     internal void Settle(RecordId record, NodeId node, NodeOutcome outcome, bool mayHaveActed)
     {
-        if (DoesNotKnow(outcome) || (!mayHaveActed && WasNotCharged(outcome)))
+        if (ShowsNoSendCharged(outcome) || (ShowsLastSendUncharged(outcome) && !mayHaveActed))
         {
             Change(record, node, own => own with { UnderWay = own.UnderWay - 1 });
         }
@@ -92,7 +92,7 @@ internal sealed class AttemptLedger
     /// <summary>
     /// Whether the refusal shows that no send was charged: for a charged attempt, the node repeats its answer (section 11).
     /// </summary>
-    private static bool DoesNotKnow(NodeOutcome outcome) =>
+    private static bool ShowsNoSendCharged(NodeOutcome outcome) =>
         outcome.Refusal?.Reason
             is RefusalReason.RecordNotFound
                 or RefusalReason.RecordDestroyed
@@ -104,7 +104,7 @@ internal sealed class AttemptLedger
     /// Whether the last send was not charged (section 11). The node refuses for these reasons before it looks for the attempt, or takes the
     /// charge back because its HSM failed. It may have charged an earlier send.
     /// </summary>
-    private static bool WasNotCharged(NodeOutcome outcome) =>
+    private static bool ShowsLastSendUncharged(NodeOutcome outcome) =>
         outcome.Condition is NodeCondition.NoToken or NodeCondition.Untrusted
         || outcome.Refusal?.Reason
             is RefusalReason.InvalidRequest

@@ -11,6 +11,7 @@ namespace Custodian.Client.Recovery;
 /// One node's part of a try: blind, ask, check, unmask. The attempt_id is new for every try and the same for its resends, which repeat the
 /// blinded point byte for byte.
 /// </summary>
+[SuppressMessage("Design", "CA1031:Do not catch general exception types", Justification = "one failed attempt must not end the others")]
 internal sealed class NodeAttempt : IDisposable
 {
     private readonly Operation _operation;
@@ -40,11 +41,6 @@ internal sealed class NodeAttempt : IDisposable
     internal NodeId Node => _participant.Node;
 
     /// <summary>Makes the attempt. Never throws: an attempt that was cancelled is an answer that did not come.</summary>
-    [SuppressMessage(
-        "Design",
-        "CA1031:Do not catch general exception types",
-        Justification = "a node that throws off one attempt must not end the others"
-    )]
     internal async Task<NodeAnswer> RunAsync(CancellationToken cancellation)
     {
         try
@@ -96,11 +92,6 @@ internal sealed class NodeAttempt : IDisposable
     }
 
     /// <summary>Reads an answer. If it is unreadable, the node has charged the attempt all the same, so it still gets a Confirm.</summary>
-    [SuppressMessage(
-        "Design",
-        "CA1031:Do not catch general exception types",
-        Justification = "a node that throws off one attempt must not end the others"
-    )]
     private NodeAnswer TryCheck(EvaluateResponse response)
     {
         try

@@ -33,6 +33,8 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
 
     private bool HasKey => _opened.Exists(o => o.Payload is not null);
 
+    private bool HasTriesLeft => _failed.Count + _opened.Count < MostAttempts;
+
     /// <summary>The records that the secret opens, newest first, for the caller to settle; empty if it opens none.</summary>
     /// <exception cref="OperationCanceledException">Cancelled. Attempts that were sent stay charged until the next recovery.</exception>
     internal Task<ImmutableArray<OpenedRecord>> RunAsync(SecretBytes utf8, CancellationToken cancellation) =>
@@ -84,9 +86,8 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
     internal CustodyException? ExplainUntried(AccountView now, Header opened, bool isNewer)
     {
         // After the most tries, the next recovery would leave the same records out. So they must not stop changes for ever.
-        bool isFull = _failed.Count + _opened.Count >= MostAttempts;
-        IEnumerable<HeldRecord> left = isFull ? [] : now.ToTry.Where(IsLeft);
-        return Failure(now).ExplainUntried(left, r => IsWanted(r) && r.Header.Generation > opened.Generation == isNewer);
+        IEnumerable<HeldRecord> left = HasTriesLeft ? now.ToTry.Where(IsLeft) : [];
+        return Failure(now).ExplainUntried(left, r => IsWanted(r) && (r.Header.Generation > opened.Generation) == isNewer);
     }
 
     internal static Task<SecretBytes> StretchAsync(
@@ -125,13 +126,15 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
     /// Whether a record is still to be tried, given those that have opened. Not if one of them says that it holds the same key, nor if it
     /// is older and is to be spared.
     /// </summary>
-    private bool IsWanted(HeldRecord record) =>
-        !_opened.Exists(o =>
-            o.Payload is { } payload
-            && (payload.SameKey.Contains(record.Header.RecordId) || (o.Header.Generation > record.Header.Generation && IsSpared(record)))
-        );
+    private bool IsWanted(HeldRecord record)
+    {
+        bool isKnown = _opened.Exists(o => o.Payload is { } payload && payload.SameKey.Contains(record.Header.RecordId));
+        bool isOlder = _opened.Exists(o => o.Payload is not null && o.Header.Generation > record.Header.Generation);
+        bool isAffordable = !isOlder || MayTryOlder(record);
+        return !isKnown && isAffordable;
+    }
 
-    private bool IsSpared(HeldRecord older) => SkipsOlder || !(triesOlder || RetirementRule.HasAttemptsToSpare(older));
+    private bool MayTryOlder(HeldRecord older) => !SkipsOlder && (triesOlder || RetirementRule.HasAttemptsToSpare(older));
 
     private RecoveryFailure Failure(AccountView now) => new(operation, _seen, now, [.. _failed], [.. _tooLarge]);
 
@@ -140,7 +143,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
     {
         foreach (HeldRecord record in _seen.ToTry.Where(IsLeft))
         {
-            if (_failed.Count + _opened.Count < MostAttempts && isWorthIt(record) && IsWanted(record))
+            if (HasTriesLeft && isWorthIt(record) && IsWanted(record))
             {
                 await TryAsync(record, utf8, cancellation).ConfigureAwait(false);
             }

@@ -107,7 +107,9 @@ internal sealed class SettlementFlow
     private async Task ConfirmIfSettledAsync(AccountQuery query, NodeAnswer answer)
     {
         await query.CompleteAtAsync(answer.Node).ConfigureAwait(false);
-        if (query.View().At(answer.Node)?.Live.Any(s => s.State != WireState.Pending && s.Header.IsSameAs(Header)) == true)
+        NodeView? shown = query.View().At(answer.Node);
+        bool isSettled = shown is not null && shown.Live.Any(s => s.State != WireState.Pending && s.Header.IsSameAs(Header));
+        if (isSettled)
         {
             await ConfirmAsync(answer).ConfigureAwait(false);
         }

@@ -43,14 +43,17 @@ internal static class RenewalRule
 
         // The device that made the record may have had a wrong clock.
         bool isOld = Math.Abs((double)time.ToUnixTimeMilliseconds() - present.CreatedUnixMs) > s_ageForOneWord.TotalMilliseconds;
-        if (changes.Length == 0 && words.Count < (isOld ? 1 : 2))
+        bool hasSetChanged = changes.Length > 0;
+        bool hasEnoughWords = words.Count >= (isOld ? 1 : 2);
+        if (!hasSetChanged && !hasEnoughWords)
         {
             return new(RenewalTime.Never, []);
         }
 
         // Without every present node, the new record could have fewer shares than the present one.
         int quorum = Majority.ToRetire(presentNodes.Length, set.Threshold);
-        if (!presentNodes.All(node => view.Outcomes[node].HasAnswered) || ChangeRule.Hindrance(set, view, quorum) is not null)
+        bool lacksAnswers = !presentNodes.All(node => view.Outcomes[node].HasAnswered);
+        if (lacksAnswers || ChangeRule.Hindrance(set, view, quorum) is not null)
         {
             return new(RenewalTime.Later, nodes);
         }
@@ -61,11 +64,11 @@ internal static class RenewalRule
         }
 
         // The remains of an interrupted renewal are PENDING. They must not stop the next one.
-        bool mayComeBack = others.Any(r => view.CouldBeHeldWithGone(r) && !r.IsOnlyPending);
+        bool destroysWhatGoneNodesComplete = others.Any(r => view.CouldBeHeldWithGone(r) && !r.IsOnlyPending);
         bool leavesNodeOut = ChangeRule.Hindrance(set, view, presentNodes.Length) is not null;
 
         // If no node has left, the set file is probably older than the record.
         bool lowersThreshold = set.Threshold < present.Threshold && left.Length == 0;
-        return new(mayComeBack || leavesNodeOut || lowersThreshold ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
+        return new(destroysWhatGoneNodesComplete || leavesNodeOut || lowersThreshold ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
     }
 }

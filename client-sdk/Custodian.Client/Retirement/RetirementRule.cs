@@ -16,12 +16,18 @@ internal static class RetirementRule
         if (now.Goal == Goal.Deletion)
         {
             ImmutableArray<DestructiveCall> deletes = [.. now.View.Nodes.SelectMany(node => Deletes(now, node))];
-            return new Verdict([.. now.Others.Where(r => Remaining(r, deletes).Length >= r.Header.Threshold)], false, deletes);
+            return new Verdict([.. now.Others.Where(r => Remaining(r, deletes).Length >= r.Header.Threshold)], IsRefused: false, deletes);
         }
 
         ImmutableArray<HeldRecord> kept = [.. now.Others.Where(r => MayHoldAnOnlyCopy(now, r))];
-        bool isRefused = now.Goal is Goal.Change or Goal.ChangeKeepingFormer && !kept.IsEmpty;
-        return new Verdict(kept, isRefused, isRefused || !now.IsInEffect ? [] : [.. Calls(now)]);
+        bool destroysAllOthers = now.Goal is Goal.Change or Goal.ChangeKeepingFormer;
+        if (destroysAllOthers && !kept.IsEmpty)
+        {
+            return new Verdict(kept, IsRefused: true, Calls: []);
+        }
+
+        // Nothing goes while another enrolment could still displace the record that is to stay.
+        return new Verdict(kept, IsRefused: false, now.IsInEffect ? [.. Calls(now)] : []);
     }
 
     /// <summary>
@@ -41,7 +47,11 @@ internal static class RetirementRule
 
     /// <summary>The records that no recovery retires. The set file may be out of date, or may call a node gone by mistake.</summary>
     private static IEnumerable<HeldRecord> Spared(Situation now) =>
-        now.Others.Where(r => now.View.UnknownIn(r.Header).Any() || (now.View.CouldBeHeldWithGone(r) && !IsDispensable(now, r)));
+        from record in now.Others
+        let namesUnknownNode = now.View.UnknownIn(record.Header).Any()
+        let mayBeNeeded = now.View.CouldBeHeldWithGone(record) && !IsDispensable(now, record)
+        where namesUnknownNode || mayBeNeeded
+        select record;
 
     private static IEnumerable<DestructiveCall> Calls(Situation now) =>
         now.Goal switch
@@ -63,12 +73,22 @@ internal static class RetirementRule
     /// Whether a node may have only an older record. A change that dies among its Deposits leaves such nodes. The older record then
     /// recovers with any t nodes, and the present one does not.
     /// </summary>
-    private static bool MayLackPresentRecord(Situation now, NodeId node) =>
-        !now.Active.Contains(node)
-        && (
-            now.View.At(node) is not { } shown
-            || (shown.Live.Any(s => s.State != WireState.Pending) && !shown.Live.Any(s => s.Header.IsSameAs(now.Present)))
-        );
+    private static bool MayLackPresentRecord(Situation now, NodeId node)
+    {
+        if (now.Active.Contains(node))
+        {
+            return false;
+        }
+
+        if (now.View.At(node) is not { } shown)
+        {
+            return true;
+        }
+
+        bool hasSettledRecord = shown.Live.Any(s => s.State != WireState.Pending);
+        bool hasPresentRecord = shown.Live.Any(s => s.Header.IsSameAs(now.Present));
+        return hasSettledRecord && !hasPresentRecord;
+    }
 
     /// <summary>Records that were ACTIVE or SUPERSEDED are SUPERSEDED now, where the record that stays is ACTIVE.</summary>
     private static IEnumerable<DestructiveCall> Retires(Situation now, Func<Header, bool> goes) =>
@@ -85,10 +105,17 @@ internal static class RetirementRule
     private static bool IsFormerToKeep(Situation now, Header record) =>
         now.Goal == Goal.ChangeKeepingFormer && record.RecordId == now.Present.RecordId;
 
-    private static IEnumerable<DestructiveCall> DeletesOfChange(Situation now, NodeId node) =>
-        now.View.At(node) is not { } shown ? BlindDelete(now, node).Where(call => !IsFormerToKeep(now, call.Record))
-        : shown.Live.Any(s => IsFormerToKeep(now, s.Header)) ? []
-        : Deletes(now, shown);
+    private static IEnumerable<DestructiveCall> DeletesOfChange(Situation now, NodeId node)
+    {
+        if (now.View.At(node) is not { } shown)
+        {
+            return BlindDelete(now, node).Where(call => !IsFormerToKeep(now, call.Record));
+        }
+
+        // A Delete of the node's ACTIVE record would take the kept one along.
+        bool hasRecordToKeep = shown.Live.Any(s => IsFormerToKeep(now, s.Header));
+        return hasRecordToKeep ? [] : Deletes(now, shown);
+    }
 
     /// <summary>The ACTIVE record comes first: one call is then enough.</summary>
     private static IEnumerable<DestructiveCall> Deletes(Situation now, NodeView node) =>

@@ -105,12 +105,17 @@ internal sealed class OwnerFlow(Operation operation)
                 return HolderView.UnknownNode;
             }
 
-            // Under another login, every node would say that it lacks the sheet. That must not pass for a sheet that is stopped.
             NodeOutcome outcome = await change(calls, node).ConfigureAwait(false);
             bool lacksIt =
                 outcome.IsUnknownCall || outcome.Refusal?.Reason is RefusalReason.RecordNotFound or RefusalReason.RecordDestroyed;
-            return !lacksIt ? outcome
-                : calls.LoginAccount == account ? NodeOutcome.Answered
+            if (!lacksIt)
+            {
+                return outcome;
+            }
+
+            // Under another login, every node would say that it lacks the sheet. That must not pass for a sheet that is stopped.
+            return calls.LoginAccount == account
+                ? NodeOutcome.Answered
                 : new NodeOutcome(NodeCondition.NoToken, "no token: the sheet belongs to another login");
         }
     }

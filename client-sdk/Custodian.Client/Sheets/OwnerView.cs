@@ -90,7 +90,11 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
         // A node may have been called gone by mistake.
         int unheard = Silent.Length + traces.Max(s => s.Participants.Count(set.IsGone));
         int threshold = traces.Min(s => s.Header?.Threshold) ?? set.MinThreshold;
-        return answers.Count - working >= set.Threshold && working + unheard < threshold;
+
+        // Liars alone cannot say that the sheet has ended. And it must be closed even if every unheard node still has it.
+        bool isVouchedFor = answers.Count - working >= set.Threshold;
+        bool mayStillOpen = working + unheard >= threshold;
+        return isVouchedFor && !mayStillOpen;
     }
 
     private static (SetId, RecordId, Google.Protobuf.ByteString) Identity(ShownSheet sheet) => (sheet.Set, sheet.Record, sheet.Commitment);
@@ -115,6 +119,7 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
         SheetState state = StateOf(live, isAnySilent: !silent.IsEmpty || !unknown.IsEmpty);
         int? margin = live.Length + silent.Length + unknown.Length - header?.Threshold;
         int gone = all[0].Participants.Count(set.IsGone);
+        bool isLostEvenWithGone = margin + gone < 0;
         bool hasLeaver = gone > 0 || set.Nodes.Any(node => node.Retired && inSet.Contains(node.Id));
         int working = live.Count(s => s.State != SheetState.Stopped);
         int mayGive = working + silent.Length + unknown.Length;
@@ -131,7 +136,8 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
             Silent = silent,
             UnknownNodes = unknown,
             Margin = margin,
-            IsRemnant = margin + gone < 0 && unknown.IsEmpty,
+            // If the sheet names an unknown node, this device's set file may be the older one, and the sheet may work.
+            IsRemnant = isLostEvenWithGone && unknown.IsEmpty,
             // An unknown participant is no reason. A device with an old set file would replace a good sheet with a worse one.
             ShouldBeReplaced = hasLeaver || (!missing.IsEmpty && margin <= 1),
             HoldsKey = holdsKey,

@@ -122,7 +122,11 @@ internal sealed class RecordHolder(RootHolder kind, UserServers servers, NewKeyQ
     {
         AccountDescription account = await DescribeKnownAsync(cancellation).ConfigureAwait(false);
         await ReleaseAsync(cancellation).ConfigureAwait(false);
-        if (account.Record?.Id == Present.Record.Id && account.MissingAt.IsEmpty && account.Leftovers.All(other => other.CanBeRetired))
+
+        // A Retire reaches only older records, at nodes that have the present one in effect.
+        bool isPresentEverywhere = account.Record?.Id == Present.Record.Id && account.MissingAt.IsEmpty;
+        bool canRetire = isPresentEverywhere && account.Leftovers.All(other => other.CanBeRetired);
+        if (canRetire)
         {
             await _client.RetireAsync(Present.OwnerKey, _givenUp, servers.Progress, cancellation).ConfigureAwait(false);
         }
@@ -289,9 +293,12 @@ internal sealed class RecordHolder(RootHolder kind, UserServers servers, NewKeyQ
     private async Task<AccountDescription> DescribeAsync(CancellationToken cancellation)
     {
         AccountDescription account = await _client.DescribeAsync(servers.Progress, cancellation).ConfigureAwait(false);
-        return account.Absence is { } none ? throw none
-            : Records(account).Contains(Present.Record.Id) ? account
-            : throw new NewKeyException(NewKeyObstacle.Overtaken);
+        if (account.Absence is { } none)
+        {
+            throw none;
+        }
+
+        return Records(account).Contains(Present.Record.Id) ? account : throw new NewKeyException(NewKeyObstacle.Overtaken);
     }
 
     /// <exception cref="NewKeyException">Another device has made a record since the user was asked.</exception>

@@ -33,11 +33,14 @@ internal sealed class SavedKeys(NewKeyQuestions ask, VaultOptions? vault, bool o
     /// <exception cref="NewKeyException">The user must save it, and has not.</exception>
     internal async Task ReleaseAsync(SecretBytes root, CancellationToken cancellation)
     {
-        bool isSaved = _saved.Exists(root.FixedTimeEquals);
-        bool opensVault =
-            !isSaved && (vault is null || (await ShownKeyrings.AskAsync(vault, cancellation).ConfigureAwait(false)).IsRootOfAny(root));
-        bool isRequired = !WalkRule.MayDestroy(isSaved, VaultRoots.MadeFor(root.Span) is not null, opensVault);
-        if (isRequired || (offersEach && !isSaved))
+        if (_saved.Exists(root.FixedTimeEquals))
+        {
+            return;
+        }
+
+        bool opensVault = vault is null || (await ShownKeyrings.AskAsync(vault, cancellation).ConfigureAwait(false)).IsRootOfAny(root);
+        bool isRequired = !WalkRule.MayDestroy(isSaved: false, isMade: VaultRoots.MadeFor(root.Span) is not null, opensVault);
+        if (isRequired || offersEach)
         {
             await OfferAsync(new KeyToSave(WhichKey.Former, isRequired, root), cancellation).ConfigureAwait(false);
         }
@@ -47,7 +50,8 @@ internal sealed class SavedKeys(NewKeyQuestions ask, VaultOptions? vault, bool o
     /// <exception cref="NewKeyException">The user does not agree.</exception>
     internal async Task GiveUpAsync(ImmutableArray<LeftoverRecord> records, CancellationToken cancellation)
     {
-        if (!records.IsEmpty && !(ask.GiveUpOthers is { } giveUp && await giveUp(records, cancellation).ConfigureAwait(false)))
+        bool mayGo = records.IsEmpty || (ask.GiveUpOthers is { } giveUp && await giveUp(records, cancellation).ConfigureAwait(false));
+        if (!mayGo)
         {
             throw new NewKeyException(NewKeyObstacle.Declined);
         }

@@ -56,11 +56,13 @@ internal sealed class Survey(UserServers servers, NewKeyOptions options, IHolder
         (ShownKeyrings? shown, VaultSession? session) = servers.Vault is { } vault
             ? await ShownKeyrings.OpenAsync(vault, kept.Root, cancellation).ConfigureAwait(false)
             : default;
-        VaultFinding finding =
-            session is not null ? (session.State.IsRootChanging ? VaultFinding.TwoRoots : VaultFinding.OneRoot)
-            : options.LeavesVaultOut ? VaultFinding.LeftOut
-            : shown?.Present.Length > 0 ? VaultFinding.Closed
-            : VaultFinding.None;
+        VaultFinding finding = session switch
+        {
+            { State.IsRootChanging: true } => VaultFinding.TwoRoots,
+            not null => VaultFinding.OneRoot,
+            null when options.LeavesVaultOut => VaultFinding.LeftOut,
+            null => shown is { Present.Length: > 0 } ? VaultFinding.Closed : VaultFinding.None,
+        };
         KeyFindings key = new(finding, shown?.OlderFit(kept.Root) ?? Fit.None, kept.Unfinished)
         {
             HasFormerKeys = session?.HasFormerKeys == true,

@@ -145,13 +145,14 @@ internal sealed class Walk : IDisposable
 
     private async Task AskAboutSheetsAsync(CancellationToken cancellation)
     {
-        if (
-            _options.Ask.DeleteSheets is { } ask
-            && Sheets is { } flow
-            && await flow.TryListAsync(cancellation).ConfigureAwait(false) is { } seen
-            && flow.Holding(seen) is [_, ..] sheets
-            && !await ask(sheets, cancellation).ConfigureAwait(false)
-        )
+        if (_options.Ask.DeleteSheets is not { } ask || Sheets is not { } flow)
+        {
+            return;
+        }
+
+        SheetOverview? seen = await flow.TryListAsync(cancellation).ConfigureAwait(false);
+        ImmutableArray<SheetSummary> sheets = seen is null ? [] : flow.Holding(seen);
+        if (!sheets.IsEmpty && !await ask(sheets, cancellation).ConfigureAwait(false))
         {
             throw new NewKeyException(NewKeyObstacle.Declined);
         }
@@ -214,7 +215,8 @@ internal sealed class Walk : IDisposable
             NewKeyStep.UseNewKey => _options.UseNewKey?.Invoke(_kept.Root, _kept.Recovery, cancellation) ?? Task.CompletedTask,
             NewKeyStep.Settle => RootChange.SettleOnOwnAsync(Vault, cancellation),
             NewKeyStep.ReplaceKeys => new KeyFlow(Vault).ReplaceAllAsync(Vault.Options.ReadingKeyBits, cancellation),
-            _ => DestroyFormerAsync(cancellation),
+            NewKeyStep.DestroyFormer => DestroyFormerAsync(cancellation),
+            _ => throw new ArgumentOutOfRangeException(nameof(step)),
         };
 
     private async Task PrepareAsync(CancellationToken cancellation)
@@ -249,12 +251,17 @@ internal sealed class Walk : IDisposable
         _kept = back.Root.FixedTimeEquals(_next!) ? back : throw new NewKeyException(NewKeyObstacle.Overtaken);
     }
 
-    /// <summary>
-    /// A marked root does not say who kept the former one. Custodians need their secret, so after <see cref="NewKeyGoal.Finish"/> the app
-    /// asks the user about that key later.
-    /// </summary>
-    private Task DestroyFormerAsync(CancellationToken cancellation) =>
-        _options.Goal != NewKeyGoal.Finish ? (_from == _to ? _to.DestroyOthersAsync(cancellation) : _from.DestroyAllAsync(cancellation))
-        : _servers.Service is null ? Task.CompletedTask
-        : FormerKeyFlow.RunAsync(_servers, RootHolder.Service, _options.Ask, cancellation);
+    private async Task DestroyFormerAsync(CancellationToken cancellation)
+    {
+        if (_options.Goal != NewKeyGoal.Finish)
+        {
+            bool staysWithHolder = _from == _to;
+            await (staysWithHolder ? _to.DestroyOthersAsync(cancellation) : _from.DestroyAllAsync(cancellation)).ConfigureAwait(false);
+        }
+        else if (_servers.Service is not null)
+        {
+            // The root does not say who kept the former one. Custodians need their secret, so the app asks the user about that key later.
+            await FormerKeyFlow.RunAsync(_servers, RootHolder.Service, _options.Ask, cancellation).ConfigureAwait(false);
+        }
+    }
 }

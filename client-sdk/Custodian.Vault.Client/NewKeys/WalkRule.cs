@@ -12,7 +12,10 @@ internal enum Question
     RequireFormerKey,
 }
 
-/// <summary>With an obstacle, it has nothing else. With the question for the present key or the own walk, it has no steps yet.</summary>
+/// <summary>
+/// The questions to ask and the steps to take. If an obstacle stops the walk, both are empty. If the rule still needs the answer to
+/// <see cref="Question.PresentKey"/> or <see cref="Question.OwnWalk"/>, the steps are empty: ask, and decide again.
+/// </summary>
 internal sealed record Plan(ImmutableArray<Question> Questions, ImmutableArray<NewKeyStep> Steps, NewKeyObstacle? Obstacle = null);
 
 /// <summary>
@@ -31,14 +34,32 @@ internal static class WalkRule
             return obstacle is null || isKeyOfUse ? new([Question.PresentKey], []) : Stop(obstacle);
         }
 
-        return found switch
+        if (key.Vault == VaultFinding.Closed)
         {
-            _ when key.Vault == VaultFinding.Closed => Stop(NewKeyObstacle.WrongKey),
-            { Goal: NewKeyGoal.Theft, NewHolder: RootHolder.Custodians } when key is { Mark: { } mark, IsOwnWalk: not false } =>
-                key.IsOwnWalk is null ? new([Question.OwnWalk], []) : GoingOn(key, mark),
-            _ when obstacle is not null => Stop(obstacle),
-            { Goal: NewKeyGoal.Finish } => new([], key.HasFormerKeys ? LastSteps(key) : []),
-            { Goal: NewKeyGoal.Undo } => Undoing(key),
+            return Stop(NewKeyObstacle.WrongKey);
+        }
+
+        // A thief can mark a record too. So a marked walk goes on only if the user says that it is their own.
+        RecordMark? mark = found is { Goal: NewKeyGoal.Theft, NewHolder: RootHolder.Custodians } ? key.Mark : null;
+        if (mark is not null && key.IsOwnWalk is null)
+        {
+            return new([Question.OwnWalk], []);
+        }
+
+        if (mark is not null && key.IsOwnWalk is true)
+        {
+            return GoingOn(key, mark);
+        }
+
+        if (obstacle is not null)
+        {
+            return Stop(obstacle);
+        }
+
+        return found.Goal switch
+        {
+            NewKeyGoal.Finish => new([], key.HasFormerKeys ? LastSteps(key) : []),
+            NewKeyGoal.Undo => Undoing(key),
             _ => Whole(key),
         };
     }

@@ -55,7 +55,9 @@ async function requireDeletableKey(held: HeldKey): Promise<void> {
   if (custodians.custodians.participants.some(({ id }) => !["answered", "outdatedSet"].includes(nodes.get(id)?.condition ?? ""))) {
     throw new AccountError("nodesMissing");
   }
-  if (record?.id !== recovered.record.id || [...leftovers, ...(await recovered.settlement).leftovers].some(({ isHeld }) => isHeld)) {
+  const isReplaced = record?.id !== recovered.record.id;
+  const holdsAnother = !isReplaced && [...leftovers, ...(await recovered.settlement).leftovers].some(({ isHeld }) => isHeld);
+  if (isReplaced || holdsAnother) {
     throw new SeveralKeysError(leftovers, nodes);
   }
 }

@@ -85,7 +85,8 @@ export interface Findings extends NodeFindings {
 }
 
 /**
- * With an obstacle, it has nothing else. With the question `presentKey` or `ownWalk`, it has no steps yet.
+ * The questions to ask and the steps to take. If an obstacle stops the walk, both are empty. If the rule still needs the answer to
+ * `presentKey` or `ownWalk`, the steps are empty: ask, and decide again.
  * @internal
  */
 export interface Plan {
@@ -108,8 +109,13 @@ export function planOf(found: Findings): Plan {
   if (key.vault === "closed") {
     return stop("wrongKey");
   }
-  if (goal === "theft" && found.newHolder === "custodians" && key.mark && key.isOwnWalk !== false) {
-    return key.isOwnWalk ? goingOn(key, key.mark) : plan(["ownWalk"], []);
+  // A thief can mark a record too. So a marked walk goes on only if the user says that it is their own.
+  const mark = goal === "theft" && found.newHolder === "custodians" ? key.mark : null;
+  if (mark && key.isOwnWalk === null) {
+    return plan(["ownWalk"], []);
+  }
+  if (mark && key.isOwnWalk) {
+    return goingOn(key, mark);
   }
   if (obstacle) {
     return stop(obstacle);
@@ -164,10 +170,14 @@ function goingOn(key: KeyFindings, mark: NonNullable<KeyFindings["mark"]>): Plan
 }
 
 function undoing(key: KeyFindings): Plan {
-  if (key.vault !== "twoRoots") {
-    return key.hasFormerKeys ? stop("cannotUndo") : plan([], []);
+  if (key.hasFormerKeys) {
+    return stop("cannotUndo");
   }
-  return key.hasFormerKeys || !key.isFromHolder || hasUnopened(key) ? stop("cannotUndo") : plan([], ["settle"]);
+  if (key.vault !== "twoRoots") {
+    return plan([], []);
+  }
+  const isHoldersOnlyKey = key.isFromHolder && !hasUnopened(key);
+  return isHoldersOnlyKey ? plan([], ["settle"]) : stop("cannotUndo");
 }
 
 /** Nothing shows whether a walk at the custodians has replaced the vault's keys already. So they are replaced again. */

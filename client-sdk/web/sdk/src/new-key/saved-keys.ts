@@ -48,10 +48,12 @@ export class SavedKeys {
 
   /** Returns once the root may be destroyed. */
   async release(root: Uint8Array): Promise<void> {
-    const isSaved = this.#hashes.has(hashOf(root));
-    const isNeeded = !isSaved && (!this.vault || (await isRootOfVault(root, this.vault)));
-    const isRequired = !mayDestroy({ isSaved, isMade: madeFor(root) !== undefined, opensVault: isNeeded });
-    if (isRequired || (this.offersEach && !isSaved)) {
+    if (this.#hashes.has(hashOf(root))) {
+      return;
+    }
+    const isNeeded = !this.vault || (await isRootOfVault(root, this.vault));
+    const isRequired = !mayDestroy({ isSaved: false, isMade: madeFor(root) !== undefined, opensVault: isNeeded });
+    if (isRequired || this.offersEach) {
       await this.offer(root, { which: "former", isRequired });
     }
   }

@@ -65,9 +65,11 @@ export async function lookAtKey(options: NewKeyOptions, holder: Holder): Promise
   const { present = "none", older = "none" } = vault ? await accountsOpenedBy(root, vault) : {};
   // For an account that another has replaced, this throws the failure that says so.
   const session = vault && (await openIfFitting(root, vault));
-  const absent = leavesVaultOut ? "leftOut" : present === "none" ? "none" : "closed";
+  const ifOpen = session?.state.isRootChanging ? "twoRoots" : "oneRoot";
+  const ifNeeded = present === "none" ? "none" : "closed";
+  const ifNotOpen = leavesVaultOut ? "leftOut" : ifNeeded;
   const findings: KeyFindings = {
-    vault: session ? (session.state.isRootChanging ? "twoRoots" : "oneRoot") : absent,
+    vault: session ? ifOpen : ifNotOpen,
     hasFormerKeys: session?.hasFormerKeys ?? false,
     isFromHolder,
     isMade: madeFor(root) !== undefined,

@@ -206,7 +206,8 @@ class Walk {
     const { options } = this;
     const { from, to } = this.#holders;
     if (options.goal !== "finish") {
-      return from === to ? to.destroyOthers() : from.destroyAll();
+      const staysWithHolder = from === to;
+      return staysWithHolder ? to.destroyOthers() : from.destroyAll();
     }
     // The root does not say who kept the former one. Custodians need their secret, so the app asks the user about that key later.
     if (options.service) {
@@ -217,7 +218,9 @@ class Walk {
   /** Once only the new root opens the vault, it must not depend on a record that the former owner key can replace. */
   async #offerNewKey(taken: readonly NewKeyStep[]): Promise<void> {
     const { goal, holder, signal } = this.options;
-    if (goal === "theft" && taken.includes("useNewKey") && holder === this.newHolder && holder !== "own" && !signal?.aborted) {
+    const staysInRecord = holder === this.newHolder && holder !== "own";
+    const isNewKeyExposed = goal === "theft" && staysInRecord && taken.includes("useNewKey");
+    if (isNewKeyExposed && !signal?.aborted) {
       await this.#saved.offer(this.#root, { which: "new", isRequired: false });
     }
   }

@@ -111,9 +111,12 @@ export async function deleteAt(operation: Operation, header: Header, nodes: read
 
 /** @internal */
 export async function removePasses(passes: Passes | undefined, setId: string, sheets: readonly SheetName[]): Promise<void> {
-  for (const pass of (sheets.length > 0 && (await passes?.list())) || []) {
+  if (!passes || sheets.length === 0) {
+    return;
+  }
+  for (const pass of await passes.list()) {
     if (sheets.some(({ number, id }) => pass.set === sheetNameOf(setId, number) && toHex(fromBase64Url(pass.record)) === id)) {
-      await passes?.remove(pass);
+      await passes.remove(pass);
     }
   }
 }

@@ -65,8 +65,10 @@ export function isVoid(pass: Pick<SheetPass, "set" | "record">, answers: Answers
   // A node may have been called gone by mistake.
   const unheard = silentIn(answers).length + Math.max(0, ...shown.map(({ gone }) => gone.length));
   const threshold = shown.length > 0 ? Math.min(...shown.map(({ header }) => header.threshold)) : set.minThreshold;
+  // Liars alone cannot say that the sheet has ended. And it must be closed even if every unheard node still has it.
   const isVouchedFor = nodes.length - working >= set.threshold;
-  return isVouchedFor && working + unheard < threshold;
+  const mayStillOpen = working + unheard >= threshold;
+  return isVouchedFor && !mayStillOpen;
 }
 
 /**
@@ -74,7 +76,10 @@ export function isVoid(pass: Pick<SheetPass, "set" | "record">, answers: Answers
  * node, this device's set file may be the older one, and the sheet may work.
  */
 export function unfinishedSheets(answers: Answers, key: Uint8Array, nowMs: number): ShownSheet[] {
-  return shownIn(answers)
-    .filter((sheet) => marginOf(sheet) + sheet.gone.length < 0 && sheet.unknown.length === 0)
-    .filter(({ header }) => nowMs - Number(header.createdUnixMs) > UNFINISHED_AFTER_MS && holdsKey(header, key));
+  return shownIn(answers).filter((sheet) => {
+    const isLostEvenWithGone = marginOf(sheet) + sheet.gone.length < 0;
+    const isRemnant = isLostEvenWithGone && sheet.unknown.length === 0;
+    const isAbandoned = nowMs - Number(sheet.header.createdUnixMs) > UNFINISHED_AFTER_MS;
+    return isRemnant && isAbandoned && holdsKey(sheet.header, key);
+  });
 }

@@ -36,7 +36,8 @@ export function renewalOf(view: AccountView, present: Header, sameKey: readonly 
   // The device that made the record may have had a wrong clock.
   const isOld = Math.abs(now - Number(present.createdUnixMs)) > AGE_FOR_ONE_WORD_MS;
   const hasSetChanged = left.length + joined.length + weaker.length > 0;
-  if (!hasSetChanged && words.size < (isOld ? 1 : 2)) {
+  const hasEnoughWords = words.size >= (isOld ? 1 : 2);
+  if (!hasSetChanged && !hasEnoughWords) {
     return { when: "never", nodes: [] };
   }
   // Without every present node, the new record could have fewer shares than the present one.

@@ -163,15 +163,22 @@ export class Attempt {
       blinded: blinding.blinded,
       claimSignature: this.claimKey?.sign({ purpose: "evaluate", node, header: this.header, attemptId, blinded: blinding.blinded }),
     });
-    const fault = answer && faultOf(answer, node, this.header);
-    const mask = answer && !fault ? await blinding.mask(answer.evaluated) : undefined;
-    blinding.dispose();
-    if (answer && !mask) {
-      this.operation.note(node, faulty(fault ?? "its evaluation is no point of the curve"));
+    if (!answer) {
+      blinding.dispose();
+      return undefined;
     }
-    const good = answer && mask && { index, value: xor(answer.maskedShare, mask), envelope: answer.envelope };
+    // The node has charged the attempt. So it gets a Confirm even if its answer is faulty.
+    const charged = { ...question, sequence: answer.sequence };
+    const fault = faultOf(answer, node, this.header);
+    const mask = fault ? undefined : await blinding.mask(answer.evaluated);
+    blinding.dispose();
+    if (!mask) {
+      this.operation.note(node, faulty(fault ?? "its evaluation is no point of the curve"));
+      return charged;
+    }
+    const good = { index, value: xor(answer.maskedShare, mask), envelope: answer.envelope };
     zero(mask);
-    return answer && { ...question, sequence: answer.sequence, good };
+    return { ...charged, good };
   }
 }
 

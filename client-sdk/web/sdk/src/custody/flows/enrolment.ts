@@ -72,7 +72,8 @@ export class Enrolment {
     if (stored.length < needed) {
       // The other record is PENDING at fewer than t nodes, or its key is given up. If the free nodes are fewer than t too, the new record
       // stays there. Otherwise the displaced enrolment could take effect at them alone, and nobody could recover or replace it.
-      throw await this.#undo(free.length < this.operation.set.threshold ? occupied : this.#nodes);
+      const staysAtFree = free.length < this.operation.set.threshold;
+      throw await this.#undo(staysAtFree ? occupied : this.#nodes);
     }
     return this.#nodes.filter((node) => stored.includes(node));
   }

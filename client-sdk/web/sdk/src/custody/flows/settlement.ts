@@ -24,8 +24,11 @@ export async function settle(
   sameKey: readonly RecordId[] | undefined,
 ): Promise<SettlementReport> {
   const present = attempt.header;
-  const inEffect = sameKey ? undefined : (await query.whole()).find(present)?.reports.filter(({ state }) => state !== RecordState.PENDING);
-  const states = await attempt.confirm(match, (node) => sameKey !== undefined || inEffect?.some((report) => report.node === node) === true);
+  // A Confirm puts a PENDING record into effect. So a record that must stay out of effect gets one only where it is settled already.
+  const activates = sameKey !== undefined;
+  const reports = activates ? [] : ((await query.whole()).find(present)?.reports ?? []);
+  const settled = reports.filter(({ state }) => state !== RecordState.PENDING).map(({ node }) => node);
+  const states = await attempt.confirm(match, (node) => activates || settled.includes(node));
   const active = [...states].filter(([, state]) => state === RecordState.ACTIVE).map(([node]) => node);
   const view = await query.whole();
   blameOtherHeaders(operation, view, present);
