@@ -75,6 +75,6 @@ internal sealed class NodeScript
             RecordHeader header = RecordHeader.Parser.ParseFrom(record.Header);
             header.RecordId = ByteString.CopyFrom(Enumerable.Repeat((byte)0x5a, RecordId.Size).ToArray());
             edit?.Invoke(header);
-            (record.Header, record.RecordId, record.Generation) = (header.ToByteString(), header.RecordId, header.Generation);
+            record.Header = header.ToByteString();
         };
 }

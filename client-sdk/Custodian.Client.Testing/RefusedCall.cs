@@ -8,6 +8,9 @@ namespace Custodian.Client.Testing;
 /// <summary>Refusals as a node sends them (protocol.md section 13).</summary>
 internal static class RefusedCall
 {
+    internal static RpcException Of(Refusal refusal) =>
+        Because(refusal.Reason, refusal.RetryAfter, refusal.Fault?.Field, refusal.Fault?.Expected);
+
     internal static RpcException Because(
         RefusalReason reason,
         TimeSpan? retryAfter = null,

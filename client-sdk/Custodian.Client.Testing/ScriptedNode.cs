@@ -21,7 +21,7 @@ internal sealed class ScriptedNode : IAsyncDisposable
     private ScriptedNode(NodeId id, SetId set, X509Certificate2 certificate)
     {
         (Id, Set, Certificate) = (id, set, certificate);
-        Rules = new NodeRules(id);
+        Flows = new NodeFlows(id, Store);
         Address = new Uri($"https://{IPAddress.Loopback}:{_port.Number}");
     }
 
@@ -31,7 +31,9 @@ internal sealed class ScriptedNode : IAsyncDisposable
 
     internal X509Certificate2 Certificate { get; }
 
-    internal NodeRules Rules { get; }
+    internal MemoryStore Store { get; } = new();
+
+    internal NodeFlows Flows { get; }
 
     internal EndedLogins EndedLogins { get; } = new();
 
@@ -87,7 +89,7 @@ internal sealed class ScriptedNode : IAsyncDisposable
             response.Headers[Probes.NodeIdHeader] = Script.ReportedId ?? Id.Value;
             return Results.StatusCode(Script.ReadyStatus);
         });
-        Rules.NoteStart();
+        Store.NoteStart();
         await _server.StartAsync();
     }
 
@@ -97,7 +99,7 @@ internal sealed class ScriptedNode : IAsyncDisposable
         if (_server is { } server)
         {
             _server = null;
-            Rules.NoteStop();
+            Store.NoteStop();
             using CancellationTokenSource atOnce = new();
             await atOnce.CancelAsync();
             await server.StopAsync(atOnce.Token);

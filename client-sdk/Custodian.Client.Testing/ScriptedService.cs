@@ -1,3 +1,4 @@
+using Custodian.Core;
 using Custodian.Protocol.Wire;
 using Grpc.Core;
 
@@ -6,93 +7,64 @@ namespace Custodian.Client.Testing;
 /// <summary>The gRPC face of a <see cref="ScriptedNode"/>.</summary>
 internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
 {
-    private readonly NodeRules _rules = node.Rules;
+    private const int ClockSkewSeconds = 60;
+
+    private readonly NodeFlows _flows = node.Flows;
 
     public override Task<PrepareResponse> Prepare(PrepareRequest request, ServerCallContext context) =>
-        Answer("Prepare", request.SetId, context, _ => _rules.Prepare(request), node.Script.Prepare);
+        Answer("Prepare", request.SetId, context, name => _flows.Prepare(name, request), node.Script.Prepare);
 
     public override Task<DepositResponse> Deposit(DepositRequest request, ServerCallContext context) =>
-        Answer("Deposit", request.SetId, context, account => _rules.Deposit(account, request), _ => { });
+        Answer("Deposit", request.SetId, context, name => _flows.Deposit(name, request));
 
     public override Task<ActivateResponse> Activate(ActivateRequest request, ServerCallContext context) =>
-        Answer(
-            "Activate",
-            request.SetId,
-            context,
-            account => _rules.Activate(UnlessSheet(request.SetId, account), request),
-            node.Script.Activate
-        );
+        Answer("Activate", request.SetId, context, name => _flows.Activate(name, request), node.Script.Activate);
 
     public override Task<DescribeResponse> Describe(DescribeRequest request, ServerCallContext context) =>
-        Answer(
-            "Describe",
-            request.SetId,
-            context,
-            account => _rules.Describe(account, request),
-            node.Script.Describe,
-            sheet => _rules.Describe(sheet, request)
-        );
+        Answer("Describe", request.SetId, context, _flows.Describe, node.Script.Describe, _flows.Describe);
 
     public override Task<EvaluateResponse> Evaluate(EvaluateRequest request, ServerCallContext context) =>
         Answer(
             "Evaluate",
             request.SetId,
             context,
-            account => _rules.Evaluate(account, request),
+            name => _flows.Evaluate(name, request),
             answer => node.Script.Evaluate(request, answer),
-            sheet => _rules.Evaluate(sheet, request)
+            (sheet, set) => _flows.Evaluate(sheet, set, request)
         );
 
     public override Task<ConfirmResponse> Confirm(ConfirmRequest request, ServerCallContext context) =>
-        Answer(
-            "Confirm",
-            request.SetId,
-            context,
-            account => _rules.Confirm(UnlessSheet(request.SetId, account), request),
-            node.Script.Confirm
-        );
+        Answer("Confirm", request.SetId, context, name => _flows.Confirm(name, request), node.Script.Confirm);
 
     public override Task<RetireResponse> Retire(RetireRequest request, ServerCallContext context) =>
-        Answer("Retire", request.SetId, context, account => _rules.Retire(UnlessSheet(request.SetId, account), request), _ => { });
+        Answer("Retire", request.SetId, context, name => _flows.Retire(name, request));
 
     public override Task<DeleteResponse> Delete(DeleteRequest request, ServerCallContext context) =>
-        Answer("Delete", request.SetId, context, account => _rules.Delete(account, request), _ => { });
+        Answer("Delete", request.SetId, context, name => _flows.Delete(name, request));
 
     public override Task<HistoryResponse> History(HistoryRequest request, ServerCallContext context) =>
         node.Script.History is { } history
-            ? Answer("History", request.SetId, context, _ => history(request), _ => { })
+            ? Answer("History", request.SetId, context, _ => history(request))
             : base.History(request, context);
 
     public override Task<EndLoginsResponse> EndLogins(EndLoginsRequest request, ServerCallContext context) =>
         node.Script.LacksEndLogins
             ? base.EndLogins(request, context)
-            : Answer("EndLogins", request.SetId, context, _ => EndOlderLogins(context), _ => { });
+            : Answer("EndLogins", request.SetId, context, _ => EndOlderLogins(context));
 
     public override Task<NoticeState> GetNotices(GetNoticesRequest request, ServerCallContext context) =>
-        Answer("GetNotices", request.SetId, context, _ => node.Notices.Get(LoginOf(context)), _ => { });
+        Answer("GetNotices", request.SetId, context, _ => node.Notices.Get(LoginOf(context)));
 
     public override Task<NoticeState> SetAddresses(SetAddressesRequest request, ServerCallContext context) =>
-        Answer(
-            "SetAddresses",
-            request.SetId,
-            context,
-            _ => node.Notices.Set(LoginOf(context), request.Addresses, request.Language),
-            _ => { }
-        );
+        Answer("SetAddresses", request.SetId, context, _ => node.Notices.Set(LoginOf(context), request.Addresses, request.Language));
 
     public override Task<NoticeState> SendTestMail(SendTestMailRequest request, ServerCallContext context) =>
-        Answer("SendTestMail", request.SetId, context, _ => node.Notices.Get(LoginOf(context)), _ => { });
+        Answer("SendTestMail", request.SetId, context, _ => node.Notices.Get(LoginOf(context)));
 
     public override Task<SheetsResponse> Sheets(SheetsRequest request, ServerCallContext context) =>
         node.Script.LacksSheets
             ? base.Sheets(request, context)
-            : Answer(
-                "Sheets",
-                request.SetId,
-                context,
-                _ => _rules.Sheets(SetId.Parse(request.SetId), LoginOf(context)),
-                node.Script.Sheets
-            );
+            : Answer("Sheets", request.SetId, context, _flows.Sheets, node.Script.Sheets);
 
     public override Task<SheetStatus> Claim(SheetRequest request, ServerCallContext context) =>
         node.Script.LacksSheets
@@ -103,21 +75,18 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
                 context,
                 _ => throw RefusedCall.Because(RefusalReason.ScopeMissing),
                 node.Script.SheetStatus,
-                sheet => _rules.Claim(sheet, request)
+                (sheet, set) => _flows.Claim(sheet, set, request)
             );
 
     public override Task<SheetStatus> Stop(SheetRequest request, ServerCallContext context) =>
         node.Script.LacksSheets
             ? base.Stop(request, context)
-            : Answer("Stop", request.SetId, context, account => _rules.Stop(account, request), node.Script.SheetStatus);
+            : Answer("Stop", request.SetId, context, name => _flows.Stop(name, request), node.Script.SheetStatus);
 
     public override Task<SheetStatus> Resume(SheetRequest request, ServerCallContext context) =>
         node.Script.LacksSheets
             ? base.Resume(request, context)
-            : Answer("Resume", request.SetId, context, account => _rules.Resume(account, request), node.Script.SheetStatus);
-
-    private static AccountId UnlessSheet(string set, AccountId account) =>
-        SetId.Parse(set).SheetOf is null ? account : throw RefusedCall.Because(RefusalReason.WrongState);
+            : Answer("Resume", request.SetId, context, name => _flows.Resume(name, request), node.Script.SheetStatus);
 
     private static TestTokens.Claims LoginOf(ServerCallContext context) => TestTokens.Read(TokenOf(context))!;
 
@@ -134,18 +103,15 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
         string method,
         string set,
         ServerCallContext context,
-        Func<AccountId, T> honest,
-        Action<T> lie,
-        Func<SheetAtNode, T>? byToken = null
+        Func<AccountName, T> byLogin,
+        Action<T>? lie = null,
+        Func<OwnSheet, SetId, T>? byToken = null
     )
     {
         node.Script.Calls.Enqueue(method);
         await node.Script.Before(method, context.CancellationToken);
-        T answer =
-            Holder(context) is not { } sheet ? honest(Caller(set, context))
-            : byToken is not null && sheet.Header.SetId.Value == set ? byToken(sheet)
-            : throw RefusedCall.Because(RefusalReason.ScopeMissing);
-        lie(answer);
+        T answer = AnswerHonestly(TokenOf(context), set, byLogin, byToken);
+        lie?.Invoke(answer);
         await node.Script.After(method);
         if (node.Script.LosesAnswer(method))
         {
@@ -155,26 +121,51 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
         return answer;
     }
 
-    /// <summary>The sheet whose token the call has; null if it has a token of another type.</summary>
-    private SheetAtNode? Holder(ServerCallContext context)
+    private T AnswerHonestly<T>(string token, string set, Func<AccountName, T> byLogin, Func<OwnSheet, SetId, T>? byToken)
     {
-        if (KeyToken.Read(TokenOf(context), KeyToken.SheetType) is not { } token)
+        try
         {
-            return null;
-        }
+            if (KeyToken.Read(token, KeyToken.SheetType) is not { } ofSheet)
+            {
+                return byLogin(AccountOf(Served(set), token));
+            }
 
-        node.Script.CheckToken(TokenOf(context));
-        return node.Script.LacksSheets ? throw RefusedCall.Because(RefusalReason.TokenRejected) : _rules.Admit(token);
+            node.Script.CheckToken(token);
+            OwnSheet sheet = SheetOf(ofSheet);
+            return byToken is null ? throw RefusedCall.Because(RefusalReason.ScopeMissing) : byToken(sheet, Served(set));
+        }
+        catch (RefusedException refused)
+        {
+            throw RefusedCall.Of(refused.Refusal);
+        }
     }
 
-    private AccountId Caller(string set, ServerCallContext context)
+    private SetId Served(string set) =>
+        SetId.TryParse(set, out SetId id) && id.IsServedWith([node.Set])
+            ? id
+            : throw RefusedException.Invalid("set_id", "one of the sets that this node serves");
+
+    /// <summary>Only a token with a known key and a good signature learns why it is refused.</summary>
+    private OwnSheet SheetOf(KeyToken token)
     {
-        if (!SetId.TryParse(set, out SetId id) || !id.IsServedWith([node.Set]))
+        if (node.Script.LacksSheets || node.Store.FindSheet(token.PublicKey) is not { } sheet || !token.IsSigned())
         {
-            throw RefusedCall.Because(RefusalReason.InvalidRequest, field: "set_id", expected: "one of the sets that this node serves");
+            throw RefusedCall.Because(RefusalReason.TokenRejected);
         }
 
-        string token = TokenOf(context);
+        DateTimeOffset now = TimeProvider.System.GetUtcNow();
+        long seconds = now.ToUnixTimeSeconds();
+        return token.Audience != node.Id.Value
+                ? throw RefusedCall.Because(RefusalReason.TokenRejected, field: "aud", expected: node.Id.Value)
+            : token.Expires - token.Issued is < 1 or > LoginToken.LongestLifeSeconds
+                ? throw RefusedCall.Because(RefusalReason.TokenRejected, field: "exp", expected: "1 to 600 s after iat")
+            : token.Issued > seconds + ClockSkewSeconds || token.Expires < seconds - ClockSkewSeconds
+                ? throw RefusedCall.Because(RefusalReason.TokenRejected, field: "iat", expected: "the present", serverTime: now)
+            : sheet;
+    }
+
+    private AccountName AccountOf(SetId set, string token)
+    {
         node.Script.CheckToken(token);
         if (TestTokens.Read(token) is not { } claims || claims.Audience != node.Id.Value)
         {
@@ -182,6 +173,6 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
         }
 
         node.EndedLogins.RefuseIfEnded(claims);
-        return AccountId.Derive(id, claims.Issuer, claims.Subject);
+        return new AccountName(set, claims.Issuer, claims.Subject);
     }
 }

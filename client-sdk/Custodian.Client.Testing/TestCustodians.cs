@@ -4,7 +4,7 @@ using Custodian.Vault;
 namespace Custodian.Client.Testing;
 
 /// <summary>
-/// A set of custodians inside your test process. The nodes follow the protocol and speak gRPC over TLS on loopback, as real ones do.
+/// A set of custodians inside your test process. The nodes run the rules of real ones, and speak gRPC over TLS on loopback.
 /// They keep everything in memory, and their keys are in no HSM: never use them for a real key.
 /// </summary>
 /// <example>
@@ -63,13 +63,19 @@ public sealed class TestCustodians : IAsyncDisposable
     {
         foreach (TestNode node in Nodes)
         {
-            node.Scripted.Rules.Delay = used => used == 0 ? TimeSpan.Zero : delay;
+            node.Scripted.Flows.Attempts = new()
+            {
+                FreeAttempts = 1,
+                FirstDelay = delay,
+                LongestDelay = delay,
+            };
         }
     }
 
     /// <summary>
     /// Lets time pass for the recovery sheets at every node, so that no test has to wait for one. The clock for tokens stays the system's.
     /// A node that is stopped during the last day of a wait opens the sheet a day after its start, as a real one does.
+    /// It also ends the 60 s in which a node protects the record of an interrupted enrolment.
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">The time is negative.</exception>
     public void LetTimePass(TimeSpan time)

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Testing;
@@ -43,7 +42,7 @@ public sealed class TestNode
     public void LetTimePass(TimeSpan time)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.Zero);
-        Scripted.Rules.LetTimePass(time);
+        Scripted.Store.LetTimePass(time);
     }
 
     internal CustodianNode Entry(int index) =>
@@ -56,12 +55,6 @@ public sealed class TestNode
             Pins = [TestCertificate.Pin(Scripted.Certificate)],
         };
 
-    private static void AnswerFalsely(EvaluateRequest request, EvaluateResponse answer)
-    {
-        byte[] otherKey = new byte[P256.WordSize];
-        P256.ReduceToScalar(RandomNumberGenerator.GetBytes(48), otherKey);
-        byte[] point = new byte[P256.WordSize];
-        P256.MultiplyX(otherKey, request.Blinded.Span, point);
-        answer.Evaluated = ByteString.CopyFrom(point);
-    }
+    private static void AnswerFalsely(EvaluateRequest request, EvaluateResponse answer) =>
+        answer.Evaluated = SoftwareHsm.Evaluate(SoftwareHsm.NewKey(), request.Blinded);
 }

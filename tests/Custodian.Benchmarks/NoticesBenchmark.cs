@@ -1,3 +1,4 @@
+using Custodian.Core;
 using Custodian.Node.Store;
 using Custodian.Protocol.Wire;
 using Custodian.Server;

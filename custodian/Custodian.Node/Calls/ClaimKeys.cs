@@ -1,3 +1,4 @@
+using Custodian.Core.Rules;
 using Custodian.Server.Calls;
 
 namespace Custodian.Node.Calls;
@@ -10,12 +11,7 @@ internal sealed record ClaimKeyHolder(ReadOnlyMemory<byte> Row, ReadOnlyMemory<b
     /// <summary>Null if the account has the sheet with this key, and the request names that sheet.</summary>
     /// <param name="record">Null for a request that names no record.</param>
     internal Refusal? Check(Account account, SetId set, RecordId? record) =>
-        account.FindSheet(ClaimKey.Span) is not { } own ? KeyGate.Unknown
-        : own.Set != set ? NotAllowed("set_id")
-        : record is { } named && named != own.Id ? NotAllowed("record_id")
-        : null;
-
-    private static Refusal NotAllowed(string field) => new(RefusalReason.ScopeMissing, new FieldFault(field, "that of the token's sheet"));
+        account.FindSheet(ClaimKey.Span) is { } own ? SheetTokenRule.Check(own, set, record) : KeyGate.Unknown;
 }
 
 /// <summary>Finds the sheet of a token's claim key (sheets.md section 5).</summary>

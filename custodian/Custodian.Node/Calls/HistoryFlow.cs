@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Custodian.Node.Calls.Requests;
+using Custodian.Core.Requests;
 using Custodian.Protocol.Wire;
 using Custodian.Server.Calls;
 using Custodian.Server.Log;

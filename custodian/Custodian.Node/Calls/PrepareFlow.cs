@@ -1,4 +1,4 @@
-using Custodian.Node.Calls.Requests;
+using Custodian.Core.Requests;
 using Custodian.Protocol.Wire;
 using Custodian.Server.Calls;
 using Google.Protobuf;

@@ -1,5 +1,5 @@
+using Custodian.Core.Requests;
 using Custodian.Core.Rules;
-using Custodian.Node.Calls.Requests;
 using Custodian.Protocol.Wire;
 using Custodian.Server.Calls;
 

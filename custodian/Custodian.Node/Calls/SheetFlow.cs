@@ -1,5 +1,5 @@
+using Custodian.Core.Requests;
 using Custodian.Core.Rules;
-using Custodian.Node.Calls.Requests;
 using Custodian.Protocol.Wire;
 using Custodian.Server.Calls;
 using Custodian.Server.Log;
@@ -38,15 +38,10 @@ internal sealed class SheetFlow(NodeProfile profile, NodeStore store, WitnessedL
     private async Task<Outcome<SheetStatus>> DecideAsync(SheetRequest wire, Caller caller, CallScope scope, Rule rule)
     {
         AccountName name = profile.NameOf(caller, wire.SetId);
-        if (!name.IsOfSheet)
-        {
-            return Refusal.Invalid("set_id", "a set's name with .sheet-1 to .sheet-9");
-        }
-
-        RecordId record = RequestParser.Sheet(wire);
+        RecordId record = RequestParser.Sheet(wire, name);
         return ToOutcome(await store.DecideAsync(name, account => rule(account, record, store.NowMs()).By(scope.Login), scope.Waiting));
     }
 
     private Outcome<SheetStatus> ToOutcome(Decision<StoredRecord> decision) =>
-        decision.Refusal is { } refusal ? refusal : DescribeFlow.SheetStatusOf(decision.Answer!, store.NowMs());
+        decision.Refusal is { } refusal ? refusal : DescribeRule.SheetStatusOf(decision.Answer!, store.NowMs());
 }

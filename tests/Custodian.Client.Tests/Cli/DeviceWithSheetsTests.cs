@@ -68,7 +68,7 @@ public abstract partial class DeviceWithSheetsTests : DeviceWithVaultTests
     {
         foreach (ScriptedNode node in Nodes.Nodes)
         {
-            node.Rules.LetTimePass(TimeSpan.FromDays(days));
+            node.Store.LetTimePass(TimeSpan.FromDays(days));
         }
     }
 

@@ -84,7 +84,7 @@ public sealed class EnrollCommandsTests : CustodyTests
         await EnrolAsync();
         for (int i = 0; i < 4; i++)
         {
-            Set.At(i).Destroy(Assert.Single(Set.At(i).Records));
+            Set[i].Store.Change(Set.Account, account => account.Destroy(Assert.Single(account.Records), DestroyReason.Deleted));
         }
 
         (int status, _, string messages) = await Custody.SayAsync("other\n", "enroll", ["--key", Folder["key.pem"]]);
@@ -142,6 +142,7 @@ public sealed class EnrollCommandsTests : CustodyTests
         Set.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
 
         var first = await RunAsync("secret\n", "enroll", "--key", Folder["key.pem"]);
+        Set.OutwaitPending();
         var refused = await RunAsync("other\n", "enroll", "--key", Folder["key.pem"]);
         Set.Heal();
 

@@ -11,7 +11,7 @@ public sealed class InterruptedChangeCommandsTests : CustodyTests
     public async Task Recover_NewSecretHasNoAttemptLeft_GivesTheKeyWithTheOldOne()
     {
         await Set.EnrolAndDieInAChangeAsync("Retire", 0);
-        Each(Active, record => record.Charges.AddRange(Enumerable.Repeat(new ChargeAtNode(default, [], 0), record.Header.MaxAttempts)));
+        ExhaustTheActive();
 
         var recovered = await RecoverAsync("old");
 
@@ -26,13 +26,13 @@ public sealed class InterruptedChangeCommandsTests : CustodyTests
     public async Task Command_NewSecretIsDelayed_SaysWhenEachSecretCanBeTried(string input, string command, params string[] arguments)
     {
         await Set.EnrolAndDieInAChangeAsync("Retire", 0);
-        Each(Active, record => record.Delay = TimeSpan.FromSeconds(30));
+        Delay(Active, TimeSpan.FromSeconds(30));
 
         (int status, JsonElement result) = await RunAsync(input, command, arguments);
 
         Assert.Equal((ExitCode.Locked, 30), (status, result.GetProperty("retry_after_seconds").GetInt32()));
         Assert.Matches(
-            "^a change of your key or secret was interrupted: the new version has 10 attempts left, "
+            "^a change of your key or secret was interrupted: the new version has 7 attempts left, "
                 + @"the next in 30 s \(at [0-9: -]+\); the old version has 9 attempts left$",
             result.GetProperty("hint").GetString()
         );
@@ -42,7 +42,7 @@ public sealed class InterruptedChangeCommandsTests : CustodyTests
     public async Task Check_NewSecretHasNoAttemptLeft_DoesNotCallItWrong()
     {
         await Set.EnrolAndDieInAChangeAsync("Retire", 0);
-        Each(Active, record => record.Charges.AddRange(Enumerable.Repeat(new ChargeAtNode(default, [], 0), record.Header.MaxAttempts)));
+        ExhaustTheActive();
 
         (int status, JsonElement result) = await RunAsync("new\n", "check");
 
@@ -58,14 +58,14 @@ public sealed class InterruptedChangeCommandsTests : CustodyTests
     public async Task Recover_BothSecretsAreDelayed_SaysWhenEachCanBeTriedAndAsksForNone()
     {
         await Set.EnrolAndDieInAChangeAsync("Retire", 0);
-        Each(Active, record => record.Delay = TimeSpan.FromHours(1));
-        Each(Superseded, record => record.Delay = TimeSpan.FromSeconds(30));
+        Delay(Active, TimeSpan.FromHours(1));
+        Delay(Superseded, TimeSpan.FromSeconds(30));
 
         var locked = await RecoverAsync("");
 
         Assert.Equal(ExitCode.Locked, locked.Status);
         Assert.InRange(locked.Result.GetProperty("retry_after_seconds").GetInt32(), 1, 30);
-        Assert.Contains("the new version has 10 attempts left, the next in 1 h", locked.Result.ToString(), StringComparison.Ordinal);
+        Assert.Contains("the new version has 7 attempts left, the next in 1 h", locked.Result.ToString(), StringComparison.Ordinal);
     }
 
     /// <summary>The change never took effect, and this recovery completes it. So the new secret is the right one.</summary>
@@ -87,7 +87,7 @@ public sealed class InterruptedChangeCommandsTests : CustodyTests
     public async Task Command_NewerKeyIsLocked_SaysToChangeNothingBeforeItCanBeTried()
     {
         await Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
-        Each(Active, record => record.Delay = TimeSpan.FromSeconds(30));
+        Delay(Active, TimeSpan.FromSeconds(30));
 
         var recovered = await RecoverAsync("secret");
         (int checkedStatus, JsonElement check) = await RunAsync("secret\n", "check");
@@ -215,7 +215,7 @@ public sealed class InterruptedChangeCommandsTests : CustodyTests
     public async Task Status_NewSecretIsDelayed_ShowsTheAttemptsOfBoth()
     {
         await Set.EnrolAndDieInAChangeAsync("Retire", 0);
-        Each(Active, record => record.Delay = TimeSpan.FromSeconds(30));
+        Delay(Active, TimeSpan.FromSeconds(30));
 
         (int status, JsonElement result) = await RunAsync("", "status");
 
@@ -228,11 +228,20 @@ public sealed class InterruptedChangeCommandsTests : CustodyTests
 
     private Task<(int Status, JsonElement Result)> RecoverAsync(string secret) => RunAsync(secret, "recover", "--out", Folder["back.pem"]);
 
-    private void Each(Protocol.Wire.RecordState state, Action<StoredAtNode> change)
+    private void ExhaustTheActive()
     {
         for (int i = 0; i < Set.Nodes.Count; i++)
         {
-            change(Set.At(i).In(state)!);
+            StoredRecord record = Set.At(i).Active!;
+            Set.UseAttempts(i, record, record.Header.MaxAttempts);
+        }
+    }
+
+    private void Delay(Protocol.Wire.RecordState state, TimeSpan left)
+    {
+        for (int i = 0; i < Set.Nodes.Count; i++)
+        {
+            Set.Delay(i, Set.At(i).In(state)!, left);
         }
     }
 }

@@ -75,7 +75,7 @@ public sealed class LeftoverCommandsTests : DeviceWithVaultTests
         await Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
         for (int node = 0; node < Set.Nodes.Count; node++)
         {
-            Set.At(node).In(Superseded)!.Charges.AddRange(Enumerable.Repeat(new ChargeAtNode(default, [], 0), 6));
+            Set.UseAttempts(node, Set.At(node).In(Superseded)!, 6);
         }
 
         string[] recover = ["recover", Device.Folder["back.pem"], "--force"];

@@ -80,7 +80,7 @@ public sealed class RecoverCommandsTests : CustodyTests
     public async Task Check_ANodeLostItsRecords_SaysRenewAndRenewGivesThemBack()
     {
         await EnrolAsync();
-        Set.At(1).Records.Clear();
+        Set.LoseRecords(1);
 
         var before = await RunAsync("secret\n", "check");
         var renewed = await RunAsync("secret\n", "renew", "--new-owner-key", Folder["owner.key"]);
@@ -102,7 +102,7 @@ public sealed class RecoverCommandsTests : CustodyTests
     {
         await EnrolAsync();
         int healthy = (await RunAsync("", "status", "--check")).Status;
-        Set.At(1).Records.Clear();
+        Set.LoseRecords(1);
         int lacking = (await RunAsync("", "status", "--check")).Status;
         await Set.Nodes[4].StopAsync();
         var few = await RunAsync("", "status");
@@ -221,8 +221,8 @@ public sealed class RecoverCommandsTests : CustodyTests
         await EnrolAsync();
         foreach (int i in new[] { 0, 1 })
         {
-            StoredAtNode record = Assert.Single(Set.At(i).Records);
-            record.Charges.AddRange(Enumerable.Repeat(new ChargeAtNode(default, [], 0), record.Header.MaxAttempts));
+            StoredRecord record = Assert.Single(Set.At(i).Records);
+            Set.UseAttempts(i, record, record.Header.MaxAttempts);
         }
 
         Set[4].Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Describe");

@@ -74,6 +74,7 @@ public sealed class SavedOwnerKeysTests : IAsyncLifetime, IDisposable
         _custody.Set.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
         await DoneAsync("lost\n", "enroll", key);
         _custody.Set.Heal();
+        _custody.Set.OutwaitPending();
         _custody.Set[0].Script.Describe = answer =>
             answer.Records.Add(SampleRecord.Create(2, account: _custody.Set.Account).Status(Protocol.Wire.RecordState.Active));
         using PseudoTerminal terminal = new();

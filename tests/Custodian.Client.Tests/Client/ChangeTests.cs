@@ -80,10 +80,6 @@ public sealed class ChangeTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         set.ExpectedWarnings.Add("Attempts at record");
-        foreach (ScriptedNode node in set.Nodes)
-        {
-            node.Rules.PendingHold = TimeSpan.FromSeconds(60);
-        }
 
         for (int round = 1; round <= Effort.Times(1, 8); round++)
         {

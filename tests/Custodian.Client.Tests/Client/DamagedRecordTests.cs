@@ -61,7 +61,7 @@ public sealed class DamagedRecordTests
         Assert.All(warnings, warning => Assert.Contains("update custody", warning, StringComparison.Ordinal));
         Assert.All(warnings, warning => Assert.DoesNotContain("change-secret", warning, StringComparison.Ordinal));
         Assert.StartsWith("update custody", change.GetProperty("hint").GetString(), StringComparison.Ordinal);
-        Assert.All(All, n => Assert.Equal(2, custody.Set.At(n).Records.Count));
+        Assert.All(All, n => Assert.Equal(2, custody.Set.At(n).Records.Length));
     }
 
     [Fact]
@@ -116,38 +116,32 @@ public sealed class DamagedRecordTests
 
         using EnrollResult changed = await set.NewClient().ReplaceAsync(former, DyingDevice.NewerKey, newSecret);
         set.Heal();
+        set.OutwaitPending();
         using var owner = SigningKey.Create(changed.OwnerKey.Span);
         using var formerOwner = SigningKey.Create(former.Span);
         byte[] envelope = RandomNumberGenerator.GetBytes(Limits.MinEnvelopeSize);
         foreach (int n in All)
         {
-            AccountAtNode account = set.At(n);
-            StoredAtNode record = account.Records.Single(r => r.Header.Generation == 2);
-            account.Records[account.Records.IndexOf(record)] = Damaged(record, envelope, set[n].Id, owner, formerOwner);
+            set.Put(n, Damaged(set.At(n).Records.Single(r => r.Header.Generation == 2), envelope, set[n].Id, owner, formerOwner));
         }
     }
 
-    private static StoredAtNode Damaged(StoredAtNode record, byte[] envelope, NodeId node, SigningKey owner, SigningKey formerOwner)
+    private static StoredRecord Damaged(StoredRecord record, byte[] envelope, NodeId node, SigningKey owner, SigningKey formerOwner)
     {
-        Wire.RecordHeader edited = Wire.RecordHeader.Parser.ParseFrom(record.Deposit.Header);
+        Wire.RecordHeader edited = Wire.RecordHeader.Parser.ParseFrom(record.Header.Bytes.Span);
         edited.EnvelopeDigest = ByteString.CopyFrom(Envelope.Digest(envelope));
         Assert.True(Header.TryParse(edited.ToByteArray(), out Header? header, out FieldFault? fault), $"{fault}");
-        Wire.DepositRequest deposit = record.Deposit.Clone();
-        deposit.Header = edited.ToByteString();
-        deposit.Envelope = ByteString.CopyFrom(envelope);
-        byte[] body = SignatureBody.Deposit(header.Hash.Span, deposit.MaskedShare.Span);
-        deposit.DepositSignature = Sign(owner, SignaturePurpose.Deposit, node, header, body);
-        deposit.ReplaceSignature = Sign(formerOwner, SignaturePurpose.Replace, node, header, SignatureBody.Replace(header.Hash.Span));
-        return new StoredAtNode
+        byte[] deposit = SignatureBody.Deposit(header.Hash.Span, SoftwareHsm.MaskedShareOf(record.SealedPart).Span);
+        byte[] replace = SignatureBody.Replace(header.Hash.Span);
+        return record with
         {
             Header = header,
-            Key = record.Key,
-            Deposit = deposit,
-            Stored = record.Stored,
-            State = record.State,
+            Envelope = envelope,
+            DepositSignature = Sign(owner, SignaturePurpose.Deposit, node, header, deposit),
+            Replacement = record.Replacement! with { Signature = Sign(formerOwner, SignaturePurpose.Replace, node, header, replace) },
         };
     }
 
-    private static ByteString Sign(SigningKey key, SignaturePurpose purpose, NodeId node, Header header, byte[] body) =>
-        ByteString.CopyFrom(key.Sign(OwnerSignature.Message(purpose, node, header.AccountId, header.RecordId, body)));
+    private static byte[] Sign(SigningKey key, SignaturePurpose purpose, NodeId node, Header header, byte[] body) =>
+        key.Sign(OwnerSignature.Message(purpose, node, header.AccountId, header.RecordId, body));
 }

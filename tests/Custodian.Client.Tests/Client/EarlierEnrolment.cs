@@ -1,6 +1,6 @@
 namespace Custodian.Client.Tests;
 
-/// <summary>Makes an enrolment that was interrupted: nodes hold the record, but none has it in effect.</summary>
+/// <summary>Makes an enrolment that was interrupted over a minute ago: nodes hold the record, but none has it in effect.</summary>
 internal static class EarlierEnrolment
 {
     internal static Task<EnrollResult> EnrolWithoutActivateAsync(ScriptedSet set) =>
@@ -21,6 +21,7 @@ internal static class EarlierEnrolment
 
         EnrollResult enrolled = await client.EnrollAsync(ScriptedSet.Key, "first");
         set.Heal();
+        set.OutwaitPending();
         return enrolled;
     }
 }

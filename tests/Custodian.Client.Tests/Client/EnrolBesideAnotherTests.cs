@@ -63,7 +63,6 @@ public sealed class EnrolBesideAnotherTests
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         foreach (ScriptedNode node in set.Nodes)
         {
-            node.Rules.PendingHold = TimeSpan.FromSeconds(60);
             node.Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
         }
 
@@ -132,7 +131,7 @@ public sealed class EnrolBesideAnotherTests
         using EnrollResult first = await EnrolWithoutActivateAsync(set);
         foreach (int i in new[] { 0, 1 })
         {
-            set.At(i).Records.Clear();
+            set.LoseRecords(i);
         }
 
         using EnrollResult second = await set.NewClient().EnrollAsync(ScriptedSet.Key, "second");
@@ -147,7 +146,7 @@ public sealed class EnrolBesideAnotherTests
         using EnrollResult first = await EnrolWithoutActivateAsync(set);
         foreach (int i in new[] { 0, 1 })
         {
-            set.At(i).Records.Clear();
+            set.LoseRecords(i);
         }
 
         set[1].Script.Refuse(RefusedCall.Because(RefusalReason.PendingExists, TimeSpan.FromSeconds(30)), "Deposit");
@@ -165,7 +164,7 @@ public sealed class EnrolBesideAnotherTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
         using EnrollResult first = await EnrolWithoutActivateAsync(set);
-        set.At(0).Records.Clear();
+        set.LoseRecords(0);
         using CancellationTokenSource cancelled = new();
         set[0].Script.LosesAnswer = method =>
         {
@@ -191,12 +190,10 @@ public sealed class EnrolBesideAnotherTests
     public async Task Enrol_NoEarlierOneGivesWay_LeavesNothing()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
-        using EnrollResult first = await EnrolWithoutActivateAsync(set);
-        set.At(0).Records.Clear();
-        foreach (int i in new[] { 1, 2 })
-        {
-            set[i].Rules.PendingHold = TimeSpan.FromSeconds(60);
-        }
+        set.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
+        using EnrollResult first = await set.NewClient().EnrollAsync(ScriptedSet.Key, "first");
+        set.Heal();
+        set.LoseRecords(0);
 
         var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() =>
             set.NewClient().EnrollAsync(ScriptedSet.Key, "second", new EnrollOptions { ReplacePending = true })
@@ -239,7 +236,7 @@ public sealed class EnrolBesideAnotherTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
         using EnrollResult first = await EnrolWithoutActivateAsync(set);
-        set.At(0).Records.Clear();
+        set.LoseRecords(0);
         await set[1].StopAsync();
 
         var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(ScriptedSet.Key, "second"));

@@ -27,6 +27,6 @@ public sealed class EnrolRecoverTests
         SettlementReport settled = await recovered.Settlement;
         Assert.Equal(set.Nodes.Select(n => n.Id), settled.Confirmed);
         Assert.Empty(settled.Faulty);
-        Assert.All(Enumerable.Range(0, 5), i => Assert.Equal(0U, set.At(i).In(Wire.RecordState.Active)!.Used));
+        Assert.All(Enumerable.Range(0, 5), i => Assert.Equal(0U, set.At(i).In(Wire.RecordState.Active)!.AttemptsUsed));
     }
 }

@@ -129,7 +129,7 @@ public sealed class EnrolTests
             if (called == method)
             {
                 // Waits until all nodes have stored their Deposit. Otherwise a Deposit could arrive after the Delete.
-                await Eventually.HoldsAsync(() => called != "Deposit" || All.All(i => set.At(i).Records.Count > 0));
+                await Eventually.HoldsAsync(() => called != "Deposit" || All.All(i => set.At(i).Records.Length > 0));
                 await cancelling.CancelAsync();
             }
         };

@@ -83,7 +83,7 @@ public sealed class InterruptedChangeTests
             Assert.Empty((await recovered.Settlement).Retired);
         }
 
-        ScriptedNode[] lost = [.. All.Where(i => set.At(i).Records.Count == 2).Take(2).Select(i => set[i])];
+        ScriptedNode[] lost = [.. All.Where(i => set.At(i).Records.Length == 2).Take(2).Select(i => set[i])];
         await Task.WhenAll(lost.Select(node => node.StopAsync()));
 
         Assert.Equal(2, lost.Length);
@@ -101,7 +101,7 @@ public sealed class InterruptedChangeTests
         using RecoverResult recovered = await set.NewClient().RecoverAsync("new");
 
         Assert.Empty((await recovered.Settlement).Retired);
-        Assert.All(All, i => Assert.Equal(2, set.At(i).Records.Count));
+        Assert.All(All, i => Assert.Equal(2, set.At(i).Records.Length));
     }
 
     /// <summary>

@@ -47,7 +47,7 @@ public sealed class LateRecordsTests
 
         Assert.True(check.HasFormerRecord);
         Assert.Empty(check.Settlement.Retired);
-        Assert.All(All, i => Assert.Equal(2, set.At(i).Records.Count));
+        Assert.All(All, i => Assert.Equal(2, set.At(i).Records.Length));
     }
 
     /// <summary>Holds a node's Describe back until the client reports its last Confirm.</summary>

@@ -161,9 +161,9 @@ public sealed class LeftoverTests
 
     private static void UseUpAttemptsOfTheFormer(ScriptedSet set, int attempts)
     {
-        foreach (StoredAtNode record in set.Nodes.SelectMany((_, i) => set.At(i).Records).Where(r => r.Header.Generation == 1))
+        for (int i = 0; i < set.Nodes.Count; i++)
         {
-            record.Charges.AddRange(Enumerable.Repeat(new ChargeAtNode(default, [], 0), attempts));
+            set.UseAttempts(i, set.At(i).Records.Single(r => r.Header.Generation == 1), attempts);
         }
     }
 

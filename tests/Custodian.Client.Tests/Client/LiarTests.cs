@@ -227,7 +227,6 @@ public sealed class LiarTests
     {
         Edit(record, h => (h.RecordId, h.Generation) = (ForgedId, h.Generation + 1));
         Edit(record, edit);
-        (record.RecordId, record.Generation) = (ForgedId, record.Generation + 1);
     }
 
     private static void Shrink(Wire.RecordHeader header, uint threshold, Range participants)

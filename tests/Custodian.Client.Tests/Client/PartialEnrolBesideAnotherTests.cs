@@ -49,7 +49,7 @@ public sealed class PartialEnrolBesideAnotherTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 7, threshold: 4);
         using EnrollResult first = await EnrolPartlyWithoutActivateAsync(set);
-        set.At(0).Records.Single().State = Wire.RecordState.Active;
+        set.Put(0, set.At(0).Records.Single() with { State = Wire.RecordState.Active });
         Lose(set, down: [3], liars: [4]);
         CustodianClient client = set.NewClient(o => o.AllowPartialEnrolment = true);
 
@@ -103,7 +103,7 @@ public sealed class PartialEnrolBesideAnotherTests
 
         foreach (int i in liars)
         {
-            set.At(i).Records.Clear();
+            set.LoseRecords(i);
         }
     }
 }

@@ -100,8 +100,8 @@ public sealed class PartialViewTests
         await set.EnrolAndDieInAChangeAsync("Retire", 0);
         foreach ((int i, int newDelay, int oldDelay) in new[] { (0, 30, 0), (1, 30, 30), (2, 30, 0) })
         {
-            set.At(i).In(Wire.RecordState.Active)!.Delay = TimeSpan.FromSeconds(newDelay);
-            set.At(i).In(Wire.RecordState.Superseded)!.Delay = TimeSpan.FromSeconds(oldDelay);
+            set.Delay(i, set.At(i).Active!, TimeSpan.FromSeconds(newDelay));
+            set.Delay(i, set.At(i).In(Wire.RecordState.Superseded)!, TimeSpan.FromSeconds(oldDelay));
         }
 
         TaskCompletionSource third = HoldBackTheThird(set);
@@ -162,7 +162,7 @@ public sealed class PartialViewTests
         );
 
         Assert.False(wrong.IsCertain);
-        Assert.All(Enumerable.Range(0, 3), i => Assert.Equal(1U, set.At(i).Records[0].Used));
+        Assert.All(Enumerable.Range(0, 3), i => Assert.Equal(1U, set.At(i).Records[0].AttemptsUsed));
     }
 
     [Fact]
@@ -216,7 +216,8 @@ public sealed class PartialViewTests
         foreach (ScriptedNode node in set.Nodes)
         {
             node.Script.Before = (_, _) => Task.CompletedTask;
-            node.Script.Describe = answer => answer.Records.Single(r => r.Generation == 1).RetryAfterMs = 30000;
+            node.Script.Describe = answer =>
+                answer.Records.Single(r => Wire.RecordHeader.Parser.ParseFrom(r.Header).Generation == 1).RetryAfterMs = 30000;
         }
 
         var wrong = await Assert.ThrowsAsync<WrongSecretException>(() => set.NewClient().RecoverAsync("old"));

@@ -56,7 +56,7 @@ public sealed class RecoverAttemptsTests
         await recovered.Settlement;
         Assert.Equal(9, leftAfterGuess);
         Assert.Empty(recovered.ForeignAttempts);
-        Assert.All(Enumerable.Range(0, 5), i => Assert.Equal(0U, set.At(i).In(Wire.RecordState.Active)!.Used));
+        Assert.All(Enumerable.Range(0, 5), i => Assert.Equal(0U, set.At(i).In(Wire.RecordState.Active)!.AttemptsUsed));
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class RecoverAttemptsTests
         await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         foreach (ScriptedNode node in set.Nodes)
         {
-            node.Rules.Delay = used => used >= 1 ? TimeSpan.FromSeconds(30) : TimeSpan.Zero;
+            node.Flows.Attempts = new() { FreeAttempts = 1, FirstDelay = TimeSpan.FromSeconds(30) };
         }
 
         CustodianClient client = set.NewClient();
@@ -99,7 +99,7 @@ public sealed class RecoverAttemptsTests
         set[4].Script.Hang("Describe", "Evaluate");
         foreach (ScriptedNode node in set.Nodes)
         {
-            node.Rules.Delay = used => used >= 1 ? TimeSpan.FromSeconds(30) : TimeSpan.Zero;
+            node.Flows.Attempts = new() { FreeAttempts = 1, FirstDelay = TimeSpan.FromSeconds(30) };
         }
 
         CustodianClient client = set.NewClient(options =>
@@ -122,12 +122,13 @@ public sealed class RecoverAttemptsTests
     public async Task Recover_DelayIsOverWhenTheSecretIsTyped_TriesIt()
     {
         await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
+        set.ExpectedWarnings.Add("Attempts at record");
         TestClock clock = new();
-        Array.ForEach([0, 1, 2], i => set.At(i).Records[0].Delay = TimeSpan.FromSeconds(5));
+        Array.ForEach([0, 1, 2], i => set.Delay(i, set.At(i).Records[0], TimeSpan.FromSeconds(5)));
         using RecoverySession session = await set.NewClient(o => o.TimeProvider = clock).PrepareRecoveryAsync();
         TimeSpan? shown = session.Delay;
         clock.Advance(TimeSpan.FromSeconds(5));
-        Array.ForEach([0, 1, 2], i => set.At(i).Records[0].Delay = TimeSpan.Zero);
+        Array.ForEach([0, 1, 2], i => set[i].Flows.Attempts = new() { FirstDelay = TimeSpan.Zero });
 
         using RecoverResult recovered = await session.RecoverAsync("secret");
 
@@ -178,6 +179,6 @@ public sealed class RecoverAttemptsTests
 
         Assert.Equal(9, wrong.AttemptsLeft);
         Assert.All(set.Nodes, n => Assert.Equal(2, n.Script.Count("Evaluate")));
-        Assert.All(Enumerable.Range(0, 5), i => Assert.Equal(1U, set.At(i).In(Wire.RecordState.Active)!.Used));
+        Assert.All(Enumerable.Range(0, 5), i => Assert.Equal(1U, set.At(i).In(Wire.RecordState.Active)!.AttemptsUsed));
     }
 }

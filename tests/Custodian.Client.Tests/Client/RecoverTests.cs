@@ -53,7 +53,7 @@ public sealed class RecoverTests
         Assert.False(settledEarly);
         Assert.Equal(5, settled.Confirmed.Length);
         Assert.True(settled.IsHeld);
-        Assert.Equal(0U, set.At(2).In(Wire.RecordState.Active)!.Used);
+        Assert.Equal(0U, set.At(2).In(Wire.RecordState.Active)!.AttemptsUsed);
     }
 
     [Fact]

@@ -11,7 +11,7 @@ public sealed class RenewTests
     public async Task Recover_ANodeThatForgotAndOneThatIsDown_NamesTheFirstAlone()
     {
         await using ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
-        set.At(1).Records.Clear();
+        set.LoseRecords(1);
         await set[4].StopAsync();
 
         // A session waits until all nodes have answered or failed.
@@ -63,7 +63,7 @@ public sealed class RenewTests
     public async Task Check_ANodeThatForgotAnswersAfterTheKeyIsThere_IsNamed()
     {
         await using ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
-        set.At(1).Records.Clear();
+        set.LoseRecords(1);
         TaskCompletionSource opened = new(TaskCreationOptions.RunContinuationsAsynchronously);
         set.Nodes[0].Script.Before = (method, _) =>
         {
@@ -109,14 +109,12 @@ public sealed class RenewTests
     public async Task Renew_NodeHasTheRecordAsReplacedByNothing_TakesTheNewOne()
     {
         await using ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
-        Assert.Single(set.At(1).Records).State = Protocol.Wire.RecordState.Superseded;
+        set.Put(1, Assert.Single(set.At(1).Records) with { State = Protocol.Wire.RecordState.Superseded });
 
         using EnrollResult renewed = await set.NewClient().RecoverAndRenewAsync(Secret);
 
         Assert.True(renewed.IsComplete);
-        Assert.All(set.Nodes, node =>
-            Assert.Equal(renewed.Record.Id, Assert.Single(node.Rules.Account(set.Account).Records).Header.RecordId)
-        );
+        Assert.All(set.Nodes, node => Assert.Equal(renewed.Record.Id, Assert.Single(node.Store.Read(set.Account).Records).Header.RecordId));
     }
 
     [Fact]
@@ -150,8 +148,8 @@ public sealed class RenewTests
     private static async Task<ScriptedSet> ForgetfulAsync()
     {
         ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
-        set.At(1).Records.Clear();
-        set.At(3).Records.Clear();
+        set.LoseRecords(1);
+        set.LoseRecords(3);
         return set;
     }
 }

@@ -129,7 +129,7 @@ public sealed class ReplaceTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         using SecretBytes owner = await set.EnrolAsync(ScriptedSet.Key, "forgotten");
-        Array.ForEach(All, node => ExchangeHeader(set.At(node), maxAttempts: 100, memoryKib: 262144));
+        Array.ForEach(All, node => set.Put(node, WithHeader(set.At(node).Records.Single(), maxAttempts: 100, memoryKib: 262144)));
 
         CustodianClient client = set.NewClient(o => o.Stretching = new CustodianClientOptions().Stretching);
         using EnrollResult replaced = await client.ReplaceAsync(owner, ScriptedSet.Key, "second");
@@ -211,7 +211,6 @@ public sealed class ReplaceTests
         set.ExpectedWarnings.Add("Attempts at record");
         foreach (ScriptedNode node in set.Nodes)
         {
-            node.Rules.PendingHold = TimeSpan.FromSeconds(60);
             node.Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
         }
 
@@ -236,6 +235,7 @@ public sealed class ReplaceTests
 
         using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new");
         set.Heal();
+        set.OutwaitPending();
         set[1].Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Confirm");
         set[2].Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Confirm");
         CustodianClient client = set.NewClient();
@@ -250,22 +250,12 @@ public sealed class ReplaceTests
         await set.AssertRecoversAsync("new");
     }
 
-    /// <summary>The node has another record, with the same owner key.</summary>
-    private static void ExchangeHeader(AccountAtNode account, uint maxAttempts, uint memoryKib)
+    /// <summary>Another record with the same owner key.</summary>
+    private static StoredRecord WithHeader(StoredRecord record, uint maxAttempts, uint memoryKib)
     {
-        StoredAtNode record = account.Records.Single();
-        Wire.RecordHeader edited = Wire.RecordHeader.Parser.ParseFrom(record.Deposit.Header);
+        Wire.RecordHeader edited = Wire.RecordHeader.Parser.ParseFrom(record.Header.Bytes.Span);
         (edited.MaxAttempts, edited.Kdf.MemoryKib) = (maxAttempts, memoryKib);
         Assert.True(Header.TryParse(edited.ToByteArray(), out Header? header, out FieldFault? fault), $"{fault}");
-        Wire.DepositRequest deposit = record.Deposit.Clone();
-        deposit.Header = edited.ToByteString();
-        account.Records[0] = new StoredAtNode
-        {
-            Header = header,
-            Key = record.Key,
-            Deposit = deposit,
-            Stored = record.Stored,
-            State = record.State,
-        };
+        return record with { Header = header };
     }
 }

@@ -140,8 +140,8 @@ public sealed class SecretWithByteOrderMarkTests : IAsyncLifetime
         _set.ExpectedWarnings.Add("Attempts at record");
         for (int i = 0; i < _set.Nodes.Count; i++)
         {
-            StoredAtNode record = Assert.Single(_set.At(i).Records);
-            record.Charges.AddRange(Enumerable.Repeat(new ChargeAtNode(default, [], 0), record.Header.MaxAttempts - left));
+            StoredRecord record = Assert.Single(_set.At(i).Records);
+            _set.UseAttempts(i, record, record.Header.MaxAttempts - left);
         }
     }
 

@@ -115,7 +115,7 @@ public sealed class SeveralKeysTests
     public async Task Replace_NewerRecordTurnsUpAfterTheRecovery_IsRefused()
     {
         await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Deposit", 3);
-        foreach (int i in All.Where(i => set.At(i).Records.Count == 2).Take(2))
+        foreach (int i in All.Where(i => set.At(i).Records.Length == 2).Take(2))
         {
             set[i].Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Describe");
         }

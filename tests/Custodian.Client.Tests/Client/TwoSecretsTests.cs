@@ -1,11 +1,9 @@
-using Wire = Custodian.Protocol.Wire;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>
 /// A change of the secret was interrupted, so the nodes hold two records. One opens with the new secret, the other with the old one. Each
-/// record can be open, delayed or out of attempts. For every combination, the tables have the state before the secret is typed, and the
-/// results of a recovery with the new, the old and another secret.
+/// record can be open, delayed after three wrong secrets, or out of attempts. For every combination, the tables have the state before the
+/// secret is typed, and the results of a recovery with the new, the old and another secret.
 /// </summary>
 public sealed class TwoSecretsTests
 {
@@ -23,11 +21,11 @@ public sealed class TwoSecretsTests
             open | open | 10 left         | opens                   | opens, older            | wrong, 9 left
             open | 30 s | 10 left         | opens                   | wrong or locked, 9 left | wrong or locked, 9 left
             open | none | 10 left         | opens                   | wrong or locked, 9 left | wrong or locked, 9 left
-            30 s | open | 10 left         | locked 30 s, 10 left    | opens, older            | locked 30 s, 10 left
-            30 s | 30 s | 10 left in 30 s | locked 30 s, 10 left    | locked 30 s, 10 left    | locked 30 s, 10 left
-            30 s | none | 10 left in 30 s | locked 30 s, 10 left    | locked 30 s, 10 left    | locked 30 s, 10 left
+            30 s | open | 10 left         | locked 30 s, 7 left     | opens, older            | locked 30 s, 7 left
+            30 s | 30 s | 7 left in 30 s  | locked 30 s, 7 left     | locked 30 s, 7 left     | locked 30 s, 7 left
+            30 s | none | 7 left in 30 s  | locked 30 s, 7 left     | locked 30 s, 7 left     | locked 30 s, 7 left
             none | open | 10 left         | wrong or locked, 9 left | opens, older            | wrong or locked, 9 left
-            none | 30 s | 10 left in 30 s | locked 30 s, 10 left    | locked 30 s, 10 left    | locked 30 s, 10 left
+            none | 30 s | 7 left in 30 s  | locked 30 s, 7 left     | locked 30 s, 7 left     | locked 30 s, 7 left
             none | none | none            | exhausted               | exhausted               | exhausted
             """
         );
@@ -41,13 +39,13 @@ public sealed class TwoSecretsTests
             """
             new  | old  | shown           | new secret              | old secret              | another secret
             open | open | 10 left         | opens                   | opens                   | wrong, 9 left
-            open | 30 s | 10 left         | opens                   | locked 30 s, 10 left    | locked 30 s, 10 left
+            open | 30 s | 10 left         | opens                   | locked 30 s, 7 left     | locked 30 s, 7 left
             open | none | 10 left         | opens                   | wrong or locked, 9 left | wrong or locked, 9 left
-            30 s | open | 10 left         | locked 30 s, 10 left    | opens                   | locked 30 s, 10 left
-            30 s | 30 s | 10 left in 30 s | locked 30 s, 10 left    | locked 30 s, 10 left    | locked 30 s, 10 left
-            30 s | none | 10 left in 30 s | locked 30 s, 10 left    | locked 30 s, 10 left    | locked 30 s, 10 left
+            30 s | open | 10 left         | locked 30 s, 7 left     | opens                   | locked 30 s, 7 left
+            30 s | 30 s | 7 left in 30 s  | locked 30 s, 7 left     | locked 30 s, 7 left     | locked 30 s, 7 left
+            30 s | none | 7 left in 30 s  | locked 30 s, 7 left     | locked 30 s, 7 left     | locked 30 s, 7 left
             none | open | 10 left         | wrong or locked, 9 left | opens                   | wrong or locked, 9 left
-            none | 30 s | 10 left in 30 s | locked 30 s, 10 left    | locked 30 s, 10 left    | locked 30 s, 10 left
+            none | 30 s | 7 left in 30 s  | locked 30 s, 7 left     | locked 30 s, 7 left     | locked 30 s, 7 left
             none | none | none            | exhausted               | exhausted               | exhausted
             """
         );
@@ -64,19 +62,19 @@ public sealed class TwoSecretsTests
         const string expected = """
             new  | old  | the secret gives               | a change after that
             open | open | both keys                      | done
-            open | 30 s | the newer key                  | locked 30 s, 10 left
+            open | 30 s | the newer key                  | locked 30 s, 7 left
             open | none | the newer key                  | refused
-            30 s | open | the older key, new locked 30 s | locked 30 s, 10 left
-            30 s | 30 s | locked 30 s, 10 left           | -
-            30 s | none | locked 30 s, 10 left           | -
+            30 s | open | the older key, new locked 30 s | locked 30 s, 7 left
+            30 s | 30 s | locked 30 s, 7 left            | -
+            30 s | none | locked 30 s, 7 left            | -
             none | open | the older key                  | refused
-            none | 30 s | locked 30 s, 10 left           | -
+            none | 30 s | locked 30 s, 7 left            | -
             none | none | exhausted                      | -
             """;
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
         set.ExpectedWarnings.Add("Attempts at record");
         await set.EnrolAndDieInAKeyChangeAsync(step, 0);
-        HeldState state = HeldState.Of(set);
+        HeldState state = new(set);
         CustodianClient client = set.NewClient();
         List<string> lines = ["new  | old  | the secret gives               | a change after that"];
         foreach ((string newLock, string oldLock) in Locks.SelectMany(_ => Locks, (newLock, oldLock) => (newLock, oldLock)))
@@ -141,7 +139,7 @@ public sealed class TwoSecretsTests
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
         set.ExpectedWarnings.Add("Attempts at record");
         await set.EnrolAndDieInAChangeAsync(step, 0);
-        HeldState state = HeldState.Of(set);
+        HeldState state = new(set);
         CustodianClient client = set.NewClient();
         List<string> lines = ["new  | old  | shown           | new secret              | old secret              | another secret"];
         foreach (string newLock in Locks)
@@ -185,33 +183,32 @@ public sealed class TwoSecretsTests
     }
 
     /// <summary>The nodes' records after the interruption. They are restored after each recovery.</summary>
-    private sealed class HeldState(IReadOnlyList<(AccountAtNode Account, StoredAtNode Record, Wire.RecordState State)> held)
+    private sealed class HeldState(ScriptedSet set)
     {
-        internal static HeldState Of(ScriptedSet set) =>
-            new([.. set.Nodes.Select((_, i) => set.At(i)).SelectMany(a => a.Records.Select(r => (a, r, r.State)))]);
+        private readonly Account[] _held = [.. set.Nodes.Select((_, i) => set.At(i))];
 
         internal void Restore(string newLock, string oldLock)
         {
-            foreach (AccountAtNode account in held.Select(h => h.Account))
+            foreach ((int node, Account account) in _held.Index())
             {
-                account.Records.Clear();
-                account.Tombstones.Clear();
-            }
-
-            foreach ((AccountAtNode account, StoredAtNode record, Wire.RecordState state) in held)
-            {
-                account.Records.Add(record);
-                record.State = state;
-                Lock(record, record.Header.Generation == 2 ? newLock : oldLock);
+                set[node].Store.Change(set.Account, _ => account);
+                foreach (StoredRecord record in account.Records)
+                {
+                    Lock(node, record with { Charges = [] }, record.Header.Generation == 2 ? newLock : oldLock);
+                }
             }
         }
 
-        private static void Lock(StoredAtNode record, string kind)
+        private void Lock(int node, StoredRecord record, string kind)
         {
-            int charges = kind == "none" ? record.Header.MaxAttempts : 0;
-            record.Charges.Clear();
-            record.Charges.AddRange(Enumerable.Repeat(new ChargeAtNode(default, [], 0), charges));
-            record.Delay = kind == "30 s" ? TimeSpan.FromSeconds(30) : TimeSpan.Zero;
+            if (kind == "30 s")
+            {
+                set.Delay(node, record, TimeSpan.FromSeconds(30));
+            }
+            else
+            {
+                set.UseAttempts(node, record, kind == "none" ? record.Header.MaxAttempts : 0);
+            }
         }
     }
 }

@@ -69,7 +69,7 @@ public sealed class SheetMakingTests
         await Assert.ThrowsAsync<KeyTooLargeException>(() => owner.BeginSheetAsync(new byte[65_536], Options()));
         Assert.Equal([0, 0, 0], set.Counts("Sheets"));
 
-        set[0].Rules.ShortestWait = TimeSpan.FromMinutes(1);
+        set[0].Flows.ShortestWait = TimeSpan.FromMinutes(1);
         Assert.Contains("at least 86400 s", await WhyAsync(Options() with { Wait = TimeSpan.FromHours(1) }), StringComparison.Ordinal);
     }
 

@@ -63,7 +63,7 @@ public sealed class SheetOwnerTests
         Assert.Equal(3, (await set.NewClient().StopSheetAsync(sheet)).Missing.Length);
 
         set[0].Script.SheetStatus = status => status.State = Wire.SheetState.Waiting;
-        set[1].Rules.ForgetSheets();
+        set[1].Store.ChangeAll(account => account.Active?.Sheet is null ? account : Account.Empty);
         SheetChange change = await owner.StopSheetAsync(sheet);
 
         Assert.Equal(NodeCondition.Faulty, change.Nodes[Assert.Single(change.Missing)].Condition);
@@ -198,7 +198,7 @@ public sealed class SheetOwnerTests
         set.ExpectedWarnings.Add("node-1");
         CustodianClient owner = set.NewClient();
         await owner.MakeAsync();
-        byte[] good = set[0].Rules.Sheets(ScriptedSet.Id, new TestTokens.Claims(TestTokens.Issuer, set.Subject, "")).ToByteArray();
+        byte[] good = set[0].Flows.Sheets(new AccountName(ScriptedSet.Id, TestTokens.Issuer, set.Subject)).ToByteArray();
         foreach (
             Wire.SheetsResponse mutant in Mutants
                 .Of(good, Effort.Rounds(100, 5000), "answers to Sheets")

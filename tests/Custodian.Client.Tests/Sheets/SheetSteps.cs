@@ -59,7 +59,7 @@ internal static class SheetSteps
     {
         foreach (ScriptedNode node in set.Nodes)
         {
-            node.Rules.LetTimePass(time);
+            node.Store.LetTimePass(time);
         }
     }
 

@@ -112,12 +112,33 @@ public sealed partial class TestCustodiansTests
         // a wait after a wrong secret
         custodians.DelayAfterWrongSecret(TimeSpan.FromMinutes(1));
         await Assert.ThrowsAsync<WrongSecretException>(() => device.RecoverAsync("wrong"));
+        custodians.LetTimePass(TimeSpan.FromDays(1));
         LockedException locked = await Assert.ThrowsAsync<LockedException>(() => device.RecoverAsync(Secret));
         custodians.DelayAfterWrongSecret(TimeSpan.Zero);
 
         Assert.Equal(TimeSpan.FromMinutes(1), locked.Delay);
         using RecoverResult recovered = await device.RecoverAsync(Secret);
         Assert.True(recovered.PrivateKey.FixedTimeEquals(s_key));
+    }
+
+    [Fact]
+    public async Task Enrol_AfterAnInterruptedOne_IsRefusedUntilTimePasses()
+    {
+        await using TestCustodians custodians = await TestCustodians.StartAsync(3, 2);
+        CustodianClientOptions options = TestCustodians.OptionsFor("user-1");
+        options.KeepOwnerKey = async _ => await Task.WhenAll(custodians.Nodes.Select(node => node.StopAsync()));
+        await using CustodianClient interrupted = new(custodians.Set, options);
+        (await interrupted.EnrollAsync(s_key, Secret)).Dispose();
+        await Task.WhenAll(custodians.Nodes.Select(node => node.StartAsync()));
+        await using CustodianClient device = custodians.NewClient();
+        EnrollOptions replacing = new() { ReplacePending = true };
+        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => device.EnrollAsync(s_key, Secret, replacing));
+
+        // an enrolment after an interrupted one
+        custodians.LetTimePass(TimeSpan.FromMinutes(2));
+
+        using EnrollResult enrolled = await device.EnrollAsync(s_key, Secret, replacing);
+        Assert.Equal((TimeSpan.FromSeconds(60), true), (refused.RetryAfter, enrolled.IsComplete));
     }
 
     [Fact]

@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
+using Custodian.Core.Requests;
 using Custodian.Node.Calls;
-using Custodian.Node.Calls.Requests;
 using Custodian.Server;
 using Custodian.Server.Notices;
 using Google.Protobuf;

@@ -1,4 +1,3 @@
-using Custodian.Server;
 using Custodian.Server.Notices;
 
 namespace Custodian.Node.Tests.Notices;

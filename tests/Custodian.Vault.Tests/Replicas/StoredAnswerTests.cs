@@ -1,4 +1,3 @@
-using Custodian.Server;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Tests.Grants;

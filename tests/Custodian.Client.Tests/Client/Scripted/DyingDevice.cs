@@ -22,7 +22,7 @@ internal static class DyingDevice
     }
 
     /// <summary>
-    /// Enrols the key with the secret "old". Then the device dies during the change to "new". Afterwards all nodes work again.
+    /// Enrols the key with the secret "old". Then the device dies during the change to "new". A minute later, all nodes work again.
     /// </summary>
     internal static Task EnrolAndDieInAChangeAsync(this ScriptedSet set, string step, int calls) =>
         set.EnrolAndDieAsync("old", step, calls, "change the secret", client => client.ChangeSecretAsync("old", "new"));
@@ -52,13 +52,17 @@ internal static class DyingDevice
         int calls,
         string name,
         Func<CustodianClient, Task<EnrollResult>> change
-    ) => await StartingPoint.ReachAsync(set, $"die after {calls} of {step}: {name}", async own =>
+    )
+    {
+        await StartingPoint.ReachAsync(set, $"die after {calls} of {step}: {name}", async own =>
         {
             (await own.EnrolAsync(ScriptedSet.Key, secret)).Dispose();
             own.DieAt(step, calls);
             await own.ChangeOnADyingDeviceAsync(change);
             return [];
         });
+        set.OutwaitPending();
+    }
 
     /// <summary>
     /// Starts a set of nodes on which the device died in a change of the key. See <see cref="EnrolAndDieInAKeyChangeAsync"/>.

@@ -118,8 +118,17 @@ internal sealed class ScriptedSet : IAsyncDisposable
         }
     }
 
+    /// <summary>Lets so much time pass that the nodes no longer protect their PENDING records.</summary>
+    internal void OutwaitPending()
+    {
+        foreach (ScriptedNode node in Nodes)
+        {
+            node.Store.LetTimePass(Limits.PendingProtection + TimeSpan.FromSeconds(1));
+        }
+    }
+
     /// <summary>The user's records at a node.</summary>
-    internal AccountAtNode At(int node) => Nodes[node].Rules.Account(Account);
+    internal Account At(int node) => Nodes[node].Store.Read(Account);
 
     public async ValueTask DisposeAsync()
     {

@@ -18,12 +18,10 @@ internal static class StartingPoint
     {
         string key = $"{set.Threshold} of {set.Nodes.Count}, {set.Subject}: {name}";
         Outcome outcome = await Known.GetOrAdd(key, _ => new Lazy<Task<Outcome>>(() => RunAsync(set, steps))).Value;
-        foreach ((ScriptedNode node, (AccountAtNode account, string[] calls)) in set.Nodes.Zip(outcome.Nodes))
+        foreach ((ScriptedNode node, (Account account, string[] calls)) in set.Nodes.Zip(outcome.Nodes))
         {
-            AccountAtNode target = node.Rules.Account(set.Account);
-            Assert.True(target is { Records: [], Tombstones: [] }, $"{node.Id} knows the user already");
-            target.Records.AddRange(account.Records.Select(Copy));
-            target.Tombstones.AddRange(account.Tombstones);
+            Assert.True(node.Store.Read(set.Account) is { Records: [], Tombstones: [] }, $"{node.Id} knows the user already");
+            node.Store.Change(set.Account, _ => account);
             Array.ForEach(calls, node.Script.Calls.Enqueue);
         }
 
@@ -38,23 +36,5 @@ internal static class StartingPoint
         return new Outcome(result, [.. own.Nodes.Select((node, i) => (own.At(i), node.Script.Calls.ToArray()))]);
     }
 
-    private static StoredAtNode Copy(StoredAtNode record)
-    {
-        StoredAtNode copy = new()
-        {
-            Header = record.Header,
-            Key = [.. record.Key],
-            Deposit = record.Deposit.Clone(),
-            Stored = record.Stored,
-            State = record.State,
-            Delay = record.Delay,
-            LastSequence = record.LastSequence,
-            ConfirmedSequence = record.ConfirmedSequence,
-            ConfirmedAttempt = record.ConfirmedAttempt,
-        };
-        copy.Charges.AddRange(record.Charges);
-        return copy;
-    }
-
-    private sealed record Outcome(byte[] Result, (AccountAtNode Account, string[] Calls)[] Nodes);
+    private sealed record Outcome(byte[] Result, (Account Account, string[] Calls)[] Nodes);
 }

@@ -1,9 +1,8 @@
 using System.Security.Cryptography;
 using Custodian.Core.Rules;
-using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
-namespace Custodian.Node.Calls.Requests;
+namespace Custodian.Core.Requests;
 
 /// <summary>A parsed Prepare, with the blinded point as 65 bytes.</summary>
 internal sealed record PrepareCall(RecordId Record, ReadOnlyMemory<byte> Point);
@@ -16,8 +15,8 @@ internal sealed record PointedEvaluate(EvaluateCall Call, ReadOnlyMemory<byte> P
 }
 
 /// <summary>
-/// Parses the messages of protocol.md section 12, except their set_id. Throws <see cref="RefusedException"/> at the first invalid field.
-/// Unknown fields are ignored, as usual in proto3.
+/// Parses the messages of protocol.md section 12, whose set_id the caller has parsed. Throws <see cref="RefusedException"/> at the first
+/// invalid field. Unknown fields are ignored, as usual in proto3.
 /// </summary>
 internal static class RequestParser
 {
@@ -60,6 +59,14 @@ internal static class RequestParser
 
     /// <summary>The record of a Claim, Stop or Resume.</summary>
     internal static RecordId Sheet(SheetRequest wire) => Field.Record("record_id", wire.RecordId);
+
+    /// <summary>The record of a Stop or Resume, whose account must be a sheet's.</summary>
+    internal static RecordId Sheet(SheetRequest wire, AccountName name) =>
+        name.IsOfSheet ? Sheet(wire) : throw RefusedException.Invalid("set_id", "a set's name with .sheet-1 to .sheet-9");
+
+    /// <summary>The accounts that a call of Sheets asks about. It must name the main account.</summary>
+    internal static IEnumerable<AccountName> Sheets(AccountName name) =>
+        name.Main == name ? name.Sheets : throw RefusedException.Invalid("set_id", "the set's own name, without a suffix");
 
     /// <summary>Index + 1 of the oldest entry that the client has; 0 for the newest page.</summary>
     internal static long History(HistoryRequest wire) =>

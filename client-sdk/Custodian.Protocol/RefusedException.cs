@@ -1,4 +1,4 @@
-namespace Custodian.Server;
+namespace Custodian.Protocol;
 
 /// <summary>A rule refuses the call. If this exception is thrown inside a transaction, everything that the call wrote is undone.</summary>
 internal sealed class RefusedException(Refusal refusal) : Exception(refusal.Reason.WireName())

@@ -1,7 +1,6 @@
 using Custodian.Core.Rules;
-using Custodian.Protocol.Wire;
 
-namespace Custodian.Node.Calls.Requests;
+namespace Custodian.Core.Requests;
 
 /// <summary>A parsed Deposit.</summary>
 /// <param name="Deposit">The record, for the rule.</param>

@@ -1,4 +1,4 @@
-namespace Custodian.Node.Store;
+namespace Custodian.Core;
 
 /// <summary>An account as a call or the operator names it. Notices need this, because no account's id leads to the login's other accounts.</summary>
 /// <param name="Set">The set, a name under which the login starts over, or that of a sheet.</param>

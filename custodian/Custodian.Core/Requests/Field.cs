@@ -1,6 +1,6 @@
 using Google.Protobuf;
 
-namespace Custodian.Node.Calls.Requests;
+namespace Custodian.Core.Requests;
 
 /// <summary>Converts the fields of a request to types. Throws <see cref="RefusedException"/> if a field is invalid.</summary>
 internal static class Field
