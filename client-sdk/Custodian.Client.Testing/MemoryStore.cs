@@ -14,7 +14,7 @@ internal sealed class MemoryStore
     private TimeSpan _passed;
     private long _startedMs;
 
-    /// <summary>The time of Deposits. Only <see cref="LetTimePass"/> moves it, so a slow machine ends no PENDING record's protection.</summary>
+    /// <summary>The time of Deposits. Only <see cref="LetTimePass"/> moves it, so a PENDING record stays protected.</summary>
     internal long DepositsMs => (long)_passed.TotalMilliseconds;
 
     /// <summary>The time of sheets. Clients see it, so it follows the system's.</summary>

@@ -4,7 +4,7 @@ using Custodian.Core.Requests;
 
 namespace Custodian.Client.Testing;
 
-/// <summary>Takes the place of a node's HSM. It protects nothing: a record's sealed part is its key and its masked share. Thread-safe.</summary>
+/// <summary>Takes the place of a node's HSM. It protects nothing: a sealed part is the plain key and the masked share. Thread-safe.</summary>
 internal sealed class SoftwareHsm
 {
     private readonly ConcurrentDictionary<(AccountId, RecordId, ByteString SealedKey), byte[]> _prepared = [];
