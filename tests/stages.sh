@@ -28,6 +28,7 @@ tests pkcs11-rest "the HSM's code, with every error of every call"
 tests model-changes "every state of two devices that change or delete a key" TwoDevices_EveryFault
 tests model-given "every state of a change, while a second device uses the new secret" ChangeAndOneGivenItsNewRecord
 tests model-browser "every state of the browser's client" BrowserStateTests
+tests model-guesses "the bound on guesses, in every state of a node" GuessModelTests
 tests model-rest "the other states of clients, witnesses, recovery sheets and the store"
 
 tests endtoend-crashes "clients and nodes killed at every call" CrashMatrixTests
