@@ -1,0 +1,94 @@
+using System.Runtime.InteropServices;
+
+namespace Custodian.Cryptography.Tests;
+
+/// <summary>
+/// Checks that the platform's cryptography leaves no key in freed memory. A thread gets the memory that it has freed when it allocates
+/// again.
+/// </summary>
+public sealed class FreedMemoryTests
+{
+    private static readonly byte[] Scalar = new Draws("a private scalar").Bytes(P256.WordSize);
+
+    /// <summary>Runs the search once. Otherwise its compilation would allocate the freed memory before the test looks into it.</summary>
+    public FreedMemoryTests() => Assert.False(IsInFreedMemory(Scalar));
+
+    [Fact]
+    public void Sign_ByAKey_LeavesNothingOfItInWhatWasFreed()
+    {
+        using SigningKey key = SigningKey.Create(Scalar);
+        Assert.False(IsInFreedMemory(Scalar), "after the key was made");
+
+        key.Sign("a message"u8);
+
+        Assert.False(IsInFreedMemory(Scalar), "after it signed");
+    }
+
+    [Fact]
+    public void MultiplyX_ByASecretScalar_LeavesNothingOfItInWhatWasFreed()
+    {
+        using var other = SigningKey.Create(new Draws("another scalar").Bytes(P256.WordSize));
+
+        P256.MultiplyX(Scalar, other.PublicKey[1..], new byte[P256.WordSize]);
+
+        Assert.False(IsInFreedMemory(Scalar));
+    }
+
+    [Fact]
+    public void PublicKey_OfASecretScalar_LeavesNothingOfItInWhatWasFreed()
+    {
+        SigningKey.Create(Scalar).Dispose();
+
+        Assert.False(IsInFreedMemory(Scalar));
+    }
+
+    [Fact]
+    public void IsInFreedMemory_OfWhatWasFreedAsItIs_IsTrue()
+    {
+        // .NET compiles a method at its first call, and allocates on this thread for that. It could take the block away from the wipe.
+        FreeAndWipe(new Draws("a rehearsal").Bytes(P256.WordSize));
+
+        Assert.Equal((true, false), FreeAndWipe(new Draws("a freed scalar").Bytes(P256.WordSize)));
+    }
+
+    /// <summary>Frees a block with the scalar in it. Tells whether the search finds it before a wipe, and after it.</summary>
+    private static unsafe (bool Before, bool After) FreeAndWipe(byte[] scalar)
+    {
+        byte* block = (byte*)NativeMemory.Alloc(256);
+        scalar.CopyTo(new Span<byte>(block + 64, scalar.Length));
+        NativeMemory.Free(block);
+
+        bool before = IsInFreedMemory(scalar);
+        FreedMemory.Wipe();
+        return (before, IsInFreedMemory(scalar));
+    }
+
+    /// <summary>
+    /// Allocates as many blocks of each size as the C library may keep for this thread, and searches them for the scalar in both byte
+    /// orders.
+    /// </summary>
+    private static unsafe bool IsInFreedMemory(byte[] scalar)
+    {
+        ReadOnlySpan<byte> tail = scalar.AsSpan(P256.WordSize / 2);
+        byte[] reversed = [.. scalar.Reverse()];
+        ReadOnlySpan<byte> reversedTail = reversed.AsSpan(P256.WordSize / 2);
+        bool isThere = false;
+        void** held = stackalloc void*[FreedMemory.Kept];
+        for (int size = FreedMemory.Smallest; size <= FreedMemory.Largest; size += FreedMemory.Step)
+        {
+            for (int i = 0; i < FreedMemory.Kept; i++)
+            {
+                held[i] = NativeMemory.Alloc((nuint)size);
+                ReadOnlySpan<byte> block = new(held[i], size);
+                isThere |= block.IndexOf(tail) >= 0 || block.IndexOf(reversedTail) >= 0;
+            }
+
+            for (int i = 0; i < FreedMemory.Kept; i++)
+            {
+                NativeMemory.Free(held[i]);
+            }
+        }
+
+        return isThere;
+    }
+}
