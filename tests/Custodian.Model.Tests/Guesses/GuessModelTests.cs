@@ -18,6 +18,13 @@ public sealed class GuessModelTests(ITestOutputHelper output)
     [Theory]
     [InlineData(2, 1, 2, false)]
     [InlineData(1, 1, 1, true)]
+    [LongData(2, 2, 2, false)]
+    [LongData(2, 1, 3, false)]
+    [LongData(2, 3, 1, false)]
+    [LongData(3, 2, 1, false)]
+    [LongData(3, 1, 2, false)]
+    [LongData(1, 2, 2, true)]
+    [LongData(2, 1, 1, true)]
     public void Thief_InEveryStateOfEverySet_ReachesTheBoundAndNeverExceedsIt(int maxAttempts, int recoveries, int atHsm, bool renews)
     {
         var scenario = new Scenario(maxAttempts, recoveries, atHsm, renews);
@@ -36,6 +43,8 @@ public sealed class GuessModelTests(ITestOutputHelper output)
 
     [Theory]
     [InlineData(1, 1, 1, false)]
+    [LongData(2, 1, 2, false)]
+    [LongData(1, 1, 1, true)]
     public void Thief_WithTheOwnerKey_GetsNotOneEvaluationMore(int maxAttempts, int recoveries, int atHsm, bool renews)
     {
         var scenario = new Scenario(maxAttempts, recoveries, atHsm, renews);
@@ -43,7 +52,7 @@ public sealed class GuessModelTests(ITestOutputHelper output)
         Assert.Equal(Gains(scenario), Gains(scenario with { HasOwnerKey = true }));
     }
 
-    /// <summary>That is why the bound is on all runs together. With 3 of 5 nodes and two attempts, a run by itself would give 3 guesses.</summary>
+    /// <summary>That is why the bound is on all runs together. The set is 3 of 5.</summary>
     [Fact]
     public void Thief_WhoSavesEvaluationsAcrossAConfirm_CompletesMoreGuessesInOneRunThanItsAttemptsGive()
     {
@@ -57,8 +66,9 @@ public sealed class GuessModelTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData(PlantedFault.OneAttemptTooMany, "the thief gets the answer to attempt 3")]
-    [InlineData(PlantedFault.ResendWithAnotherPointIsAnswered, "the thief gets the answer to attempt 1 with point 2")]
+    [InlineData(PlantedFault.ResendWithAnotherPointIsAnswered, "the thief gets the answer to attempt 1 with point 3")]
     [InlineData(PlantedFault.RefundAfterAResend, "goes to the HSM again")]
     [InlineData(PlantedFault.RefundOfALaterChargeOfTheAttempt, "the HSM fails")]
     [InlineData(PlantedFault.ConfirmClearsLaterAttempts, "the user's Confirm")]
@@ -102,8 +112,8 @@ public sealed class GuessModelTests(ITestOutputHelper output)
     }
 
     /// <summary>
-    /// How many guesses the thief can complete. Each takes one evaluation from <paramref name="needed"/> different nodes. He does best if he
-    /// always takes the nodes with the most evaluations left.
+    /// How many guesses the thief can complete. Each takes one evaluation from <paramref name="needed"/> different nodes. The best way
+    /// is to take the nodes with the most evaluations left.
     /// </summary>
     private static int Guesses(IEnumerable<int> evaluations, int needed)
     {
@@ -112,7 +122,12 @@ public sealed class GuessModelTests(ITestOutputHelper output)
     }
 
     private static IEnumerable<Gain[]> Multisets(Gain[] states, int size) =>
-        size == 0 ? [[]] : states.SelectMany((state, i) => Multisets(states[i..], size - 1).Select(rest => (Gain[])[state, .. rest]));
+        size == 0
+            ?
+            [
+                [],
+            ]
+            : states.SelectMany((state, i) => Multisets(states[i..], size - 1).Select(rest => (Gain[])[state, .. rest]));
 
     private HashSet<(Gain First, Gain Renewed)> Gains(Scenario scenario)
     {

@@ -9,7 +9,7 @@ internal readonly record struct Gain(int Confirms, int Earlier, int Latest)
     internal int Evaluations => Earlier + Latest;
 }
 
-/// <summary>Walks through every state of one honest node, breadth first. It stops at the first state that breaks the node's promise.</summary>
+/// <summary>Walks through every state of one honest node, breadth first, until a state breaks the node's promise.</summary>
 /// <param name="Gains">What the thief has for the user's two records, in each state.</param>
 /// <param name="Broken">The broken promise and a shortest path to it; null if the promise holds in every state.</param>
 internal sealed record NodeSearch(int States, HashSet<(Gain First, Gain Renewed)> Gains, string? Broken)

@@ -21,7 +21,7 @@ internal sealed class NodeSteps(Scenario scenario, GuessRules rules, SignedCalls
             .. Requests(node).SelectMany(request => Charge(node, request)),
             .. node.Grants.Where(g => g.AtHsm > 0).SelectMany(grant => LeaveHsm(node, grant)),
             .. node.Open.SelectMany(grant => Confirms(node, grant)),
-            .. calls.OwnerCalls.Select(call => new NodeStep(call.Name, Signed(node, call.Name, about: null, call.Apply))),
+            .. OwnerCalls(node),
         ];
 
     /// <summary>A new attempt at each record, and each earlier attempt with its own point and with a new one.</summary>
@@ -38,7 +38,7 @@ internal sealed class NodeSteps(Scenario scenario, GuessRules rules, SignedCalls
     private IEnumerable<NodeStep> Charge(NodeState node, Grant request)
     {
         (Account stored, ulong? granted) = rules.Evaluate(node.Stored, request.Call);
-        NodeState next = stored == node.Stored ? node : node with { Stored = stored };
+        NodeState next = node with { Stored = stored };
         if (granted is not { } sequence)
         {
             yield return new($"Evaluate of {request} is refused", next);
@@ -80,33 +80,37 @@ internal sealed class NodeSteps(Scenario scenario, GuessRules rules, SignedCalls
 
     private IEnumerable<NodeStep> Confirms(NodeState node, Grant grant)
     {
+        string shape = new NodeState(node.Stored, [grant with { AtHsm = 0, Receiver = Receiver.Nobody }]).Shape(calls.Records);
         if (grant.IsOfUser)
         {
             Grant confirmed = grant with { Receiver = Receiver.UserWhoConfirmed };
-            yield return new($"the user's Confirm of {grant} arrives", Confirm(node, grant, Signer.User).With(grant, confirmed));
+            yield return new($"the user's Confirm of {grant} arrives", SignedBy(Signer.User).With(grant, confirmed));
         }
 
         foreach (Signer forger in calls.Forgers)
         {
-            yield return new($"the thief sends a Confirm of {grant}, signed by {forger}", Confirm(node, grant, forger));
+            yield return new($"the thief sends a Confirm of {grant}, signed by {forger}", SignedBy(forger));
         }
+
+        NodeState SignedBy(Signer signer) => Call(node, ($"Confirm by {signer}", shape), stored => calls.Confirm(stored, grant, signer));
     }
 
-    private NodeState Confirm(NodeState node, Grant grant, Signer signer) =>
-        Signed(node, $"Confirm by {signer}", grant, account => calls.Confirm(account, grant, signer));
-
-    /// <summary>Checking signatures takes most of the time. So a call without effect is made only once for each shape of the account.</summary>
-    private NodeState Signed(NodeState node, string call, Grant? about, Func<Account, Account> apply)
+    private IEnumerable<NodeStep> OwnerCalls(NodeState node)
     {
-        var seenByRule = new NodeState(node.Stored, about is null ? [] : [about with { AtHsm = 0, Receiver = Receiver.Nobody }]);
-        var key = (call, seenByRule.Shape(calls.Records));
-        Account stored = _withoutEffect.Contains(key) ? node.Stored : apply(node.Stored);
+        string shape = new NodeState(node.Stored, []).Shape(calls.Records);
+        return calls.OwnerCalls.Select(call => new NodeStep(call.Name, Call(node, (call.Name, shape), call.Apply)));
+    }
+
+    /// <summary>Signatures take long to check. So a call without effect is made only once for each shape of what the rule sees.</summary>
+    private NodeState Call(NodeState node, (string Call, string Shape) input, Func<Account, Account> rule)
+    {
+        Account stored = _withoutEffect.Contains(input) ? node.Stored : rule(node.Stored);
         if (stored != node.Stored)
         {
             return node with { Stored = stored };
         }
 
-        _withoutEffect.Add(key);
+        _withoutEffect.Add(input);
         return node;
     }
 }

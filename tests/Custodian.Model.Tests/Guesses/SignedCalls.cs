@@ -89,20 +89,23 @@ internal sealed class SignedCalls
 
         foreach (ClientRecord signer in Records)
         {
-            AddDeposit(name, record, signer);
+            Deposit deposit = record.Deposit(replaced: signer);
+            OwnerCalls.Add(($"Deposit {name}, signed for record {signer.Header.Generation}", account => _rules.Deposit(account, deposit)));
             Add($"Retire {name}, signed for record {signer.Header.Generation}", RetireRule.Decide, record.Retire(signer));
         }
     }
 
     /// <summary>
-    /// The thief confirms at his own record without limit. He also deposits a header with his own keys under the user's record_id. If the
-    /// node took it, its evaluations would count as those of the user's record.
+    /// The thief confirms at his own record without limit. Once the node knows the user's first record, he also deposits a header with his
+    /// own keys under its record_id. If the node took that, its evaluations would count as those of the user's record.
     /// </summary>
     private void AddCallsOfThief(ClientRecord own)
     {
         OwnerCalls.Add(("the thief recovers his own record", account => Recover(account, own)));
-        var twin = new ClientRecord(generation: 4, First.Id);
-        Array.ForEach(Records, signer => AddDeposit("the thief's header under the id of record 1", twin, signer));
+        Deposit twin = new ClientRecord(generation: 4, First.Id).Deposit(replaced: own);
+        OwnerCalls.Add(("Deposit under the id of record 1", account => KnowsFirst(account) ? _rules.Deposit(account, twin) : account));
+
+        bool KnowsFirst(Account account) => account.Find(First.Id) is not null || account.FindTombstone(First.Id) is not null;
     }
 
     private Account Recover(Account account, ClientRecord own)
@@ -111,12 +114,6 @@ internal sealed class SignedCalls
         var request = new Grant(own, Attempt: unused, Point: unused);
         (Account charged, ulong? granted) = _rules.Evaluate(account, request.Call);
         return granted is { } sequence ? Confirm(charged, request with { Sequence = sequence }, Signer.User) : charged;
-    }
-
-    private void AddDeposit(string name, ClientRecord record, ClientRecord signer)
-    {
-        Deposit deposit = record.Deposit(replaced: signer);
-        OwnerCalls.Add(($"Deposit {name}, signed for record {signer.Header.Generation}", account => _rules.Deposit(account, deposit)));
     }
 
     private void Add<TCall>(string name, Func<Account, TCall, AccountId, NodeId, Decision<StateAnswer>> rule, TCall call) =>
