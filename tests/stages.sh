@@ -30,6 +30,9 @@ tests model-given "every state of a change, while a second device uses the new s
 tests model-browser "every state of the browser's client" BrowserStateTests
 tests model-rest "the other states of clients, witnesses, recovery sheets and the store"
 
+script proof "z3 proves the compiled field arithmetic of P-256, and finds each carry that is dropped" proof
+script timing "times that depend on a secret; a benchmark, which fails only if it misses its control's leak" "evidence timing"
+
 tests endtoend-crashes "clients and nodes killed at every call" CrashMatrixTests
 tests endtoend-hostile "floods, slow connections and mutated calls" .Hostile.
 tests endtoend-attacks "lying nodes, thieves and races" .Attacks. .Concurrency.
@@ -66,6 +69,15 @@ script organisation "the page for one organisation, command by command, on six s
 script container "the container images, with the Kubernetes manifests; needs root" container
 
 run_whole() { TESTS_EFFORT=whole bash "$here/run.sh" --no-build "$@"; }
+
+evidence() { timeout 15m dotnet "$here/Custodian.Evidence/bin/Release/net10.0/Custodian.Evidence.dll" "$1"; }
+
+proof() {
+  local missing
+  mapfile -t missing < <(lacking z3:z3)
+  need_packages "${missing[@]}"
+  evidence proof
+}
 
 web_release() {
   local old
