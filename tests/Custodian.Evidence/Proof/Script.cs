@@ -5,7 +5,7 @@ namespace Custodian.Evidence.Proof;
 /// <summary>Collects variables and facts about them, and asks z3 what they allow.</summary>
 internal sealed class Script(Theory theory)
 {
-    private const int SecondsForEachQuestion = 3;
+    private const int SecondsForEachQuestion = 10;
 
     private readonly List<string> _lines = [theory.Definitions];
     private readonly Dictionary<(Term, Term), Term> _products = [];
