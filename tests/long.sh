@@ -18,6 +18,7 @@ repeats the stages that have not passed. Exit status 0 only if every stage has p
 
   TESTS_SEED=N       repeats the seed of an earlier run
   TESTS_SEARCH_S=N   a random search ends after so many seconds, or after its highest number of rounds. Default 15
+                     The stage fuzzing gives each parser so many seconds. Default 60
 TXT
 }
 

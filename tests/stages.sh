@@ -20,6 +20,7 @@ tests() {
 }
 
 tests client "the SDK and custody, with their parsers under mutated input"
+script fuzzing "our own C# parsers, fuzzed by coverage" fuzzing
 tests node "a node's code, over SQLite and PostgreSQL"
 tests vault "the vault, also killed at each durable step"
 tests pkcs11-memory "the memory of a node and of its HSM's process, over 200,000 evaluations" HostMemoryTests
@@ -66,6 +67,8 @@ script organisation "the page for one organisation, command by command, on six s
 script container "the container images, with the Kubernetes manifests; needs root" container
 
 run_whole() { TESTS_EFFORT=whole bash "$here/run.sh" --no-build "$@"; }
+
+fuzzing() { bash "$here/fuzz.sh" --no-build; }
 
 web_release() {
   local old

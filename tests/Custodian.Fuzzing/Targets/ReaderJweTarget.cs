@@ -1,0 +1,26 @@
+using Custodian.Vault.Protocol;
+
+namespace Custodian.Fuzzing.Targets;
+
+/// <summary>A JWE for a reading key, of P-256 or RSA. Our code checks the header, and jose-jwt decrypts. No changed object may open.</summary>
+internal sealed class ReaderJweTarget : Target
+{
+    private static readonly JsonNode Vault = Vectors.OfVault("vault");
+    private static readonly PrivateJwk[] Keys = [Vault.Key("owner", "reading"), Vault.Key("reader", "reading")];
+    private static readonly string[] Genuine = [Vault["key"]!.Text("reader"), Vault["ask"]!.Text("jwe")];
+
+    /// <summary>As in <c>custody</c>, our own code reads the header for jose-jwt.</summary>
+    internal ReaderJweTarget() => HeaderMapper.UseEverywhere();
+
+    internal override IEnumerable<byte[]> Seeds() => Genuine.Select(Compact.ToInput);
+
+    internal override bool Accepts(byte[] input)
+    {
+        string jwe = Compact.Of(input);
+        bool opens = Unless<VaultFormatException, byte[]>(() => Open(jwe, Compact.TypeOf(jwe))) is not null;
+        Require(opens == Genuine.Contains(jwe), "exactly the unchanged objects open");
+        return opens;
+    }
+
+    private static byte[] Open(string jwe, string type) => Jwe.OpenFor(type, jwe, Keys, JoseHeader.ReadEncrypted(jwe, type).Grant);
+}
