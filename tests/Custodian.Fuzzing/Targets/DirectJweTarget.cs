@@ -24,6 +24,7 @@ internal sealed class DirectJweTarget : Target
         // The same with all fields, and with a key of RSA.
         keyring["former"] = new JsonArray(new JsonObject { ["own"] = Vault.Text("own") });
         keyring["former_signing"] = Compact.Payload(Vault["keys"]!.Text("jws"))["signing"]!.DeepClone();
+        keyring["contacts"]![0]!["keys"] = new JsonArray(keyring["former_signing"]!.DeepClone());
         keyring["reading"] = new JsonArray(Vault["reader"]!["reading"]!.DeepClone());
         yield return InputOf(keyring);
     }
@@ -31,7 +32,8 @@ internal sealed class DirectJweTarget : Target
     internal override bool Accepts(byte[] input)
     {
         string text = Compact.Of(input);
-        string jwe = text.Split('.') is [var header, var part] && Base64Text.TryDecode(part, out byte[]? json) ? Encrypt(header, json) : text;
+        string jwe =
+            text.Split('.') is [var header, var part] && Base64Text.TryDecode(part, out byte[]? json) ? Encrypt(header, json) : text;
         using Keyring? keyring = Unless<VaultFormatException, Keyring>(() => Keyring.Open(jwe, Key));
         if (keyring is null)
         {
@@ -39,20 +41,30 @@ internal sealed class DirectJweTarget : Target
         }
 
         Require(jwe != text || jwe == Genuine, "a changed object does not open");
-        JsonObject content = ContentOf(jwe);
-        if (keyring.FormerOwn.IsEmpty)
+        JsonNode content = ContentOf(jwe);
+        LeaveOutIfEmpty(content, "former");
+        foreach (JsonNode contact in content.Rows("contacts"))
         {
-            // A writer leaves an empty list out.
-            content.Remove("former");
+            LeaveOutIfEmpty(contact, "keys");
         }
 
         Require(JsonNode.DeepEquals(ContentOf(keyring.Seal(Key)), content), "the values give the same JSON");
         return true;
     }
 
-    private static byte[] InputOf(JsonNode keyring) => Compact.ToInput($"{Genuine.Split('.')[0]}.{Base64Url.EncodeToString(Utf8(keyring.ToJsonString()))}");
+    private static byte[] InputOf(JsonNode keyring) =>
+        [.. Base64Url.DecodeFromChars(Genuine.Split('.')[0]), .. Utf8($"\n{keyring.ToJsonString()}")];
 
-    private static JsonObject ContentOf(string jwe) => JsonNode.Parse(PaddedText.Unpad(Jwe.Open(Type, jwe, Key), Type).Span)!.AsObject();
+    private static JsonNode ContentOf(string jwe) => JsonNode.Parse(PaddedText.Unpad(Jwe.Open(Type, jwe, Key), Type).Span)!;
+
+    /// <summary>A reader takes an optional list that is empty, and a writer leaves it out.</summary>
+    private static void LeaveOutIfEmpty(JsonNode members, string name)
+    {
+        if (members[name] is JsonArray { Count: 0 })
+        {
+            members.AsObject().Remove(name);
+        }
+    }
 
     private static string Encrypt(string header, byte[] json)
     {

@@ -11,7 +11,9 @@ internal sealed class EnvelopeTarget : Target
     private static readonly JsonNode Record = Vectors.OfClient("protocol-v1").Rows("cases").First();
     private static readonly byte[] Key = Record.Hex("envelope_key");
     private static readonly byte[] Genuine = Record.Hex("envelope");
-    private static readonly Header Header = Header.TryParse(Record.Hex("header"), out Header? read, out _) ? read : throw new FormatException();
+    private static readonly Header Header = Header.TryParse(Record.Hex("header"), out Header? read, out _)
+        ? read
+        : throw new FormatException();
 
     internal override IEnumerable<byte[]> Seeds()
     {

@@ -15,7 +15,13 @@ internal sealed class HeaderTarget : Target
             // The vectors have no header of a recovery sheet.
             var sheet = RecordHeader.Parser.ParseFrom(record.Hex("header"));
             sheet.SetId += ".sheet-1";
-            sheet.Sheet = new SheetTerms { ClaimPublicKey = sheet.OwnerPublicKey, PassPublicKey = sheet.ConfirmPublicKey, WaitS = 3600, Kind = SheetKind.Drawer };
+            sheet.Sheet = new SheetTerms
+            {
+                ClaimPublicKey = sheet.OwnerPublicKey,
+                PassPublicKey = sheet.ConfirmPublicKey,
+                WaitS = 3600,
+                Kind = SheetKind.Drawer,
+            };
             yield return sheet.ToByteArray();
         }
     }

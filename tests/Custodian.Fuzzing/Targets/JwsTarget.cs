@@ -3,7 +3,9 @@ using Custodian.Vault.Protocol;
 
 namespace Custodian.Fuzzing.Targets;
 
-/// <summary>The vault's signed objects. The target signs each input of two parts, so the parsers behind the signature get any bytes.</summary>
+/// <summary>
+/// The vault's signed objects. The target signs each input of two parts, so the parsers behind the signature get any bytes.
+/// </summary>
 internal sealed class JwsTarget : Target
 {
     private static readonly JsonNode Vault = Vectors.OfVault("vault");
@@ -13,20 +15,31 @@ internal sealed class JwsTarget : Target
     internal override IEnumerable<byte[]> Seeds()
     {
         string[] kinds = ["manifest", "grant", "withdrawal", "read", "keys", "change"];
-        IEnumerable<string> objects = kinds.Select(kind => Vault[kind]!.Text("jws")).Append(Vectors.OfVault("consent")["request"]!.Text("jws"));
+        IEnumerable<string> objects = kinds
+            .Select(kind => Vault[kind]!.Text("jws"))
+            .Append(Vectors.OfVault("consent")["request"]!.Text("jws"));
         return objects.Select(Compact.SignedPart).Append(Vault["reader_keys"]!.Text("jws")).Select(Compact.ToInput);
     }
 
     internal override bool Accepts(byte[] input)
     {
         string text = Compact.Of(input);
-        string jws = text.Count('.') == 1 ? $"{text}.{Base64Url.EncodeToString(Signer.SignData(Utf8(text), HashAlgorithmName.SHA256))}" : text;
+        string jws =
+            text.Count('.') == 1 ? $"{text}.{Base64Url.EncodeToString(Signer.SignData(Utf8(text), HashAlgorithmName.SHA256))}" : text;
         if (Unless<VaultFormatException, Func<PrivateJwk, string>>(() => Read(jws)) is not { } signAgain)
         {
             return false;
         }
 
-        Require(JsonNode.DeepEquals(Compact.Payload(signAgain(Owner)), Compact.Payload(jws)), "the values give the same JSON");
+        try
+        {
+            Require(JsonNode.DeepEquals(Compact.Payload(signAgain(Owner)), Compact.Payload(jws)), "the values give the same JSON");
+        }
+        catch (VaultFormatException refusal) when (refusal.Fault.Field == "request")
+        {
+            // Escapes can make a request too long to sign again.
+        }
+
         return true;
     }
 

@@ -15,7 +15,9 @@ internal sealed class PayloadTarget : Target
             // The same with all fields.
             var payload = SecretPayload.Parser.ParseFrom(record.Hex("payload"));
             var id = ByteString.CopyFrom(record.Hex("record_id"));
-            payload.FormerOwners.Add(new FormerOwner { RecordId = id, OwnerPrivateKey = ByteString.CopyFrom(record.Hex("owner_private_key")) });
+            payload.FormerOwners.Add(
+                new FormerOwner { RecordId = id, OwnerPrivateKey = ByteString.CopyFrom(record.Hex("owner_private_key")) }
+            );
             payload.SameKey.Add(id);
             (payload.Issuer, payload.Subject) = (record.Text("issuer"), record.Text("subject"));
             yield return payload.ToByteArray();

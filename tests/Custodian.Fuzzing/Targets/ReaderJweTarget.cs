@@ -2,7 +2,7 @@ using Custodian.Vault.Protocol;
 
 namespace Custodian.Fuzzing.Targets;
 
-/// <summary>A JWE for a reading key, of P-256 or RSA. Our code checks the header, and jose-jwt decrypts. No changed object may open.</summary>
+/// <summary>A JWE for a reading key, of P-256 or RSA. Our code checks the header, and jose-jwt decrypts.</summary>
 internal sealed class ReaderJweTarget : Target
 {
     private static readonly JsonNode Vault = Vectors.OfVault("vault");

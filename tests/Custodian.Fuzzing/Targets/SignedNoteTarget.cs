@@ -29,7 +29,10 @@ internal sealed class SignedNoteTarget : Target
         }
 
         Require(Utf8(note.ToString()).SequenceEqual(input), "the note gives the same bytes");
-        Require(!Checkpoint.TryParse(note.Text, out Checkpoint? checkpoint) || checkpoint.Text == note.Text, "the checkpoint gives the same text");
+        Require(
+            !Checkpoint.TryParse(note.Text, out Checkpoint? checkpoint) || checkpoint.Text == note.Text,
+            "the checkpoint gives the same text"
+        );
         foreach (NoteKey signer in Keys)
         {
             Require(!signer.HasSigned(note) || note.Text == Genuine.Text, "a changed text has no valid signature");
