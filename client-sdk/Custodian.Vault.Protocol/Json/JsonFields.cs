@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Text;
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
@@ -138,12 +139,8 @@ internal sealed class JsonFields
         {
             ReadOnlySpan<byte> text = JsonMarshal.GetRawUtf8Value(value)[1..^1];
             byte[] secret = Pinned.Bytes(Base64Url.GetMaxDecodedLength(text.Length));
-            if (
-                Base64Url.TryDecodeFromUtf8(text, secret, out int written)
-                && written == secret.Length
-                && written >= least
-                && written <= most
-            )
+            bool isDecoded = Base64Url.DecodeFromUtf8(text, secret, out _, out int written) == OperationStatus.Done;
+            if (isDecoded && written == secret.Length && written >= least && written <= most)
             {
                 return secret;
             }

@@ -43,6 +43,24 @@ public sealed class ObjectTests
         Assert.Throws<VaultFormatException>(() => AttributeKey.UnwrapGranted(jwe, [Stranger.Reading], Person.Hash("grant"), manifest));
     }
 
+    /// <summary>The owner of a grant chooses this text, and the reader parses it.</summary>
+    [Theory]
+    [InlineData("!AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA")]
+    [InlineData("+AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA")]
+    [InlineData("AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAB")]
+    public void AttributeKey_NotInBase64Url_IsRefusedWithItsField(string dek)
+    {
+        using var key = AttributeKey.Draw();
+        byte[] payload = JsonText.Write(json => json.WriteString("dek", dek));
+        string jwe = Jwe.SealFor("vault-key+jwe", payload, Reader.Reading.Public, Person.Hash("grant"));
+
+        VaultFormatException refusal = Assert.Throws<VaultFormatException>(() =>
+            AttributeKey.UnwrapGranted(jwe, [Reader.Reading], Person.Hash("grant"), Owner.Manifest(key, default))
+        );
+
+        Assert.Equal("vault-key+jwe.dek", refusal.Fault.Field);
+    }
+
     [Fact]
     public void Card_OfItsManifest_IsReadWhole()
     {
