@@ -189,8 +189,8 @@ internal sealed class NoteKey
         using var key = ECDsa.Create();
         try
         {
-            key.ImportSubjectPublicKeyInfo(publicKey, out int read);
-            return read == publicKey.Length && key.KeySize == 256 && key.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(publicKey);
+            key.ImportSubjectPublicKeyInfo(publicKey, out _);
+            return publicKey.StartsWith(P256Header) && key.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(publicKey);
         }
         catch (Exception other) when (other is CryptographicException or PlatformNotSupportedException)
         {

@@ -92,6 +92,16 @@ public sealed class SignedNoteTests
         }
     }
 
+    [Theory]
+    [InlineData("secp256k1")]
+    [InlineData("brainpoolP256r1")]
+    public void Create_EcdsaKeyOnAnotherCurveOf256Bits_IsNone(string curve)
+    {
+        using var other = ECDsa.Create(ECCurve.CreateFromFriendlyName(curve));
+
+        Assert.Null(NoteKey.Create("node-1.example/log", NoteKeyType.Ecdsa, other.ExportSubjectPublicKeyInfo()));
+    }
+
     [Fact]
     public void Parse_MutatedNotes_NeverThrowAndNeverCount()
     {
