@@ -20,6 +20,7 @@ tests() {
 }
 
 tests client "the SDK and custody, with their parsers under mutated input"
+script fuzzing "our own C# parsers, fuzzed by coverage" fuzzing
 tests node "a node's code, over SQLite and PostgreSQL"
 tests vault "the vault, also killed at each durable step"
 tests pkcs11-memory "the memory of a node and of its HSM's process, over 200,000 evaluations" HostMemoryTests
@@ -79,6 +80,8 @@ proof() {
   need_packages "${missing[@]}"
   evidence proof
 }
+
+fuzzing() { bash "$here/fuzz.sh" --no-build; }
 
 web_release() {
   local old
