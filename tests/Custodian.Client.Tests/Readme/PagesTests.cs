@@ -51,6 +51,7 @@ public sealed partial class PagesTests
     [Theory]
     [InlineData("docs/README.md")]
     [InlineData("docs/architecture.md")]
+    [InlineData("docs/audit.md")]
     [InlineData("docs/tests.md")]
     [InlineData("client-sdk/README.md")]
     public void Paths_OfAPage_AreThere(string page)
@@ -87,6 +88,7 @@ public sealed partial class PagesTests
 
     [Theory]
     [InlineData("docs/architecture.md", "client-sdk", "custodian")]
+    [InlineData("docs/audit.md", "client-sdk", "custodian")]
     [InlineData("docs/database.md", "custodian")]
     [InlineData("docs/tests.md", "tests")]
     public void Types_InStepsAndTablesOfAPage_HaveFilesOfTheirNames(string page, params string[] folders)
