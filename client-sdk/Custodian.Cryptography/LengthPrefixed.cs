@@ -48,7 +48,7 @@ internal sealed class LengthPrefixed
         return Raw(bytes);
     }
 
-    internal LengthPrefixed Lp(ReadOnlySpan<byte> bytes) => U32(checked((uint)bytes.Length)).Raw(bytes);
+    internal LengthPrefixed Lp(ReadOnlySpan<byte> bytes) => U32((uint)bytes.Length).Raw(bytes);
 
     /// <exception cref="EncoderFallbackException">The text has unpaired surrogates.</exception>
     internal LengthPrefixed Lp(string text) => Lp(StrictUtf8.Encoding.GetBytes(text));

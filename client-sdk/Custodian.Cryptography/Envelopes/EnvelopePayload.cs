@@ -94,7 +94,8 @@ internal sealed class EnvelopePayload : IDisposable
         }
 
         // The generated message would replace unpaired surrogates.
-        _ = StrictUtf8.Encoding.GetByteCount(ContentType) + StrictUtf8.Encoding.GetByteCount(Label);
+        _ = StrictUtf8.Encoding.GetByteCount(ContentType);
+        _ = StrictUtf8.Encoding.GetByteCount(Label);
         SecretPayload message = new()
         {
             Secret = UnsafeByteOperations.UnsafeWrap(_secret),

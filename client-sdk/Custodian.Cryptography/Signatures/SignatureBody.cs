@@ -24,7 +24,7 @@ internal static class SignatureBody
 
     /// <summary><c>u8(state) || header_hash</c>, with the state that the client believes the record is in.</summary>
     internal static byte[] Delete(RecordState state, ReadOnlySpan<byte> headerHash) =>
-        new LengthPrefixed().U8(checked((byte)state)).Raw(Hash(headerHash)).ToArray();
+        new LengthPrefixed().U8((byte)state).Raw(Hash(headerHash)).ToArray();
 
     /// <summary><c>attempt_id || blinded</c>.</summary>
     internal static byte[] Evaluate(AttemptId attempt, ReadOnlySpan<byte> blinded) => [.. attempt.ToArray(), .. blinded];

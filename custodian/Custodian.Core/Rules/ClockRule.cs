@@ -46,7 +46,7 @@ internal static class ClockRule
         record with
         {
             StoredMs = Math.Min(record.StoredMs, nowMs),
-            Charges = [.. record.Charges.Select(c => c.ChargedMs > nowMs ? c with { ChargedMs = nowMs } : c)],
+            Charges = [.. record.Charges.Select(c => c with { ChargedMs = Math.Min(c.ChargedMs, nowMs) })],
             Sheet = record.Sheet is { } sheet ? Correct(sheet, nowMs) : null,
         };
 

@@ -33,6 +33,29 @@ public sealed class EnvelopePayloadTests
     }
 
     [Fact]
+    public void TryOpen_EnvelopeOfAVector_OpensOnlyWithItsOwnHeader()
+    {
+        VectorCase c = Vectors.First;
+        using RecordKeys keys = RecordKeys.Derive(c.Hex("recovery_key"), c.RecordId);
+        Header other = Header.Create(c.HeaderFields() with { Generation = c.Generation + 1 });
+
+        Assert.False(EnvelopePayload.TryOpen(keys, other, c.Hex("envelope"), out _));
+        Assert.True(EnvelopePayload.TryOpen(keys, c.Header(), c.Hex("envelope"), out EnvelopePayload? payload));
+        using (payload)
+        {
+            Assert.Equal(c.Hex("private_key"), payload.Secret);
+        }
+    }
+
+    [Fact]
+    public void ToString_FormerOwnerKey_ShowsOnlyItsRecord()
+    {
+        using FormerOwnerKey key = new(Vectors.First.RecordId, Vectors.First.Hex("owner_private_key"));
+
+        Assert.Equal($"[former owner key of {Vectors.First.RecordId}]", key.ToString());
+    }
+
+    [Fact]
     public void Serialize_EveryShape_IsWhatTheGeneratedMessageWrites()
     {
         Draws random = new("payload shapes");
@@ -80,7 +103,7 @@ public sealed class EnvelopePayloadTests
     public void TryParse_UnknownFields_AreIgnored()
     {
         byte[] bytes = Convert.FromHexString(
-            "0a0101" + "7805" + "790102030405060708" + "7d01020304" + "7a0141" + "fa7f0142" + "0801" + "1a0141"
+            "0a0101" + "7805" + "790102030405060708" + "7d01020304" + "7a0141" + "fa7f0142" + "f8ffffff0f01" + "0801" + "1a0141"
         );
 
         Assert.True(EnvelopePayload.TryParse(bytes, out EnvelopePayload? payload));
@@ -115,6 +138,7 @@ public sealed class EnvelopePayloadTests
     [InlineData("7f")]
     [InlineData("80")]
     [InlineData("ffffffffffffffffff0100")]
+    [InlineData("808080801000")]
     [InlineData("7d0000")]
     [InlineData("7900")]
     [InlineData("1201ff")]
@@ -167,9 +191,11 @@ public sealed class EnvelopePayloadTests
     [Fact]
     public void Serialize_TextWithAnUnpairedSurrogate_IsMisuse()
     {
-        using EnvelopePayload payload = new([1], "", "\ud800", []);
+        using EnvelopePayload inLabel = new([1], "", "\ud800", []);
+        using EnvelopePayload inType = new([1], "\ud800", "", []);
 
-        Assert.ThrowsAny<ArgumentException>(() => payload.Serialize());
+        Assert.ThrowsAny<ArgumentException>(() => inLabel.Serialize());
+        Assert.ThrowsAny<ArgumentException>(() => inType.Serialize());
     }
 
     [Fact]

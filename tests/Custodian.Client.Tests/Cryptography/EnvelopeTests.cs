@@ -55,6 +55,7 @@ public sealed class EnvelopeTests
     [Fact]
     public void Seal_KeyOrNonceOfAWrongLength_IsMisuse()
     {
+        Assert.Throws<ArgumentOutOfRangeException>(() => Envelope.TryOpen(new byte[16], [], Case.AccountId, Case.RecordId, 1, out _));
         Assert.Throws<ArgumentOutOfRangeException>(() => Envelope.Seal(new byte[16], new byte[12], [], Case.AccountId, Case.RecordId, 1));
         Assert.Throws<ArgumentOutOfRangeException>(() => Envelope.Seal(Key, new byte[11], [], Case.AccountId, Case.RecordId, 1));
     }
@@ -128,6 +129,17 @@ public sealed class EnvelopeTests
         }
 
         Assert.True(isAccepted == TryOpen(SealPadded(padded), out _), what);
+    }
+
+    [Theory]
+    [InlineData(257)]
+    [InlineData(65536)]
+    public void TryOpen_AuthenticButNoWholeBlocksOrTooLong_IsFalse(int length)
+    {
+        byte[] padded = new byte[length];
+        padded[^1] = 0x80;
+
+        Assert.False(TryOpen(SealPadded(padded), out _));
     }
 
     private static byte[] Seal(byte[] payload) => Envelope.Seal(Key, new byte[12], payload, Case.AccountId, Case.RecordId, 1);

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace Custodian.Cryptography.Tests;
@@ -42,19 +43,43 @@ public sealed class FreedMemoryTests
         Assert.False(IsInFreedMemory(Scalar));
     }
 
-    [Fact]
-    public void IsInFreedMemory_OfWhatWasFreedAsItIs_IsTrue()
+    [Theory]
+    [InlineData(256)]
+    [InlineData(FreedMemory.Largest)]
+    public void IsInFreedMemory_OfWhatWasFreedAsItIs_IsTrue(int size)
     {
         // .NET compiles a method at its first call, and allocates on this thread for that. It could take the block away from the wipe.
-        FreeAndWipe(new Draws("a rehearsal").Bytes(P256.WordSize));
+        FreeAndWipe(new Draws("a rehearsal").Bytes(P256.WordSize), size);
 
-        Assert.Equal((true, false), FreeAndWipe(new Draws("a freed scalar").Bytes(P256.WordSize)));
+        Assert.Equal((true, false), FreeAndWipe(new Draws("a freed scalar").Bytes(P256.WordSize), size));
     }
 
-    /// <summary>Frees a block with the scalar in it. Tells whether the search finds it before a wipe, and after it.</summary>
-    private static unsafe (bool Before, bool After) FreeAndWipe(byte[] scalar)
+    [Fact]
+    public void ScrubAndWipe_SecretInTheFrameOfAFunctionThatHasReturned_OverwriteIt()
     {
-        byte* block = (byte*)NativeMemory.Alloc(256);
+        // The first round compiles the methods, and that overwrites the stack too.
+        for (int round = 0; round < 2; round++)
+        {
+            LeaveOnTheStack(Scalar);
+            StackMemory.Scrub();
+            Assert.False(IsOnTheStack(Scalar));
+            LeaveOnTheStack(Scalar);
+            FreedMemory.Wipe();
+            Assert.False(IsOnTheStack(Scalar));
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static void LeaveOnTheStack(byte[] secret) => secret.CopyTo((stackalloc byte[12_000])[1_000..]);
+
+    [SkipLocalsInit]
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static bool IsOnTheStack(byte[] secret) => (stackalloc byte[14_000]).IndexOf(secret) >= 0;
+
+    /// <summary>Frees a block with the scalar in it. Tells whether the search finds it before a wipe, and after it.</summary>
+    private static unsafe (bool Before, bool After) FreeAndWipe(byte[] scalar, int size)
+    {
+        byte* block = (byte*)NativeMemory.Alloc((nuint)size);
         scalar.CopyTo(new Span<byte>(block + 64, scalar.Length));
         NativeMemory.Free(block);
 

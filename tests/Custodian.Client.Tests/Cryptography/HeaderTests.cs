@@ -83,6 +83,7 @@ public sealed class HeaderTests
         ["parallelism 16"] = h => h.Kdf.Parallelism = 16,
         ["set_id of 63 characters"] = h => h.SetId = new string('a', 63),
         ["created before 1970"] = h => h.CreatedUnixMs = -1,
+        ["wait of 1 s"] = h => MakeSheet(h).WaitS = 1,
         ["wait of 90 days"] = h => MakeSheet(h),
     };
 
@@ -168,6 +169,53 @@ public sealed class HeaderTests
 
         Assert.True(Header.TryParse(message.ToByteArray(), out Header? header, out FieldFault? fault), fault?.ToString());
         Assert.Equal(message, RecordHeader.Parser.ParseFrom(header.Bytes.Span));
+        Assert.Equal(message.Sheet, header.Sheet?.ToMessage());
+    }
+
+    /// <summary>The fault that is named is the first one of each row.</summary>
+    [Theory]
+    [InlineData("version 0", "no set_id", "account_id of 31 bytes", "no record_id", "generation 0")]
+    [InlineData("generation 0", "no participants", "threshold 0", "max_attempts 0")]
+    [InlineData("max_attempts 0", "node_id twice", "index twice", "no kdf", "commitment of 31 bytes", "sheet in an ordinary account")]
+    [InlineData("commitment of 31 bytes", "envelope_digest of 33 bytes", "no owner key", "confirm key of 32 bytes")]
+    public void TryParse_SeveralFaults_NamesTheFirst(params string[] names)
+    {
+        RecordHeader message = RecordHeader.Parser.ParseFrom(Vectors.First.Hex("header"));
+        foreach (string name in names.Reverse())
+        {
+            Faults[name].Change(message);
+
+            Assert.Equal($"header.{Faults[name].Field}", FaultOf(message.ToByteArray()).Field);
+        }
+    }
+
+    [Fact]
+    public void TryParse_SeveralFaultsOfOneParticipantOrSheet_NamesTheFirst()
+    {
+        RecordHeader message = RecordHeader.Parser.ParseFrom(Vectors.First.Hex("header"));
+        SheetTerms sheet = MakeSheet(message);
+
+        (sheet.WaitS, sheet.Kind) = (0, 0);
+        Assert.Equal("header.sheet.wait_s", FaultOf(message.ToByteArray()).Field);
+        sheet.PassPublicKey = OffTheCurve;
+        Assert.Equal("header.sheet.pass_public_key", FaultOf(message.ToByteArray()).Field);
+        sheet.ClaimPublicKey = OffTheCurve;
+        Assert.Equal("header.sheet.claim_public_key", FaultOf(message.ToByteArray()).Field);
+        message.Participants[0] = new Participant();
+        Assert.Equal("header.participants.node_id", FaultOf(message.ToByteArray()).Field);
+    }
+
+    [Fact]
+    public void TryParse_TooLongOrWithAnUnknownField_SaysWhatAHeaderIs()
+    {
+        FieldFault noHeader = new("header", "a serialised RecordHeader");
+
+        Assert.Equal("header.version", FaultOf(OfLength(Limits.MaxHeaderSize)).Field);
+        Assert.Equal(noHeader, FaultOf(OfLength(Limits.MaxHeaderSize + 1)));
+        Assert.Contains("without unknown", FaultOf([.. Vectors.First.Hex("header"), 0xf8, 0x07, 1]).Expected, StringComparison.Ordinal);
+
+        // The field's tag and length take three bytes.
+        static byte[] OfLength(int length) => new RecordHeader { Commitment = Zeros(length - 3) }.ToByteArray();
     }
 
     [Fact]
@@ -199,14 +247,26 @@ public sealed class HeaderTests
     {
         VectorCase c = Vectors.First;
         Header header = c.Header();
-        NodeId node = c.Participants[0].NodeId;
         AccountId otherAccount = AccountId.Derive(c.SetId, "https://login.acme.example", "user-0018");
 
-        Assert.Equal("header.set_id", header.CheckFor(SetId.Parse("other"), c.AccountId, c.RecordId, node)?.Field);
-        Assert.Equal("header.account_id", header.CheckFor(c.SetId, otherAccount, c.RecordId, node)?.Field);
-        Assert.Equal("header.record_id", header.CheckFor(c.SetId, c.AccountId, RecordId.Read(new byte[16]), node)?.Field);
-        Assert.Equal("header.participants", header.CheckFor(c.SetId, c.AccountId, c.RecordId, NodeId.Parse("node-9"))?.Field);
-        Assert.Equal("header.participants", header.CheckFor(c.SetId, c.AccountId, c.RecordId, default)?.Field);
+        FieldFault?[] faults =
+        [
+            header.CheckFor(SetId.Parse("other"), otherAccount, default(RecordId), default),
+            header.CheckFor(c.SetId, otherAccount, default(RecordId), default),
+            header.CheckFor(c.SetId, c.AccountId, default(RecordId), default),
+            header.CheckFor(c.SetId, c.AccountId, c.RecordId, NodeId.Parse("node-9")),
+            header.CheckFor(c.SetId, c.AccountId, c.RecordId, default),
+        ];
+
+        string[] fields = ["header.set_id", "header.account_id", "header.record_id", "header.participants", "header.participants"];
+        Assert.Equal(fields, faults.Select(fault => fault?.Field));
+        Assert.All(faults, fault => Assert.NotEmpty(fault!.Expected));
+    }
+
+    private static FieldFault FaultOf(byte[] bytes)
+    {
+        Assert.False(Header.TryParse(bytes, out _, out FieldFault? fault));
+        return fault;
     }
 
     private static void MakeLongest(RecordHeader header)

@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace Custodian.Cryptography.Tests;
 
 public sealed class NamesTests
@@ -33,6 +35,7 @@ public sealed class NamesTests
     [Theory]
     [InlineData("a", true)]
     [InlineData("0", true)]
+    [InlineData("z9", true)]
     [InlineData("node-1.eu-west", true)]
     [InlineData("a--b..c", true)]
     [InlineData("", false)]
@@ -84,10 +87,52 @@ public sealed class NamesTests
         }
     }
 
+    [Theory]
+    [InlineData("a", "b", -1)]
+    [InlineData("b", "b", 0)]
+    [InlineData("b", "a", 1)]
+    public void Operators_OfNames_FollowTheOrdinalOrder(string left, string right, int sign)
+    {
+        (NodeId node, NodeId otherNode) = (NodeId.Parse(left), NodeId.Parse(right));
+        (SetId set, SetId otherSet) = (SetId.Parse(left), SetId.Parse(right));
+        var expected = (sign < 0, sign <= 0, sign >= 0, sign > 0);
+
+        Assert.Equal(expected, (node < otherNode, node <= otherNode, node >= otherNode, node > otherNode));
+        Assert.Equal(expected, (set < otherSet, set <= otherSet, set >= otherSet, set > otherSet));
+    }
+
+    [Fact]
+    public void Ids_DrawnOrDerivedManyTimes_DifferAndSpreadOverAHashTable()
+    {
+        IEnumerable<int> twenty = Enumerable.Range(0, 20);
+
+        Assert.Equal(20, twenty.Select(_ => RecordId.Draw()).Distinct().Count());
+        Assert.True(twenty.Select(i => AccountId.Derive(SetId.Parse("a"), "issuer", $"{i}").GetHashCode()).Distinct().Count() > 10);
+    }
+
+    [Fact]
+    public void TryParse_HexadecimalId_TakesEitherCaseAndNoOtherLetter()
+    {
+        Assert.True(RecordId.TryParse(string.Concat(Enumerable.Repeat("aB", 16)), out RecordId id));
+        Assert.Equal(Enumerable.Repeat((byte)0xab, 16), id.ToArray());
+        Assert.False(RecordId.TryParse(new string('g', 32), out _));
+    }
+
+    [Theory]
+    [InlineData("\"acme\"", "acme")]
+    [InlineData("\"\"", "")]
+    [InlineData("{\"Value\":\"acme\"}", "acme")]
+    [InlineData("{\"value\":\"acme\"}", "acme")]
+    public void Deserialize_NameOfThisOrAnEarlySdk_IsRead(string json, string name) =>
+        Assert.Equal(name, JsonSerializer.Deserialize<SetId>(json).Value);
+
+    [Fact]
+    public void Deserialize_TextThatIsNoName_IsRefused() => Assert.Throws<JsonException>(() => JsonSerializer.Deserialize<SetId>("\"A\""));
+
     [Fact]
     public void LengthPrefixed_Numbers_AreBigEndian() =>
         Assert.Equal(
             Convert.FromHexString("78" + "01" + "02030405" + "060708090a0b0c0d" + "00000002" + "c3a9" + "00000001" + "ff"),
-            new LengthPrefixed("x").U8(1).U32(0x02030405).U64(0x060708090a0b0c0d).Lp("é").Lp([0xff]).ToArray()
+            new LengthPrefixed("x", longFields: 1000).U8(1).U32(0x02030405).U64(0x060708090a0b0c0d).Lp("é").Lp([0xff]).ToArray()
         );
 }

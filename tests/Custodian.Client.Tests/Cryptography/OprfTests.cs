@@ -63,6 +63,14 @@ public sealed class OprfTests
     }
 
     [Fact]
+    public void MaskAndUnblind_BufferOfAnotherLength_IsMisuse()
+    {
+        Assert.Throws<ArgumentOutOfRangeException>(() => Oprf.TryUnblind(ReferenceCurve.Bytes(2), [], new byte[31]));
+        Assert.Throws<ArgumentOutOfRangeException>(() => Oprf.Mask(new byte[31], [], new byte[32]));
+        Assert.Throws<ArgumentOutOfRangeException>(() => Oprf.Mask(new byte[32], [], new byte[31]));
+    }
+
+    [Fact]
     public void Input_StretchedSecretOfAnotherLength_IsMisuse()
     {
         VectorCase c = Vectors.First;

@@ -40,6 +40,8 @@ public sealed class OwnerSignatureTests
     [InlineData(SignaturePurpose.Confirm, "confirm")]
     [InlineData(SignaturePurpose.Retire, "retire")]
     [InlineData(SignaturePurpose.Delete, "delete")]
+    [InlineData(SignaturePurpose.Sheet, "sheet")]
+    [InlineData(SignaturePurpose.Evaluate, "evaluate")]
     internal void Message_EveryPurpose_BeginsWithItsName(SignaturePurpose purpose, string name)
     {
         VectorCase c = Vectors.First;

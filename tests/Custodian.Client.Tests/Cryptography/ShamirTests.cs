@@ -162,7 +162,7 @@ public sealed class ShamirTests
     [Fact]
     public void Interpolate_ToAGivenIndex_GivesThatShareBack()
     {
-        byte[] share = new byte[2];
+        byte[] share = [0xff, 0xff];
         Shamir.Interpolate([4, 9], [1, 2, 3, 4], 9, share);
         Assert.Equal([3, 4], share);
     }

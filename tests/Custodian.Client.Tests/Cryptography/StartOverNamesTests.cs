@@ -1,6 +1,6 @@
 namespace Custodian.Cryptography.Tests;
 
-/// <summary>Tests the names under which users start over (protocol.md section 3).</summary>
+/// <summary>Tests the names under which users start over or keep a sheet (protocol.md section 3).</summary>
 public sealed class StartOverNamesTests
 {
     private static readonly SetId[] Served = [SetId.Parse("acme"), SetId.Parse("birch.prod")];
@@ -15,6 +15,8 @@ public sealed class StartOverNamesTests
     [InlineData("acme-again-1", false)]
     [InlineData("cedar.again-1", false)]
     [InlineData("again-1", false)]
+    [InlineData("acme.sheet-1", true)]
+    [InlineData("acme.again-1.sheet-1", false)]
     public void IsServedWith_ConfiguredSets_TakesTheirStartOversAndNoMore(string name, bool served) =>
         Assert.Equal(served, SetId.Parse(name).IsServedWith(Served));
 
@@ -33,5 +35,15 @@ public sealed class StartOverNamesTests
     {
         Assert.NotNull(SetId.Parse(new string('a', 55)).StartOver(9));
         Assert.Null(SetId.Parse(new string('a', 56)).StartOver(1));
+    }
+
+    [Fact]
+    public void Sheet_OfASet_IsReadBack_AndTakesNoFurtherSuffix()
+    {
+        SetId sheet = Served[0].Sheet(3)!.Value;
+
+        Assert.Equal(("acme.sheet-3", Served[0], 3), (sheet.Value, sheet.SheetOf, sheet.SheetNumber));
+        Assert.Equal(0, Served[0].SheetNumber);
+        Assert.Null(sheet.Sheet(1));
     }
 }

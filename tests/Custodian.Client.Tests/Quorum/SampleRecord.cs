@@ -8,7 +8,8 @@ namespace Custodian.Client.Tests;
 /// <summary>Records without nodes: headers with real keys, and the reports that nodes would give about them.</summary>
 internal sealed class SampleRecord
 {
-    internal static readonly AccountId Account = AccountId.Derive(ScriptedSet.Id, "issuer", "subject");
+    internal static readonly SetId Set = SetId.Parse("test-set");
+    internal static readonly AccountId Account = AccountId.Derive(Set, "issuer", "subject");
 
     private SampleRecord(Header header, RecordKeys keys) => (Header, Keys) = (header, keys);
 
@@ -37,7 +38,7 @@ internal sealed class SampleRecord
         Header header = Header.Create(
             new HeaderFields
             {
-                SetId = ScriptedSet.Id,
+                SetId = Set,
                 AccountId = account ?? Account,
                 RecordId = id,
                 Generation = generation,

@@ -54,4 +54,13 @@ public sealed class AttemptPolicyTests
 
         Assert.Equal(TimeSpan.FromMilliseconds(waitMs), new AttemptPolicy().WaitFor(account.Records[0], nowMs));
     }
+
+    [Fact]
+    public void WaitFor_ChargesAtSeveralTimes_CountsFromTheNewest()
+    {
+        StoredRecord record = new AccountSketch().Read("A1(abc)").Records[0];
+        record = record with { Charges = [.. record.Charges.Select((c, i) => c with { ChargedMs = i * 1_000 })] };
+
+        Assert.Equal(TimeSpan.FromSeconds(29), new AttemptPolicy().WaitFor(record, nowMs: 3_000));
+    }
 }

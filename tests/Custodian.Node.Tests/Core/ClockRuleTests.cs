@@ -53,4 +53,22 @@ public sealed class ClockRuleTests
         Assert.Equal([0L, 50L, 50L], change.Next.Records[0].Charges.Select(c => c.ChargedMs));
         Assert.Equal(new AuditEvent(AuditKind.Charged, record.Id, 1, AccountSketch.Attempt('c'), 3), change.Event);
     }
+
+    [Fact]
+    public void Correct_ChargeOfThisMoment_IsNotNamed()
+    {
+        Account account = _sketch.Read("A1(ab)");
+        StoredRecord record = account.Records[0];
+        StoredRecord mixed = record with { Charges = [record.Charges[0] with { ChargedMs = 100 }, record.Charges[1]] };
+
+        Assert.Equal(AccountSketch.Attempt('a'), ClockRule.Correct(account.With(mixed), nowMs: 0)!.Event.Attempt);
+    }
+
+    [Fact]
+    public void Correct_OneRecordInTheFuture_LeavesTheOther()
+    {
+        Account account = _sketch.Read("A1 P2");
+
+        Assert.Same(account.Active, ClockRule.Correct(account, Now)!.Next.Active);
+    }
 }

@@ -95,6 +95,20 @@ public sealed class DeleteRuleTests
         Assert.Equal(0UL, (decision.Change?.Next ?? account).HighestGeneration);
     }
 
+    [Fact]
+    public void DecideForOperator_SeveralRecords_BuriesTheOldestFirstAndLogsTheNewest()
+    {
+        Change change = DeleteRule.DecideForOperator(_sketch.Read("A2 P3 S1")).Change!;
+
+        Assert.Equal([1UL, 2UL, 3UL], change.Next.Tombstones.Select(t => t.Generation));
+        Assert.Equal(_sketch["3"].Id, change.Event.Record);
+    }
+
+    /// <summary>The first answer may have been lost in a crash before the disk was cleaned. So the store must clean it again.</summary>
+    [Fact]
+    public void Decide_RecordThatWasDestroyedBefore_SaysDestroyed() =>
+        Assert.True(Decide(_sketch.Read("D1"), _sketch["1"].Delete(RecordState.Active)).SaysDestroyed);
+
     private Decision<StateAnswer> Decide(Account account, DeleteCall call) =>
         DeleteRule.Decide(account, call, _sketch["1"].Account, ClientRecord.Node);
 }

@@ -41,6 +41,10 @@ public sealed class DepositRuleTests
     [InlineData("S1 A3", "2 by 3", 0, "STALE_GENERATION", "S1 A3", "none")]
     [InlineData("D3", "2", 0, "PENDING", "P2 D3", "Deposited")]
     [InlineData("A1 D3", "2 by 1", 0, "PENDING", "A1 P2 D3", "Deposited")]
+    // several reasons: the client learns the first of generation, signature, PENDING record and room
+    [InlineData("A2 P3", "1", 0, "STALE_GENERATION", "A2 P3", "none")]
+    [InlineData("A1 P2", "3", 0, "BAD_SIGNATURE", "A1 P2", "none")]
+    [InlineData("S1 S2 S3 S4 S5 S6 S7 A8 P9", "10 by 8", 0, "PENDING_EXISTS 60.001s", "S1 S2 S3 S4 S5 S6 S7 A8 P9", "none")]
     // sent again
     [InlineData("P1", "1", 0, "PENDING", "P1", "none")]
     [InlineData("A1", "1", 0, "ACTIVE", "A1", "none")]
@@ -106,6 +110,7 @@ public sealed class DepositRuleTests
         Refusal? refusal = Verify(_sketch["1"].Deposit() with { Envelope = new byte[285] });
 
         Assert.Equal((RefusalReason.InvalidRequest, "envelope"), (refusal!.Reason, refusal.Fault!.Field));
+        Assert.Contains("envelope_digest", refusal.Fault.Expected, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -152,7 +157,15 @@ public sealed class DepositRuleTests
         Refusal? refusal = Check(account, new ClientRecord(generation).Deposit(), 0);
 
         Assert.Equal(accepted ? null : "header.generation", refusal?.Fault?.Field);
+        Assert.True(accepted || refusal!.Fault!.Expected.Contains("2^33", StringComparison.Ordinal));
     }
+
+    [Theory]
+    [InlineData("3", RefusalReason.StaleGeneration)]
+    [InlineData("4", RefusalReason.StaleGeneration)]
+    [InlineData("5", null)]
+    public void Check_GenerationNearAForgottenOne_MustBeAboveIt(string record, RefusalReason? reason) =>
+        Assert.Equal(reason, Check(Account.Empty with { HighestGeneration = 20, ForgottenGeneration = 4 }, Read(record), 0)?.Reason);
 
     [Fact]
     public void Check_AsManyLiveRecordsAsAnAccountMayHave_IsWrongStateUntilOneIsRetired()

@@ -110,6 +110,68 @@ public sealed class RestoreRuleTests
         Assert.Equal((20UL, 4UL), (next.HighestGeneration, next.ForgottenGeneration));
     }
 
+    [Theory]
+    //          restored  former  forgotten  live afterwards
+    [InlineData("A4", "", 4, "")]
+    [InlineData("A4", "", 3, "A4")]
+    [InlineData("A4", "A4", 4, "A4")]
+    [InlineData("A4", "", 0, "A4")]
+    public void CopyTombstones_RecordWithoutATombstone_GoesOnlyIfItIsGoneAndForgotten(
+        string copy,
+        string former,
+        ulong forgotten,
+        string after
+    )
+    {
+        Account restored = _sketch.Read(copy);
+
+        Decision<StateAnswer> decision = RestoreRule.CopyTombstones(
+            restored,
+            _sketch.Read(former) with
+            {
+                ForgottenGeneration = forgotten,
+            }
+        );
+
+        Assert.Equal(after, _sketch.After(restored, decision));
+    }
+
+    [Fact]
+    public void CopyTombstones_OnlyATombstoneIsNew_WritesIt()
+    {
+        Account restored = _sketch.Read("A2");
+
+        Assert.Equal("D1 A2", _sketch.After(restored, RestoreRule.CopyTombstones(restored, _sketch.Read("D1 A2"))));
+    }
+
+    [Theory]
+    [InlineData(16, 0, 0)]
+    [InlineData(18, 0, 2)]
+    [InlineData(18, 5, 5)]
+    public void CopyTombstones_MoreThanAnAccountKeeps_RemembersTheHighestThatItDrops(int count, ulong forgottenBefore, ulong forgotten)
+    {
+        Tombstone[] all = [.. Enumerable.Range(1, count).Select(i => new Tombstone(RecordId.Draw(), (ulong)i, DestroyReason.Deleted))];
+        Account restored = new() { Tombstones = [.. all[..9]], ForgottenGeneration = forgottenBefore };
+
+        Account next = RestoreRule.CopyTombstones(restored, new Account { Tombstones = [.. all[9..]] }).Change!.Next;
+
+        Assert.Equal(all[^16..], next.Tombstones);
+        Assert.Equal(forgotten, next.ForgottenGeneration);
+    }
+
+    [Fact]
+    public void Decide_SeveralRecords_LogsTheNewest_AndMarksItsOwnChargesInRisingOrder()
+    {
+        Change change = RestoreRule.Decide(_sketch.Read("S1 A2(a)")).Change!;
+
+        const ulong first = 1 + RestoreRule.SequenceLeap;
+        Assert.Equal(_sketch["2"].Id, change.Event.Record);
+        Assert.Equal(
+            [(1UL, false), (first, true), (first + 1, true), (first + 2, true)],
+            change.Next.Active!.Charges.Select(c => (c.Sequence, c.IsOfRestore))
+        );
+    }
+
     private Decision<EvaluateGrant> Evaluate(Account account, char attempt, long nowMs) =>
         EvaluateRule.Decide(
             account,

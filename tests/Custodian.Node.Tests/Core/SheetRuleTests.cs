@@ -156,6 +156,58 @@ public sealed class SheetRuleTests
         Assert.Equal("Deposited", Apply(other.Store(_account, Start)));
     }
 
+    [Fact]
+    public void Times_OfAWarningOrAResumeAloneInTheFuture_AreStoredAsNow()
+    {
+        Store();
+        Claim(0);
+        Apply(SheetRule.Warn(_account, At(150)));
+        Assert.Equal(["SheetWarned", "-"], [Apply(ClockRule.Decide(_account, At(149))), Apply(ClockRule.Decide(_account, At(149)))]);
+        Stop(150);
+        Resume(150);
+
+        Assert.Equal(["SheetResumed", "-"], [Apply(ClockRule.Decide(_account, At(149))), Apply(ClockRule.Decide(_account, At(149)))]);
+    }
+
+    [Fact]
+    public void Claim_BeforeTheLastWarning_ShowsTheWholeWait()
+    {
+        Store();
+        Claim(0);
+
+        Assert.Equal("DELAYED 601200s", ByToken(1));
+    }
+
+    [Fact]
+    public void Evaluate_OfASheet_LogsThePointThatItKeepsNoChargeOf()
+    {
+        Store(waitHours: 24);
+        Claim(0);
+
+        Change change = SheetEvaluateRule.ByToken(_account, Call with { Record = _sheet.Id }, At(24)).Change!;
+
+        Assert.Equal(Call.BlindedDigest, change.Blinded);
+    }
+
+    [Fact]
+    public void Verify_DepositOfASheet_NeedsTheNodesShortestWaitAndTheClaimKeysSignature()
+    {
+        Store(waitHours: 24);
+        TimeSpan day = TimeSpan.FromDays(1);
+
+        Assert.Null(Verify(_sheet.ClaimSignature(), day));
+        Assert.Null(Verify(_sheet.ClaimSignature(), day / 2));
+        Assert.Equal(new FieldFault("header.sheet.wait_s", "at least 172800"), Verify(_sheet.ClaimSignature(), 2 * day)?.Fault);
+        Assert.Equal(RefusalReason.BadSignature, Verify(_sheet.ClaimSignature(key: _sheet.Record.Owner), day)?.Reason);
+        Assert.Equal(RefusalReason.BadSignature, Verify(_sheet.ClaimSignature(purpose: SignaturePurpose.Deposit), day)?.Reason);
+
+        Refusal? Verify(byte[] signature, TimeSpan shortestWait)
+        {
+            Deposit deposit = _sheet.Record.Deposit() with { Sheet = new SheetDeposit(signature, _sheet.Name.Main.Id, shortestWait) };
+            return DepositRule.Verify(deposit, _sheet.Name.Id, ClientRecord.Node);
+        }
+    }
+
     private StoredSheet Stored => _account.Active!.Sheet!;
 
     private static long At(double hours) => Start + (long)(hours * Hour);

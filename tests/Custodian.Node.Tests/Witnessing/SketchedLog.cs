@@ -42,9 +42,9 @@ internal sealed class SketchedLog : IDisposable
     internal SignedNote Sign(string text) =>
         new(text, [Key.SignatureOf(_key.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256))]);
 
-    public void Dispose() => _key.Dispose();
+    internal IEnumerable<byte[]> Proof(long old, int size) => old < size ? LogTree.ProveConsistency(old, size, Subtree) : [];
 
-    private IEnumerable<byte[]> Proof(long old, int size) => old < size ? LogTree.ProveConsistency(old, size, Subtree) : [];
+    public void Dispose() => _key.Dispose();
 
     private byte[] Subtree(int level, long index) =>
         level == 0 ? _leaves[(int)index] : LogTree.Node(Subtree(level - 1, 2 * index), Subtree(level - 1, (2 * index) + 1));
