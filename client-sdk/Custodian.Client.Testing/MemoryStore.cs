@@ -12,10 +12,11 @@ internal sealed class MemoryStore
     private readonly Lock _lock = new();
     private readonly Dictionary<AccountId, Account> _accounts = [];
     private TimeSpan _passed;
+    private TimeSpan _skipped;
     private long _startedMs;
 
-    /// <summary>The time of Deposits. Only <see cref="LetTimePass"/> moves it, so a PENDING record stays protected.</summary>
-    internal long DepositsMs => (long)_passed.TotalMilliseconds;
+    /// <summary>Whether a PENDING record stays protected until <see cref="LetTimePass"/>. Otherwise the next Deposit may replace it.</summary>
+    internal bool ProtectsPending { get; set; } = true;
 
     /// <summary>The time of sheets. Clients see it, so it follows the system's.</summary>
     internal long SheetsMs => (TimeProvider.System.GetUtcNow() + _passed).ToUnixTimeMilliseconds();
@@ -26,6 +27,13 @@ internal sealed class MemoryStore
         {
             _passed += time;
         }
+    }
+
+    /// <summary>The time of a new Deposit. Only a rule that <see cref="Decide"/> runs may ask for it.</summary>
+    internal long NextDepositMs()
+    {
+        _skipped += ProtectsPending ? TimeSpan.Zero : 2 * Limits.PendingProtection;
+        return (long)(_passed + _skipped).TotalMilliseconds;
     }
 
     internal void NoteStart() => _startedMs = SheetsMs;

@@ -29,14 +29,15 @@ internal sealed class NodeFlows(NodeId node, MemoryStore store)
 
         Decision<StateAnswer> DecideNew(Account account)
         {
-            Refuse(DepositRule.Verify(deposit, name.Id, node) ?? DepositRule.Check(account, deposit, name.Id, node, store.DepositsMs));
+            long nowMs = store.NextDepositMs();
+            Refuse(DepositRule.Verify(deposit, name.Id, node) ?? DepositRule.Check(account, deposit, name.Id, node, nowMs));
             byte[] sealedPart = _hsm.Seal(name.Id, call);
 
             // A real node's database refuses the claim key of a sheet in another account.
             bool isKeyTaken = deposit.Header.Sheet is { } terms && store.FindSheet(terms.ClaimPublicKey) is not null;
             return isKeyTaken
                 ? Decision<StateAnswer>.Refuse(RefusalReason.RecordConflict)
-                : DepositRule.Decide(account, deposit, sealedPart, name.Id, node, store.DepositsMs);
+                : DepositRule.Decide(account, deposit, sealedPart, name.Id, node, nowMs);
         }
     }
 

@@ -75,7 +75,6 @@ public sealed class TestCustodians : IAsyncDisposable
     /// <summary>
     /// Lets time pass for the recovery sheets at every node, so that no test has to wait for one. The clock for tokens stays the system's.
     /// A node that is stopped during the last day of a wait opens the sheet a day after its start, as a real one does.
-    /// It also ends the 60 s in which a node protects the record of an interrupted enrolment.
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">The time is negative.</exception>
     public void LetTimePass(TimeSpan time)

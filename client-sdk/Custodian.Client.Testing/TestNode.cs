@@ -7,7 +7,13 @@ public sealed class TestNode
 {
     private bool _lies;
 
-    internal TestNode(ScriptedNode scripted) => Scripted = scripted;
+    internal TestNode(ScriptedNode scripted)
+    {
+        Scripted = scripted;
+
+        // An app's test replaces an interrupted enrolment at once, without the 60 s of a real node.
+        scripted.Store.ProtectsPending = false;
+    }
 
     /// <summary>The node's name.</summary>
     public NodeId Id => Scripted.Id;

@@ -122,7 +122,7 @@ public sealed partial class TestCustodiansTests
     }
 
     [Fact]
-    public async Task Enrol_AfterAnInterruptedOne_IsRefusedUntilTimePasses()
+    public async Task Enrol_AfterAnInterruptedOne_ReplacesItWithoutAWait()
     {
         await using TestCustodians custodians = await TestCustodians.StartAsync(3, 2);
         CustodianClientOptions options = TestCustodians.OptionsFor("user-1");
@@ -131,14 +131,11 @@ public sealed partial class TestCustodiansTests
         (await interrupted.EnrollAsync(s_key, Secret)).Dispose();
         await Task.WhenAll(custodians.Nodes.Select(node => node.StartAsync()));
         await using CustodianClient device = custodians.NewClient();
-        EnrollOptions replacing = new() { ReplacePending = true };
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => device.EnrollAsync(s_key, Secret, replacing));
+        await Assert.ThrowsAsync<AlreadyEnrolledException>(() => device.EnrollAsync(s_key, Secret));
 
-        // an enrolment after an interrupted one
-        custodians.LetTimePass(TimeSpan.FromMinutes(2));
+        using EnrollResult enrolled = await device.EnrollAsync(s_key, Secret, new EnrollOptions { ReplacePending = true });
 
-        using EnrollResult enrolled = await device.EnrollAsync(s_key, Secret, replacing);
-        Assert.Equal((TimeSpan.FromSeconds(60), true), (refused.RetryAfter, enrolled.IsComplete));
+        Assert.True(enrolled.IsComplete);
     }
 
     [Fact]
