@@ -5,7 +5,7 @@ namespace Custodian.Node.Store;
 
 /// <summary>
 /// Destroys an account whose rows do not authenticate: its key material and its record rows. The new account row is built from the audit
-/// log, so that no record_id that was ever stored can be stored again.
+/// log, so that no Deposit brings a destroyed record back.
 /// </summary>
 /// <remarks>This is one transaction, so a crash leaves the account unchanged or destroyed. Afterwards the write-ahead log is truncated, or
 /// at the node's next start.</remarks>
