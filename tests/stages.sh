@@ -35,6 +35,13 @@ tests model-rest "the other states of clients, witnesses, recovery sheets and th
 script proof "z3 proves the compiled field arithmetic of P-256, and finds each carry that is dropped" proof
 script timing "times that depend on a secret; a benchmark, which fails only if it misses its control's leak" "evidence timing"
 
+script mutation-formats "small changes to Shamir, OPRF, keys, envelope and header, each of which a test must notice" "mutation formats"
+script mutation-curve "the same for a sample of the curve's lines" "mutation curve"
+script mutation-argon2 "the same for a sample of Argon2id's lines" "mutation argon2"
+script mutation-node "the same for a node's rules" "mutation node"
+script mutation-retirement "the same for RetirementRule" "mutation retirement"
+script mutation-walk "the same for WalkRule" "mutation walk"
+
 tests endtoend-crashes "clients and nodes killed at every call" CrashMatrixTests
 tests endtoend-hostile "floods, slow connections and mutated calls" .Hostile.
 tests endtoend-attacks "lying nodes, thieves and races" .Attacks. .Concurrency.
@@ -79,6 +86,13 @@ proof() {
   mapfile -t missing < <(lacking z3:z3)
   need_packages "${missing[@]}"
   evidence proof
+}
+
+mutation() {
+  local version=5.1.0 folder
+  folder="$artifacts/stryker-$version"
+  [ -x "$folder/dotnet-stryker" ] || dotnet tool install dotnet-stryker --version "$version" --tool-path "$folder"
+  timeout 30m /usr/bin/python3 "$here/mutation.py" "$folder/dotnet-stryker" "$1"
 }
 
 fuzzing() { bash "$here/fuzz.sh" --no-build; }

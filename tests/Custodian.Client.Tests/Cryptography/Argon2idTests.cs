@@ -71,6 +71,35 @@ public sealed class Argon2idTests
         Assert.Single(results);
     }
 
+    /// <summary>The value is from `printf p | argon2 saltsalt -id -t 2 -k 2403 -p 1 -r`.</summary>
+    [Fact]
+    public void Derive_SegmentsThatNeedSeveralBlocksOfAddresses_GivesTheReferenceValue() =>
+        Assert.Equal("1589372C135A94B7561E0C63DBE3359052F00A813B7C38FFC9528A32AC5F852E", Derive("p", "saltsalt", 2403, 2, 1, 32));
+
+    [Fact]
+    public unsafe void Fill_MemoryThatHeldOtherData_GivesTheSame_AndStaysInsideItsBlocks()
+    {
+        var cost = new Argon2Cost(256, 1, 4);
+        int blocks = cost.BlockCount + Argon2Filling.Workers(cost) * Argon2Lane.ScratchBlocks;
+
+        Assert.Equal(LastBlock(dirt: 0), LastBlock(dirt: 0xa5));
+
+        byte[] LastBlock(byte dirt)
+        {
+            using var memory = new Argon2Memory(2 * blocks);
+            new Span<byte>(memory.Block(0), 2 * blocks * Argon2Memory.BlockSize).Fill(dirt);
+            for (int lane = 0; lane < cost.Parallelism; lane++)
+            {
+                new Span<byte>(memory.Block(lane * cost.LaneLength), 2 * Argon2Memory.BlockSize).Fill((byte)(lane + 1));
+            }
+
+            Argon2Filling.Run(cost, memory, BlockMixer.Best, sliceFilled: null, CancellationToken.None);
+
+            Assert.False(new Span<byte>(memory.Block(blocks), blocks * Argon2Memory.BlockSize).ContainsAnyExcept(dirt));
+            return new Span<byte>(memory.Block(cost.BlockCount - 1), Argon2Memory.BlockSize).ToArray();
+        }
+    }
+
     [Fact]
     public void Derive_EachInputChanged_GivesAnotherResult()
     {
@@ -104,9 +133,14 @@ public sealed class Argon2idTests
     public void Derive_CancelledBefore_ThrowsAndLeavesTheOutput()
     {
         byte[] output = new byte[32];
+        var cancelled = new CancellationToken(canceled: true);
+        int slices = 0;
+
+        Assert.Throws<OperationCanceledException>(() => Argon2id.Derive("password"u8, "saltsalt"u8, 65536, 3, 4, output, cancelled));
         Assert.Throws<OperationCanceledException>(() =>
-            Argon2id.Derive("password"u8, "saltsalt"u8, 65536, 3, 4, output, new CancellationToken(canceled: true))
+            Argon2id.Derive(RfcInput(), new Argon2Cost(32, 3, 4), output, BlockMixer.Best, () => slices++, cancelled)
         );
+        Assert.Equal(0, slices);
         Assert.Equal(new byte[32], output);
     }
 

@@ -53,6 +53,16 @@ public sealed unsafe class BlockMixerTests
         Assert.Equal(new ulong[3 * Words], new Span<ulong>(memory.Block(0), 3 * Words).ToArray());
     }
 
+    [Fact]
+    public void Dispose_Memory_GivesItBack()
+    {
+        var memory = new Argon2Memory(3);
+
+        memory.Dispose();
+
+        Assert.True(memory.Block(0) is null);
+    }
+
     private static IEnumerable<BlockMixing> Supported => Enum.GetValues<BlockMixing>().Where(BlockMixer.IsSupported);
 
     private static ulong[] Blocks(string seed) => MemoryMarshal.Cast<byte, ulong>(Draws.Bytes(seed, 4 * Argon2Memory.BlockSize)).ToArray();

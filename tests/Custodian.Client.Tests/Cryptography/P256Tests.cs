@@ -184,7 +184,31 @@ public sealed class P256Tests
         Assert.Throws<ArgumentException>(() => P256.MultiplyX(ReferenceCurve.Bytes(ReferenceCurve.Q), x, new byte[32]));
         Assert.Throws<ArgumentException>(() => P256.MultiplyX(one, ReferenceCurve.Bytes(1), new byte[32]));
         Assert.Throws<ArgumentException>(() => P256.MultiplyPointX(one, point.AsSpan(1), new byte[32]));
+        Assert.Throws<ArgumentException>(() => P256.MultiplyPointX(one, point.AsSpan(0, 64), new byte[32]));
+        Assert.Throws<ArgumentException>(() => P256.MultiplyPointX(one, [2, .. point[1..]], new byte[32]));
         Assert.ThrowsAny<CryptographicException>(() => P256.MultiplyPointX(one, off, new byte[32]));
+    }
+
+    [Fact]
+    public void PointsAndScalars_BufferThatIsTooLong_IsMisuse()
+    {
+        using ECDsa key = P256.ImportPublic(ReferenceCurve.Generator.Uncompressed());
+
+        Assert.Throws<ArgumentOutOfRangeException>(() => P256.TryLiftX([], new byte[66]));
+        Assert.Throws<ArgumentOutOfRangeException>(() => P256.TryDecompress([], new byte[66]));
+        Assert.Throws<ArgumentOutOfRangeException>(() => P256.ExportPublic(key, new byte[34]));
+        Assert.Throws<ArgumentOutOfRangeException>(() => P256.ReduceToScalar(new byte[49], new byte[32]));
+    }
+
+    [Fact]
+    public void ExportPublic_KeyWithoutAPrivatePart_GivesItsPoint()
+    {
+        using ECDsa key = P256.ImportPublic(ReferenceCurve.Generator.Uncompressed());
+        byte[] compressed = new byte[33];
+
+        P256.ExportPublic(key, compressed);
+
+        Assert.Equal(ReferenceCurve.Generator.Compressed(), compressed);
     }
 
     [Fact]

@@ -205,6 +205,13 @@ public sealed class ShamirTests
         Assert.ThrowsAny<ArgumentException>(() => Shamir.Split(s_secret, 2, new byte[31], [1, 2], new byte[64]));
     }
 
+    [Fact]
+    public void Split_GivenMoreCoefficientsThanItsThresholdOrIndexesTake_Throws()
+    {
+        Assert.Throws<ArgumentOutOfRangeException>(() => Shamir.Split(s_secret, 2, new byte[33], [1, 2], new byte[64]));
+        Assert.Throws<ArgumentOutOfRangeException>(() => Shamir.Split(s_secret, 3, new byte[64], [1, 2], new byte[64]));
+    }
+
     [Theory]
     [InlineData(new byte[] { }, 0, 32)]
     [InlineData(new byte[] { 0 }, 32, 32)]

@@ -105,7 +105,7 @@ public sealed class RenewalScenarioTests
         });
         JsonObject file = new()
         {
-            ["set_id"] = ScriptedSet.Id.Value,
+            ["set_id"] = SampleRecord.Set.Value,
             ["threshold"] = (int)Member("threshold"),
             ["min_threshold"] = (int)Member("min_threshold"),
             ["nodes"] = new JsonArray([.. nodes]),
