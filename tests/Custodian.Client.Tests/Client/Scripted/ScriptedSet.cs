@@ -11,7 +11,7 @@ internal sealed class ScriptedSet : IAsyncDisposable
 
     private ScriptedSet(int threshold) => Threshold = threshold;
 
-    internal static SetId Id => SampleRecord.Set;
+    internal static SetId Id { get; } = SetId.Parse("test-set");
 
     /// <summary>The private key that most tests enrol.</summary>
     internal static byte[] Key { get; } = Draws.Bytes("private key", 64);
