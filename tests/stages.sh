@@ -54,6 +54,7 @@ tests endtoend-node "the operators' other commands, overload, and faults of a no
 tests endtoend-rest "what users do, broken connections, secrets in memory, and released data"
 
 tests web-browsers "the main story in Firefox and WebKit" OtherBrowser_
+tests web-extension "the browser extension in Chromium and Firefox, also after a break-in at the app's host" BreakIn_ Extension_
 script web-release "this version goes on with a release's browser profile, PostgreSQL and walks; the story of recovery sheets" web_release
 earlier[web]+=" --except Release_Filled --except Sheets_ThreeOfAnna"
 tests web-theft "the steps after a theft, broken off at each one" Walk_

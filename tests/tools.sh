@@ -23,7 +23,7 @@ short_packages=(
 )
 further_packages=(
   argon2:argon2 sslscan:sslscan gcore:gdb zbarimg:zbar-tools curl:curl /usr/bin/black:black /usr/bin/flake8:flake8
-  /usr/bin/shellcheck:shellcheck /usr/bin/shfmt:shfmt strace:strace /usr/sbin/mkfs.ext4:e2fsprogs
+  /usr/bin/shellcheck:shellcheck /usr/bin/shfmt:shfmt strace:strace /usr/sbin/mkfs.ext4:e2fsprogs chromedriver:chromium-driver
   /usr/lib/python3/dist-packages/grpc:python3-grpcio /usr/lib/python3/dist-packages/cryptography:python3-cryptography
   /usr/lib/python3/dist-packages/argon2:python3-argon2
   /usr/bin/go:golang-go /usr/share/gocode/src/golang.org/x/mod/sumdb/tlog:golang-golang-x-mod-dev

@@ -8,5 +8,6 @@ internal static class DeploymentCommand
         {
             DeploymentMakeCommand.Build(environment),
             DeploymentCheckCommand.Build(environment),
+            DeploymentExtensionCommand.Build(environment),
         };
 }

@@ -7,8 +7,9 @@ internal sealed class DeploymentMakeCommand
 {
     private const string Details = """
         Each run writes a new numbered folder into DIR, and points the link DIR/current at it. The folder has the files that you publish,
-        servers.json for the nodes and the vault, and the web app with its server block for nginx. Always use the same DIR: the next run
-        compares with it, and refuses changes that would cost people their keys. See docs/operators/deployment.md.
+        servers.json for the nodes and the vault, the web app with its server block for nginx, and the app as a browser extension.
+        Always use the same DIR: the next run compares with it, and refuses changes that would cost people their keys. See
+        docs/operators/deployment.md.
         """;
 
     private readonly Argument<string> _file = FileArgument.Argument<string>("FILE", "the description, deployment.json");
@@ -20,30 +21,22 @@ internal sealed class DeploymentMakeCommand
         Required = true,
     };
 
-    private readonly Option<string> _app = new("--app")
-    {
-        Description = $"the web app, as a folder or a .tar.gz; default {AppPackage.Installed}",
-        HelpName = "PATH",
-    };
+    private readonly Option<string> _app = AppPackage.NewOption();
 
     internal static Command Build(CommandEnvironment environment)
     {
         DeploymentMakeCommand make = new();
-        DocumentedCommand command = new("make", "write the published files, the servers' file and the site", Details)
+        DocumentedCommand command = new("make", "write the published files, the servers' file, the site and the extension", Details)
         {
             make._file,
             make._out,
             make._app,
         };
-        CommandBody.Attach(command, environment, (parsed, reporter, _) =>
-        {
-            make.Run(parsed, reporter);
-            return Task.CompletedTask;
-        });
+        CommandBody.Attach(command, environment, (parsed, reporter, _) => make.RunAsync(parsed, reporter));
         return command;
     }
 
-    private void Run(ParseResult parsed, Reporter reporter)
+    private async Task RunAsync(ParseResult parsed, Reporter reporter)
     {
         var description = Description.Read(parsed.GetRequiredValue(_file), InputFile.Read);
         var output = OutputFolder.Find(parsed.GetRequiredValue(_out));
@@ -55,10 +48,11 @@ internal sealed class DeploymentMakeCommand
         Warning[] ofMove = output.Former is { } version ? [.. addresses.WarningsAfter(AppAddresses.Read(version))] : [];
         Dictionary<string, byte[]> files = deployment.Files();
         addresses.AddTo(files);
-        if (description.App is { } app)
+        MadeApp? app = null;
+        if (description.App is not null)
         {
-            files[ServerBlock.FileName] = Encoding.UTF8.GetBytes(ServerBlock.Of(app, output.Next));
-            Site.AddTo(files, deployment, app, AppPackage.Read(parsed.GetValue(_app) ?? AppPackage.Installed));
+            var package = AppPackage.Read(parsed.GetValue(_app) ?? AppPackage.Installed);
+            app = await MadeApp.AddToAsync(files, description, package, former?.App, output);
         }
 
         output.Write(files);
@@ -73,17 +67,31 @@ internal sealed class DeploymentMakeCommand
             reporter.Warn(warning.Message, warning.Hint);
         }
 
-        if (description.App is not null)
+        if (app is not null)
         {
-            WarnOfSite(reporter, deployment, output);
+            WarnOfApp(reporter, app, output);
         }
 
         Report(reporter, deployment, output);
     }
 
-    private static void WarnOfSite(Reporter reporter, Deployment deployment, OutputFolder output)
+    private static void WarnOfApp(Reporter reporter, MadeApp app, OutputFolder output)
     {
-        if (deployment.HasOwnTrust)
+        AppFile file = app.Published.App;
+        string extension = $"version {file.ExtensionVersion} of the browser extension is in {output.Current}/{Extension.Folder}";
+        if (app.HasNewExtension && file.Settings.ContainsKey("extension"))
+        {
+            reporter.Warn(
+                $"{extension}, and nobody has it yet",
+                "have it published. If the custodians have changed, reload nginx only after that; see docs/operators/extension.md"
+            );
+        }
+        else if (app.HasNewExtension)
+        {
+            reporter.Step($"{extension}; see docs/operators/extension.md");
+        }
+
+        if (app.Published.HasOwnTrust)
         {
             reporter.Step("browsers ignore the cards' pins and authorities: each server needs a certificate from a public authority");
         }

@@ -28,6 +28,22 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
         async (name, cancellation) =>
             File.Exists(Path.Combine(folder, name)) ? await File.ReadAllTextAsync(Path.Combine(folder, name), cancellation) : null;
 
+    /// <summary>Reads the files of a folder, or those under an https address.</summary>
+    internal SetCopy.Neighbour InFolderOrAt(string source)
+    {
+        if (!IsAddress(source))
+        {
+            return InFolder(source);
+        }
+
+        Uri folder = AddressOf($"{source.TrimEnd('/')}/");
+        return async (name, cancellation) =>
+        {
+            using HttpClient http = NewClient();
+            return await GetCompanionAsync(http, Beside(folder, name), cancellation);
+        };
+    }
+
     /// <summary>Reads a set. Companion files that cannot be used are left out, with a warning.</summary>
     /// <param name="source">A file, or an https address.</param>
     /// <exception cref="CommandFailedException">It cannot be read.</exception>

@@ -48,6 +48,10 @@ async function start(): Promise<ReactNode> {
   carryOverReloads(unsavedNow);
   await inheritTabRecord();
   const settings = await loadSettings();
+  // Any site can frame an extension's page, and could then lead the person's clicks.
+  if (settings.packaged && top !== self) {
+    throw new Error("the app does not run inside another page");
+  }
   const { light, dark } = accentsOf(settings.accent);
   document.documentElement.style.setProperty("--accent-on-light", light);
   document.documentElement.style.setProperty("--accent-on-dark", dark);

@@ -8,7 +8,7 @@ import { loadCatalogue } from "../src/texts/catalogues.js";
 
 /** For each folder, all that is directly in it. Each uses only those before it. */
 const ORDERS: Record<string, string> = {
-  "": "settings bridge engine texts page ui parts screens main.tsx",
+  "": "settings extension bridge engine texts page ui parts screens main.tsx",
   "engine/":
     "account entrance things sharing activity sheets protection passkeys new-key sheet-holder features.ts engine.ts engine.worker.ts",
   "parts/": "things sharing secret key-file levels logins passkeys email sheets safety tasks",

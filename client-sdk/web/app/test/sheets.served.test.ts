@@ -22,6 +22,11 @@ import { choose, eventually, file } from "./harness/things.js";
 const OPERATORS = ["Alder Trust", "Birch Notaries", "Cedar Bank", "Dogwood Cooperative", "Elm University"];
 
 const app = useApp({
+  // The printed page must have room for these.
+  extension: {
+    chromium: `https://chromewebstore.google.com/detail/${"a".repeat(32)}`,
+    firefox: "https://addons.mozilla.org/firefox/addon/acme-vault/",
+  },
   custodians: {
     ...realm.set,
     nodes: realm.set.nodes.map((node, at) => ({ ...node, operator: OPERATORS[at], region: `Region ${at + 1}` })),

@@ -27,7 +27,7 @@ const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest().jo
 async function download(device: Awaited<ReturnType<typeof newDevice>>, name: keyof typeof BROWSERS): Promise<() => Promise<unknown>> {
   if (name === "Firefox") {
     await device.press("Download");
-    return async () => sha256(await readFile(join(device.folder, "passport.png")));
+    return async () => sha256(await readFile(join(device.folder, "Downloads/passport.png")));
   }
   await device.evaluate(`void (HTMLAnchorElement.prototype.click = () => {}, URL.createObjectURL = (blob) => {
     blob.arrayBuffer().then((bytes) => crypto.subtle.digest("SHA-256", bytes)).then((hash) => (window.hash = new Uint8Array(hash).join()));

@@ -33,6 +33,7 @@ beforeAll(async () => {
     accent: "#AA00ff",
     help: "https://acme.example/help?a=1&b",
     setup: "https://acme.example/custodians.json",
+    extension: { firefox: "https://store.example/acme" },
     levels: ["service", "custodians", "own"],
     login_origins: ["https://token.example/path", "https://login.acme.example"],
     stretching: { memory_kib: 65536, iterations: 3, parallelism: 1 },

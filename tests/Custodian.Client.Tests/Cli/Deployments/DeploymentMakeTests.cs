@@ -21,7 +21,7 @@ public sealed class DeploymentMakeTests : IDisposable
         Assert.Contains(fingerprint, _desk.Output, StringComparison.Ordinal);
         Assert.Contains("custody setup https://app.acme.example/setup/custodians.json", _desk.Output, StringComparison.Ordinal);
         Assert.Equal(
-            ["custodians.json", "log-keys.json", "login.json", "vault-keys.json", "vault.json"],
+            ["app.json", "custodians.json", "log-keys.json", "login.json", "vault-keys.json", "vault.json"],
             Directory.GetFiles(_desk.Folder["out/1/published"]).Select(Path.GetFileName).Order(StringComparer.Ordinal)
         );
         Assert.Contains($"include \"{_desk.Folder["out/1"]}/site/nginx.conf\";", _desk.Made("server.conf"), StringComparison.Ordinal);
@@ -116,6 +116,9 @@ public sealed class DeploymentMakeTests : IDisposable
     [InlineData("app.service", "{ 'nodes': ['node-4.json'] }", "app.service.set_id should be another")]
     [InlineData("app.login_origins", "['https://$host.example']", "app.login_origins[0] should be")]
     [InlineData("app.stretching", "{ 'memory_kib': 65536, 'iterations': 3 }", "app.stretching.parallelism should be there")]
+    [InlineData("app.extension", "{ 'firefox': 'javascript:x' }", "app.extension.firefox should be")]
+    [InlineData("app.extension", "{ 'safari': 'https://store.example' }", "app.extension.safari should be left out")]
+    [InlineData("app.extension", "{ 'firefox': 'https://store.example' }", "this release of the app has no extension")]
     [InlineData("app.timeout_s", "0", "app.timeout_s should be")]
     [InlineData("app.listen", "'443'", "app.listen should be an IP address")]
     [InlineData("app.listen", "'[::1%a;b]:443'", "app.listen should be an IP address")]
@@ -254,10 +257,10 @@ public sealed class DeploymentMakeTests : IDisposable
     }
 
     [Fact]
-    public void Read_MutatedFile_IsRefusedOrGivesOnlyPlainOrigins()
+    public async Task Read_MutatedFile_IsRefusedOrGivesOnlyPlainOrigins()
     {
         var good = Directory.GetFiles(_desk.Folder.Path).ToDictionary(path => path, File.ReadAllText);
-        Dictionary<string, byte[]> package = AppPackage.Read(_desk.Folder["custodian-app"]);
+        var package = AppPackage.Read(_desk.Folder["custodian-app"]);
         HashSet<bool> outcomes = [];
         string[] names = ["deployment.json", "node-1.json", "vault-card.json"];
         foreach (
@@ -276,7 +279,7 @@ public sealed class DeploymentMakeTests : IDisposable
                 Dictionary<string, byte[]> made = deployment.Files();
                 if (wanted.App is { } app)
                 {
-                    Site.AddTo(made, deployment, app, package);
+                    await MadeApp.AddToAsync(made, wanted, package, former: null, new OutputFolder(_desk.Folder["out"], 0));
                     Assert.Matches(@"^connect-src( https://[a-z0-9.:-]+)+;\z", Encoding.UTF8.GetString(made["site/nginx.conf"]));
                     Assert.Matches(@"\n    server_name [a-z0-9.-]+;\n", ServerBlock.Of(app, "/srv/1"));
                 }

@@ -57,12 +57,20 @@ internal sealed class OperatorsDesk : IDisposable
             ("public/manifest.json", """{ "name": "Custodian" }"""),
             .. more,
         ];
-        Array.ForEach(files, file => Folder.Write($"custodian-app/{file.Name}", file.Text));
-        Folder.Write(
-            "custodian-app/SHA256SUMS",
-            string.Concat(
-                files.Select(file => $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(file.Text)))}  {file.Name}\n")
-            )
+        WriteListed("custodian-app", files);
+    }
+
+    /// <summary>Makes the app one of a release with the extension.</summary>
+    internal void WriteExtension()
+    {
+        Directory.CreateDirectory(Folder["custodian-app/extension"]);
+        WriteListed(
+            "custodian-app/extension",
+            [
+                ("background.js", "// rules"),
+                ("chromium.json", """{ "policy": "connect-src @ORIGINS@" }"""),
+                ("firefox.json", """{ "policy": "connect-src @ORIGINS@", "browser_specific_settings": { "gecko": {} } }"""),
+            ]
         );
     }
 
@@ -120,6 +128,17 @@ internal sealed class OperatorsDesk : IDisposable
         NoteKey witness = NoteKey.Create($"{id}/witness", NoteKeyType.Cosignature, RandomNumberGenerator.GetBytes(32))!;
         keys[id]!.AsArray().Add((JsonNode)witness.ToString());
         return keys.ToJsonString();
+    }
+
+    private void WriteListed(string folder, (string Name, string Text)[] files)
+    {
+        Array.ForEach(files, file => Folder.Write($"{folder}/{file.Name}", file.Text));
+        Folder.Write(
+            $"{folder}/SHA256SUMS",
+            string.Concat(
+                files.Select(file => $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(file.Text)))}  {file.Name}\n")
+            )
+        );
     }
 
     private string[] Everything() => Directory.GetFileSystemEntries(Folder.Path, "*", SearchOption.AllDirectories);

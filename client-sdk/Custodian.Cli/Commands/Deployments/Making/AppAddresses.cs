@@ -26,10 +26,12 @@ internal sealed record AppAddresses(string? Present, ImmutableArray<string> Form
     {
         if (!Former.IsEmpty)
         {
-            JsonObject json = new() { [FormerAddress.Field] = new JsonArray([.. Former.Select(address => (JsonNode)address)]) };
+            JsonObject json = new() { [FormerAddress.Field] = FormerJson() };
             files[FileName] = Encoding.UTF8.GetBytes(JsonText.Indented(json));
         }
     }
+
+    internal JsonArray FormerJson() => new([.. Former.Select(address => (JsonNode)address)]);
 
     /// <summary>Says what people lose when this version follows another one.</summary>
     internal IEnumerable<Warning> WarningsAfter(AppAddresses before)

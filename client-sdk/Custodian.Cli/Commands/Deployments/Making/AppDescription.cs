@@ -5,15 +5,10 @@ namespace Custodian.Cli.Commands.Deployments.Making;
 
 /// <summary>The field <c>app</c> of <c>deployment.json</c>.</summary>
 /// <param name="Settings">The fields that go into the app's <c>settings.json</c> unchanged.</param>
-internal sealed record AppDescription(
-    WebHost Host,
-    ImmutableArray<FormerAddress> Former,
-    JsonObject Settings,
-    ImmutableArray<string> LoginOrigins,
-    SetDescription? Service
-)
+internal sealed record AppDescription(WebHost Host, ImmutableArray<FormerAddress> Former, JsonObject Settings, SetDescription? Service)
 {
-    private static readonly string[] s_settings = ["name", "accent", "help", "setup", "levels", "login_origins", "stretching", "timeout_s"];
+    internal static ImmutableArray<string> SettingNames { get; } =
+    ["name", "accent", "help", "setup", "extension", "levels", "login_origins", "stretching", "timeout_s"];
 
     /// <summary>The app's address as browsers send it.</summary>
     internal string Origin => Host.Origin;
@@ -24,26 +19,25 @@ internal sealed record AppDescription(
     /// <param name="read">Gives the text of a card.</param>
     internal static AppDescription Read(Section app, bool hasVault, Func<string, string> read)
     {
-        app.Only(["address", FormerAddress.Field, "listen", "tls_certificate", "tls_key", "service", .. s_settings]);
+        app.Only(["address", FormerAddress.Field, "listen", "tls_certificate", "tls_key", "service", .. SettingNames]);
         string origin = WebOrigin.Of(
             app.RequiredText("address", "an https address without a path, such as https://app.acme.example", text =>
                 WebOrigin.Of(text) is not null && SetRules.IsAddress(new Uri(text))
             )
         )!;
-        CheckSettings(app);
+        JsonObject settings = ReadSettings(app);
         CheckLevels(app, hasVault);
         WebHost host = WebHost.WithCertbot(origin, ReadListen(app, new Uri(origin).Port)).WithTlsOf(app);
         return new AppDescription(
             host,
             FormerAddress.ReadAll(app, host),
-            app.Copy(s_settings),
-            app.Texts("login_origins", WebOrigin.Form, text => WebOrigin.Of(text) is not null),
+            settings,
             app.Part("service") is { } service ? ReadService(service, read) : null
         );
     }
 
     /// <summary>The app makes these checks when it starts, in <c>settings.ts</c>. A mistake would stop it for everybody.</summary>
-    private static void CheckSettings(Section app)
+    internal static JsonObject ReadSettings(Section app)
     {
         app.RequiredText("name", "a text of 1 to 40 characters", name =>
             name.Length <= 40 && name.Any(c => c != '\uFEFF' && !char.IsWhiteSpace(c))
@@ -51,6 +45,13 @@ internal sealed record AppDescription(
         app.Text("accent", "a colour such as #2f5fd0", text => text is ['#', .. { Length: 6 } digits] && digits.All(char.IsAsciiHexDigit));
         app.Text("help", WebOrigin.Form, text => WebOrigin.Of(text) is not null);
         app.Text("setup", WebOrigin.Form, text => WebOrigin.Of(text) is not null);
+        app.Texts("login_origins", WebOrigin.Form, text => WebOrigin.Of(text) is not null);
+        Section? extension = app.Part("extension")?.Only([.. Extension.Browsers]);
+        foreach (string browser in Extension.Browsers)
+        {
+            extension?.Text(browser, WebOrigin.Form, text => WebOrigin.Of(text) is not null);
+        }
+
         app.Number("timeout_s", 1, 600);
         if (app.Part("stretching")?.Only("memory_kib", "iterations", "parallelism") is { } stretching)
         {
@@ -66,6 +67,8 @@ internal sealed record AppDescription(
                 _ = stretching.Number(field, least, most) ?? throw stretching.Wrong(field, "there");
             }
         }
+
+        return app.Copy([.. SettingNames]);
     }
 
     private static void CheckLevels(Section app, bool hasVault)

@@ -6,10 +6,12 @@ using System.Text.RegularExpressions;
 namespace Custodian.Cli.Commands.Deployments.Making;
 
 /// <summary>
-/// Reads the web app as <c>deploy/package.sh --app</c> packs it: <c>public/</c>, the template of <c>nginx.conf</c>, and <c>SHA256SUMS</c>.
-/// Only the files in that list count. An archive is never unpacked to disk, so its own names and links lead nowhere.
+/// The web app as <c>deploy/package.sh --app</c> packs it. Only the files in its lists <c>SHA256SUMS</c> count. An archive is never unpacked
+/// to disk, so its own names and links lead nowhere.
 /// </summary>
-internal static partial class AppPackage
+/// <param name="Site">The files of <c>public/</c> and the template of <c>nginx.conf</c>, by their paths.</param>
+/// <param name="Extension">The files of the folder <c>extension</c>, by their names. Null in a release before the extension.</param>
+internal sealed partial record AppPackage(Dictionary<string, byte[]> Site, Dictionary<string, byte[]>? Extension)
 {
     /// <summary>The folder of the Debian package.</summary>
     internal const string Installed = "/usr/share/custodian-app";
@@ -17,17 +19,21 @@ internal static partial class AppPackage
     /// <summary>The one folder in the archive.</summary>
     private const string Top = "custodian-app/";
 
+    private const string List = Making.Site.ListName;
     private const int MostBytes = 128 * 1024 * 1024;
 
-    /// <summary>The files, by their paths.</summary>
+    /// <summary>The option that names the package.</summary>
+    internal static Option<string> NewOption() =>
+        new("--app") { Description = $"the web app, as a folder or a .tar.gz; default {Installed}", HelpName = "PATH" };
+
     /// <exception cref="CommandFailedException">It is no such app, or it is damaged.</exception>
-    internal static Dictionary<string, byte[]> Read(string path)
+    internal static AppPackage Read(string path)
     {
         try
         {
             return Directory.Exists(path)
-                ? Listed(name => Path.Combine(path, name) is var file && File.Exists(file) ? File.ReadAllBytes(file) : null)
-                : Listed(ReadArchive(path).GetValueOrDefault);
+                ? Of(name => Path.Combine(path, name) is var file && File.Exists(file) ? File.ReadAllBytes(file) : null)
+                : Of(ReadArchive(path).GetValueOrDefault);
         }
         catch (Exception error)
             when (error
@@ -48,24 +54,38 @@ internal static partial class AppPackage
         }
     }
 
-    private static Dictionary<string, byte[]> Listed(Func<string, byte[]?> read)
+    private static AppPackage Of(Func<string, byte[]?> read)
+    {
+        const string folder = Making.Extension.Folder + "/";
+        string[] ofExtension = [Making.Extension.ScriptName, .. Making.Extension.Browsers.Select(browser => $"{browser}.json")];
+        return new AppPackage(
+            Listed(read, "", [Making.Site.TemplateName, Making.Site.ManifestName]),
+            read(folder + List) is null ? null : Listed(read, folder, ofExtension)
+        );
+    }
+
+    /// <summary>The files that the list in a folder names: the needed ones, and those of <c>public/</c>.</summary>
+    private static Dictionary<string, byte[]> Listed(Func<string, byte[]?> read, string folder, string[] needed)
     {
         Dictionary<string, byte[]> files = [];
-        byte[] list = read(Site.ListName) ?? throw new FormatException($"it has no {Site.ListName}");
+        byte[] list = read(folder + List) ?? throw new FormatException($"it has no {List}");
         foreach (string line in Encoding.UTF8.GetString(list).Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries))
         {
             Match match = Line().Match(line);
-            string name = match.Success
-                ? match.Groups["name"].Value
-                : throw new FormatException($"its {Site.ListName} names a file that is no part of an app's package");
+            string name = match.Groups["name"].Value;
+            if (!needed.Contains(name) && !name.StartsWith("public/", StringComparison.Ordinal))
+            {
+                throw new FormatException($"its {folder}{List} names a file that is no part of an app's package");
+            }
+
             files[name] =
-                read(name) is { } content && Convert.ToHexStringLower(SHA256.HashData(content)) == match.Groups["hash"].Value
+                read(folder + name) is { } content && Convert.ToHexStringLower(SHA256.HashData(content)) == match.Groups["hash"].Value
                     ? content
-                    : throw new FormatException($"its file {name} is missing or changed");
+                    : throw new FormatException($"its file {folder}{name} is missing or changed");
         }
 
-        return new[] { Site.TemplateName, Site.ManifestName }.FirstOrDefault(name => !files.ContainsKey(name)) is { } missing
-            ? throw new FormatException($"it has no {missing}")
+        return needed.FirstOrDefault(name => !files.ContainsKey(name)) is { } missing
+            ? throw new FormatException($"it has no {folder}{missing}")
             : files;
     }
 
@@ -95,6 +115,6 @@ internal static partial class AppPackage
     }
 
     /// <summary>No part of a name begins with a dot, so none leads out of the folder.</summary>
-    [GeneratedRegex(@"^(?<hash>[0-9a-f]{64})  (?<name>nginx\.conf\.template|public(?:/[A-Za-z0-9_-][A-Za-z0-9_.-]*)+)\z")]
+    [GeneratedRegex(@"^(?<hash>[0-9a-f]{64})  (?<name>[a-z][a-z.]*(?:/[A-Za-z0-9_-][A-Za-z0-9_.-]*)*)\z")]
     private static partial Regex Line();
 }

@@ -27,14 +27,6 @@ internal sealed record Deployment(
     /// <summary>The custodians' set, and then the service's.</summary>
     internal ImmutableArray<MadeSet> Sets => Service is null ? [Custodians] : [Custodians, Service];
 
-    /// <summary>Whether a server has pins or an authority of its own.</summary>
-    internal bool HasOwnTrust =>
-        Sets.SelectMany(set => set.Cards.Select(card => card.Node.Entry))
-            .Append(Description.Vault?.Entry.Json ?? [])
-            .Any(entry => entry.ContainsKey("spki_sha256"))
-        || Sets.Any(set => set.Authorities.Any())
-        || Description.Vault?.Authorities is not null;
-
     /// <summary>The log keys of all nodes.</summary>
     internal IEnumerable<(string Server, ImmutableArray<NoteKey> Keys)> NodeKeys =>
         Sets.SelectMany(set => set.Cards).Where(card => !card.LogKeys.IsEmpty).Select(card => (card.Node.NodeId, card.LogKeys));

@@ -73,6 +73,13 @@ internal sealed record OutputFolder(string Root, int Last)
         }
     }
 
+    /// <summary>Whether the version in use has a file with this content.</summary>
+    internal bool HasFormer(string name, byte[] content) =>
+        Former is { } version
+        && Path.Combine(version, name) is var file
+        && File.Exists(file)
+        && File.ReadAllBytes(file).SequenceEqual(content);
+
     /// <summary>A folder on the way that other users cannot enter; null if there is none.</summary>
     internal string? ClosedFolder()
     {

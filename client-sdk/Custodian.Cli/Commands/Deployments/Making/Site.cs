@@ -17,25 +17,24 @@ internal static class Site
     private const string Blank = "@ORIGINS@";
 
     /// <param name="files">Gets the files of the site.</param>
-    /// <param name="package">See <see cref="AppPackage"/>.</param>
-    /// <exception cref="CommandFailedException">A browser cannot use the address of a server.</exception>
+    /// <param name="servers">See <see cref="PublishedApp.Origins"/>.</param>
+    /// <param name="package">See <see cref="AppPackage.Site"/>.</param>
     internal static void AddTo(
         Dictionary<string, byte[]> files,
-        Deployment deployment,
-        AppDescription app,
+        JsonObject settings,
+        ImmutableArray<string> servers,
         Dictionary<string, byte[]> package
     )
     {
         JsonObject manifest = Section.Parse(ManifestName, Encoding.UTF8.GetString(package[ManifestName])).Json;
-        manifest["name"] = app.Settings["name"]!.DeepClone();
+        manifest["name"] = settings["name"]!.DeepClone();
         SortedDictionary<string, byte[]> served = new(package, StringComparer.Ordinal)
         {
             [ManifestName] = Encoding.UTF8.GetBytes(JsonText.Compact(manifest)),
-            ["public/settings.json"] = Encoding.UTF8.GetBytes(JsonText.Indented(Settings(deployment, app))),
+            ["public/settings.json"] = Encoding.UTF8.GetBytes(JsonText.Indented(settings)),
         };
         served.Remove(TemplateName);
-        string origins = string.Join(' ', Origins(deployment, app).Distinct());
-        string nginx = Encoding.UTF8.GetString(package[TemplateName]).Replace(Blank, origins, StringComparison.Ordinal);
+        string nginx = FillIn(package[TemplateName], servers);
         StringBuilder list = new();
         foreach ((string name, byte[] content) in served.Append(new("nginx.conf", Encoding.UTF8.GetBytes(nginx))))
         {
@@ -46,43 +45,7 @@ internal static class Site
         files[$"{Folder}/{ListName}"] = Encoding.UTF8.GetBytes(list.ToString());
     }
 
-    private static JsonObject Settings(Deployment deployment, AppDescription app)
-    {
-        JsonObject settings = app.Settings.DeepClone().AsObject();
-        settings["login"] = deployment.Description.Login.Json.DeepClone();
-        settings["custodians"] = deployment.Custodians.Json.DeepClone();
-        AddIfThere("service", deployment.Service?.Json.DeepClone());
-        AddIfThere("vault", deployment.VaultJson());
-        settings["log_keys"] = Deployment.KeysJson(deployment.NodeKeys.Concat(deployment.VaultKeys));
-        AddIfThere("trust", deployment.HasOwnTrust ? "browser" : null);
-        return settings;
-
-        void AddIfThere(string field, JsonNode? value)
-        {
-            if (value is not null)
-            {
-                settings[field] = value;
-            }
-        }
-    }
-
-    /// <summary>In the order of <c>headers.ts</c>.</summary>
-    private static IEnumerable<string> Origins(Deployment deployment, AppDescription app)
-    {
-        Description wanted = deployment.Description;
-        IEnumerable<(string Field, string Address)> addresses =
-        [
-            ("login.issuer", deployment.Login.Issuer),
-            .. app.LoginOrigins.Select(address => ("app.login_origins", address)),
-            .. deployment
-                .Sets.SelectMany(set => set.Set.Nodes)
-                .Select(node => ($"the address in the card of {node.Id}", node.Address.OriginalString)),
-            .. wanted.Vault is { } vault
-                ? [("the address in the vault's card", vault.Place.Address.OriginalString)]
-                : Array.Empty<(string, string)>(),
-        ];
-        return addresses.Select(named =>
-            WebOrigin.Of(named.Address) ?? throw wanted.Root.Wrong(named.Field, $"{WebOrigin.Form}, for the web app")
-        );
-    }
+    /// <summary>The text of a template, with the servers in its policy.</summary>
+    internal static string FillIn(byte[] template, ImmutableArray<string> servers) =>
+        Encoding.UTF8.GetString(template).Replace(Blank, string.Join(' ', servers), StringComparison.Ordinal);
 }

@@ -16,9 +16,9 @@ export function isForOtherTab(): boolean {
 const RETURN_TO = "return-to";
 const SIGNED_OUT = "signed-out";
 
-/** Where the app is served. */
-export function appAddress(): string {
-  return location.origin + location.pathname.replace(/index\.html$/, "");
+/** Where the app is served. The extension gives the same address to other people, and leads the browser from there to itself. */
+export function appAddress({ packaged }: Settings): string {
+  return packaged ? new URL(packaged.address).href : location.origin + location.pathname.replace(/index\.html$/, "");
 }
 
 export class Login {
@@ -26,10 +26,9 @@ export class Login {
   readonly isEndedByOther = new Store(false);
   readonly #tokens: OpenIdTokens;
   readonly #otherTabs = new BroadcastChannel("login");
-  readonly #address = appAddress();
 
   constructor(settings: Settings) {
-    this.#tokens = new OpenIdTokens(loginOf(settings), { redirectUri: this.#address });
+    this.#tokens = new OpenIdTokens(loginOf(settings), { redirectUri: appAddress(settings) });
     this.onChange(() => this.isEndedByOther.set(false));
   }
 
@@ -58,7 +57,7 @@ export class Login {
       await this.#tokens.finishLogIn(location.href);
       this.#otherTabs.postMessage(undefined);
     } finally {
-      history.replaceState(null, "", this.#address + (sessionStorage.getItem(RETURN_TO) ?? ""));
+      history.replaceState(null, "", location.pathname + (sessionStorage.getItem(RETURN_TO) ?? ""));
     }
   }
 

@@ -15,7 +15,7 @@ const WORKER = /\.worker-[\w-]+\.js$/;
 const PDF_PAGE = /\/pdf\.html$/;
 
 /** The hash is that of the script in public/pdf.html. */
-const PDF_POLICY = [
+export const PDF_POLICY = [
   "sandbox allow-scripts",
   "default-src 'none'",
   "script-src 'sha256-vb1k+QtuATR0I8dRlwruBn5fRs/9UBvPpb03h6ZJAe0=' blob: 'wasm-unsafe-eval'",
@@ -53,7 +53,8 @@ function originsOf(settings: Settings): string {
   return [...new Set(addresses.map((address) => new URL(address).origin))].join(" ");
 }
 
-function appPolicy(origins: string): string {
+/** @param origins As for {@link headersFor}. */
+export function appPolicy(origins: string): string {
   return [
     "default-src 'none'",
     "script-src 'self' 'wasm-unsafe-eval'",

@@ -13,14 +13,21 @@ const text = (isRight: (text: string) => boolean, expected: string): v.GenericSc
   v.custom((value) => typeof value === "string" && isRight(value), expected);
 const isHttps = (address: string): boolean => v.is(v.pipe(v.string(), v.url()), address) && new URL(address).protocol === "https:";
 
+const Address = text(isHttps, "an https address");
+
+/** Only the settings inside the extension have this. `custody` writes it. */
+const Packaged = v.strictObject({ address: Address, former_addresses: v.array(Address, "a list"), passkey_domain: v.string("a text") });
+
 const Settings = v.strictObject({
   name: text((name) => name.trim() !== "" && name.length <= 40, "a text of 1 to 40 characters"),
   accent: v.optional(
     text((colour) => /^#[0-9a-f]{6}$/i.test(colour), "a colour such as #2f5fd0"),
     "#2f5fd0",
   ),
-  help: v.optional(text(isHttps, "an https address")),
-  setup: v.optional(text(isHttps, "an https address")),
+  help: v.optional(Address),
+  setup: v.optional(Address),
+  extension: v.optional(v.strictObject({ chromium: v.optional(Address), firefox: v.optional(Address) })),
+  packaged: v.optional(Packaged),
   levels: v.optional(
     v.pipe(v.array(v.picklist(LEVELS, '"service", "custodians" or "own"'), "a list"), v.nonEmpty("a list with at least one level")),
     ["custodians"],
@@ -28,7 +35,7 @@ const Settings = v.strictObject({
   custodians: v.optional(File),
   service: v.optional(File),
   login: File,
-  login_origins: v.optional(v.array(text(isHttps, "an https address"), "a list"), []),
+  login_origins: v.optional(v.array(Address, "a list"), []),
   vault: v.optional(File),
   log_keys: v.optional(File),
   stretching: v.optional(v.strictObject({ memory_kib: whole(19456, 1048576), iterations: whole(1, 16), parallelism: whole(1, 16) })),
@@ -38,6 +45,7 @@ const Settings = v.strictObject({
 });
 
 export type Settings = v.InferOutput<typeof Settings>;
+export type Packaged = v.InferOutput<typeof Packaged>;
 
 /** @throws {FieldError} It names the first field that is wrong. */
 export function parseSettings(json: unknown): Settings {
@@ -68,6 +76,12 @@ function withLevelsChecked(settings: Settings): Settings {
  */
 export function setupAddressOf({ setup }: Settings, app: string): string {
   return new URL(setup ?? "/setup/custodians.json", app).href;
+}
+
+/** Where people get the extension: the browsers' usual names, each with an address. */
+export function extensionSources({ extension }: Settings): [browsers: string, address: string][] {
+  const sources = Object.entries({ "Chrome, Edge": extension?.chromium, Firefox: extension?.firefox });
+  return sources.flatMap(([browsers, address]) => (address ? [[browsers, address]] : []));
 }
 
 export function trustOf({ trust, trial }: Settings): TrustOptions {

@@ -5,6 +5,7 @@ import type { Inside, Outside } from "./en.js";
 export const outside: Outside = {
   // On every screen
   languageChoice: { language: "Sprache" },
+  brand: { extension: "Erweiterung" },
   gate: { signedInAs: "Angemeldet als", signOut: "Abmelden" },
   dialog: { cancel: "Abbrechen", unsaved: "Ihre Eingabe ist noch nicht gespeichert. Um sie zu verwerfen, drücken Sie „Abbrechen“." },
   secretField: { show: "Geheimnis zeigen", hide: "Geheimnis verbergen" },

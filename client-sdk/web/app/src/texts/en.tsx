@@ -10,6 +10,7 @@ import type { Level } from "../settings/levels.js";
 import { BUILT_IN } from "./built-in.js";
 import { type LevelTexts, type Pair, type Sentence, typed } from "./shapes.js";
 import type * as arrivals from "./arrivals/inside-en.js";
+import type * as extension from "./extension/inside-en.js";
 import type * as folders from "./folders/inside-en.js";
 import type * as importAll from "./import/inside-en.js";
 import type * as exportAll from "./export/inside-en.js";
@@ -25,6 +26,7 @@ export type Inside = typeof inside;
 export type Texts = Outside &
   Inside &
   typeof arrivals &
+  typeof extension &
   typeof folders &
   typeof importAll &
   typeof exportAll &
@@ -39,6 +41,7 @@ export type Texts = Outside &
 export const outside = {
   // On every screen
   languageChoice: BUILT_IN.languageChoice,
+  brand: BUILT_IN.brand,
   gate: BUILT_IN.gate,
   dialog: { cancel: "Cancel", unsaved: "What you typed is not saved yet. To drop it, press Cancel." },
   secretField: { show: "Show the secret", hide: "Hide the secret" },

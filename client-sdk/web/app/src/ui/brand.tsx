@@ -1,4 +1,4 @@
-import { Languages } from "lucide-react";
+import { Languages, Puzzle } from "lucide-react";
 import { type ReactNode, use } from "react";
 import { chooseLanguage, useLanguage, useBuiltInTexts } from "../page/language.js";
 import { SiteContext } from "../page/site.js";
@@ -6,6 +6,8 @@ import { type Language, LANGUAGES } from "../texts/languages.js";
 
 /** The mark is a ring in three parts around a key that none of them touches. */
 export function Brand(): ReactNode {
+  const t = useBuiltInTexts().brand;
+  const settings = use(SiteContext)?.settings;
   return (
     <div className="brand">
       <svg viewBox="0 0 32 32" aria-hidden>
@@ -15,7 +17,15 @@ export function Brand(): ReactNode {
           <circle cx="16" cy="16" r="3" fill="currentColor" stroke="none" />
         </g>
       </svg>
-      {use(SiteContext)?.settings.name}
+      <div>
+        {settings?.name}
+        {settings?.packaged && (
+          <div className="in-extension">
+            <Puzzle />
+            {t.extension}
+          </div>
+        )}
+      </div>
     </div>
   );
 }

@@ -15,7 +15,8 @@ const PROGRAM = join(ROOT, "client-sdk/samples/Bank/bin/Release/net10.0/Bank");
 
 export const STAFF_PASSWORD = "a password for the staff";
 
-export async function startBank() {
+/** @param settings They replace the usual variables. */
+export async function startBank(settings: object = {}) {
   const folder = await new User().home();
   await writeFile(join(folder, "root.key"), randomBytes(32));
 
@@ -35,6 +36,7 @@ export async function startBank() {
     Bank__TokenFile: `tokens/${realm.vault.vault_id}.jwt`,
     Bank__StaffPassword: STAFF_PASSWORD,
     Vault__AttemptTimeout: "00:02:00",
+    ...settings,
   };
   const bank = spawn(PROGRAM, ["--Urls", "http://127.0.0.1:0"], { cwd: folder, env, stdio: ["ignore", "pipe", "inherit"] });
   const ended = once(bank, "exit");

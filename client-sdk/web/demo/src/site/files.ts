@@ -27,7 +27,7 @@ const MANIFEST = "/manifest.json";
 const SETTINGS = "/settings.json";
 
 /** `custody deployment make` puts the origins of the servers in its place. */
-const BLANK = "@ORIGINS@";
+export const BLANK = "@ORIGINS@";
 
 const TYPES: Readonly<Record<string, string>> = {
   ".bcmap": "application/x-bcmap",

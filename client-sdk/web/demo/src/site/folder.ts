@@ -14,10 +14,14 @@ export function writeSite(files: readonly SiteFile[], folder: string, configurat
   if (existsSync(folder) && readdirSync(folder).length > 0) {
     throw new Error(`${folder} is not empty; give each version a new folder`);
   }
-  const contents: [string, Buffer | string][] = [
-    ...files.map(({ path, content }): [string, Buffer] => [`public${path}`, content]),
+  return writeListed(folder, [
+    ...files.map(({ path, content }) => [`public${path}`, content] as const),
     [configuration, nginxConfiguration(files)],
-  ];
+  ]);
+}
+
+/** Writes the files and their `SHA256SUMS`. Returns the SHA-256 of that list. */
+export function writeListed(folder: string, contents: readonly (readonly [name: string, content: Buffer | string])[]): string {
   // The list comes last, so a folder that has it is whole.
   const list = contents.map(([name, content]) => `${sha256(content)}  ${name}\n`).join("");
   for (const [name, content] of [...contents, ["SHA256SUMS", list] as const]) {

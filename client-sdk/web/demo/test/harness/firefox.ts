@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { type Browser, startSession } from "./webdriver.js";
 
@@ -15,8 +16,18 @@ const QUIET = {
   "network.trr.mode": 5,
 };
 
-/** @param folder It gets the new profile and the downloads. */
-export async function startFirefox(folder: string): Promise<Browser> {
+/** For sites with a certificate of the tests' authority, and for WebDriver's authenticator. */
+const WITH_PASSKEYS = {
+  "security.webauthn.allow_with_certificate_override": true,
+  "security.webauth.webauthn_enable_softtoken": true,
+  "security.webauth.webauthn_enable_usbtoken": false,
+};
+
+/**
+ * @param folder It gets the new profile, and the downloads in `Downloads`.
+ * @param sites The port of the sites under `.example`. The browser then takes any certificate.
+ */
+export async function startFirefox(folder: string, sites?: number): Promise<Browser> {
   const options = ["--host", "127.0.0.1", "--port", "0", "--websocket-port", "0", "--profile-root", folder];
   const driver = spawn("geckodriver", options, {
     env: { ...process.env, HOME: folder },
@@ -24,7 +35,18 @@ export async function startFirefox(folder: string): Promise<Browser> {
     detached: true,
   });
   const firstLine = once(createInterface(driver.stdout), "line");
-  const prefs = { ...QUIET, "intl.accept_languages": "en-GB", "browser.download.folderList": 2, "browser.download.dir": folder };
+  const prefs = {
+    ...QUIET,
+    ...WITH_PASSKEYS,
+    "intl.accept_languages": "en-GB",
+    "browser.download.folderList": 2,
+    "browser.download.dir": join(folder, "Downloads"),
+  };
   const listening = async () => /Listening on (\S+)/.exec((await firstLine)[0])![1]!;
-  return startSession(driver, listening, { "moz:firefoxOptions": { args: ["-headless"], prefs } });
+  return startSession(
+    driver,
+    listening,
+    { acceptInsecureCerts: sites !== undefined, "moz:firefoxOptions": { args: ["-headless"], prefs } },
+    sites,
+  );
 }

@@ -1,8 +1,8 @@
 /** Drives a browser by WebDriver, because Playwright needs builds of its own. It has the words of the app's `Tab`. */
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { type AddressInfo, createServer } from "node:net";
 import { setTimeout } from "node:timers/promises";
+import { openWall } from "./wall.js";
 
 const PATIENCE_MS = Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000;
 const ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
@@ -18,15 +18,19 @@ const TOO_EARLY = /^(unanswered|no such element|no such frame|stale element refe
  * @param driver It leads its own process group, which ends with the browser.
  * @param listening Gives the driver's host and port as soon as it listens.
  * @param options The capabilities that only this browser knows.
+ * @param sites See {@link openWall}.
  */
-export async function startSession(driver: ChildProcess, listening: () => Promise<string>, options: object): Promise<Browser> {
+export async function startSession(
+  driver: ChildProcess,
+  listening: () => Promise<string>,
+  options: object,
+  sites?: number,
+): Promise<Browser> {
   await once(driver, "spawn").catch((cause: unknown) => {
-    throw new Error(`${driver.spawnfile} is not on the PATH; tests/long.sh installs it`, { cause });
+    throw new Error(`${driver.spawnfile} is not on the PATH; tests/run.sh or tests/long.sh installs it`, { cause });
   });
   const ended = once(driver, "exit");
-  const wall = createServer((caller) => caller.destroy());
-  await once(wall.listen(0, "127.0.0.1").unref(), "listening");
-  const nowhere = `127.0.0.1:${(wall.address() as AddressInfo).port}`;
+  const wall = await openWall(sites);
   async function stopDriver(): Promise<void> {
     wall.close();
     if (driver.exitCode === null) {
@@ -36,7 +40,7 @@ export async function startSession(driver: ChildProcess, listening: () => Promis
   }
   try {
     const sessions = `http://${await listening()}/session`;
-    const proxy = { proxyType: "manual", httpProxy: nowhere, sslProxy: nowhere, noProxy: ["localhost", "127.0.0.1"] };
+    const proxy = { proxyType: "manual", httpProxy: wall.address, sslProxy: wall.address, noProxy: ["localhost", "127.0.0.1"] };
     const { sessionId } = await call("POST", sessions, { capabilities: { alwaysMatch: { proxy, ...options } } });
     return new Browser(`${sessions}/${sessionId}`, stopDriver);
   } catch (thrown) {
@@ -51,18 +55,28 @@ export class Browser {
     private readonly stopDriver: () => Promise<void>,
   ) {}
 
+  /** Any command of the driver, such as `refresh`. */
+  async command(path: string, body: object = {}, method = "POST"): Promise<any> {
+    return call(method, `${this.session}/${path}`, method === "POST" ? body : undefined);
+  }
+
   async visit(url: string): Promise<void> {
-    await call("POST", `${this.session}/url`, { url });
+    await this.command("url", { url });
+  }
+
+  /** Clicks the first element at an XPath. */
+  async click(path: string): Promise<void> {
+    await this.#with(path, (element) => callOrGoOn(`${element}/click`, {}));
   }
 
   /** The button or link with this text, or with a part that has it. If a dialog is open, it presses the one in there. */
   async press(name: string): Promise<void> {
-    const path = `//*[self::button or self::a][not(ancestor::*[@inert])][descendant-or-self::*[normalize-space()="${name}"]]`;
-    await this.#with(path, (element) => callOrGoOn(`${element}/click`, {}));
+    const path = `//*[self::button or self::a][not(ancestor::*[@inert or @hidden])][descendant-or-self::*[normalize-space()="${name}"]]`;
+    await this.click(path);
   }
 
   async fill(label: string, text: string): Promise<void> {
-    await this.#type(inputOf(label), text);
+    await this.type(inputOf(label), text);
   }
 
   /** Each browser wants other keys for a date. So this sets the value, as the browser's calendar does. */
@@ -75,7 +89,7 @@ export class Browser {
   }
 
   async chooseFile(file: string): Promise<void> {
-    await this.#type("//input[@type='file']", file);
+    await this.type("//input[@type='file']", file);
   }
 
   async sees(text: string): Promise<void> {
@@ -91,7 +105,8 @@ export class Browser {
     await call("DELETE", this.session).finally(this.stopDriver);
   }
 
-  async #type(path: string, text: string): Promise<void> {
+  /** Types into the field at an XPath. */
+  async type(path: string, text: string): Promise<void> {
     await this.#with(path, (element) => call("POST", `${element}/value`, { text }));
   }
 

@@ -56,9 +56,12 @@ export async function startVault(parent: string, name: string, settings: object,
   return start(program, join(parent, name), { vault_id: name, ...settings }, []);
 }
 
-/** The certified provider of the C# tests. It knows nothing of nodes, and takes any name and password. Its address is its issuer. */
-export async function startProvider(key: object): Promise<Pick<RunningServer, "address" | "stop">> {
-  const env = { ...process.env, CLIENTS: "{}", RESOURCE_INDICATORS: "off", SIGNING_KEY: JSON.stringify(key) };
+/**
+ * The certified provider of the C# tests. It knows nothing of nodes, and takes any name and password. Its address is its issuer.
+ * @param more Further variables, such as `ISSUER` for another issuer.
+ */
+export async function startProvider(key: object, more: object = {}): Promise<Pick<RunningServer, "address" | "stop">> {
+  const env = { ...process.env, CLIENTS: "{}", RESOURCE_INDICATORS: "off", SIGNING_KEY: JSON.stringify(key), ...more };
   const provider = spawn(process.execPath, [join(ROOT, "tests/oidc-provider/provider.mjs")], { env, stdio: ["ignore", "pipe", "ignore"] });
   const ended = once(provider, "exit");
   for await (const address of createInterface(provider.stdout)) {

@@ -1,5 +1,6 @@
 import type { PasskeyTouch } from "@custodian/client/passkey";
 import { findSlots } from "@custodian/client/vault";
+import { isUsable } from "../../bridge/passkey-domains.js";
 import type { Account } from "../account/account.js";
 import type { Entrance } from "./entrance.js";
 
@@ -13,7 +14,8 @@ export class PasskeyUnlocking {
   /** Tells the page if the person has passkeys. */
   async look(): Promise<void> {
     const { account } = this;
-    const { slots = [], older = [] } = account.vaultOptions ? await findSlots(account.vaultOptions) : {};
+    const found = account.vaultOptions && (await findSlots(account.vaultOptions));
+    const [slots = [], older = []] = [found?.slots, found?.older].map((all) => all?.filter((slot) => isUsable(slot, account.settings)));
     const inputs = [...older, ...slots].map(({ credential, salt }) => ({ credential, salt }));
     if (inputs.length > 0) {
       const hasKeyFile = !account.firstCustody || (await account.device.read()).level === "own";

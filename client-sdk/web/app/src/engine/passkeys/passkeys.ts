@@ -1,5 +1,6 @@
 import { openRoot, type PasskeyTouch } from "@custodian/client/passkey";
 import type { VaultSlot } from "@custodian/client/vault";
+import { isUsable } from "../../bridge/passkey-domains.js";
 import { ProblemError, problemOf } from "../../bridge/problem.js";
 import { isSameKey, withKeyIn } from "../account/key-file.js";
 import type { Session } from "../account/session.js";
@@ -11,6 +12,11 @@ export class Passkeys {
 
   async list(): Promise<Passkey[]> {
     return passkeysOf(await this.session.vault.slots.list());
+  }
+
+  /** Those that this app can ask for. */
+  async listUsable(): Promise<Passkey[]> {
+    return (await this.list()).filter((passkey) => isUsable(passkey, this.session.account.settings));
   }
 
   mayChange(): boolean {

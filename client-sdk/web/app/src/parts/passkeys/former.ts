@@ -1,7 +1,8 @@
-import { forgetPasskey } from "@custodian/client/passkey";
 import { useEffect } from "react";
 import { engine } from "../../page/engine.js";
+import { useSite } from "../../page/site.js";
 import { useOnce } from "../../page/work.js";
+import { discardPasskey } from "./touch.js";
 
 /**
  * For a walk that gives the vault a new key, and so ends all passkeys. It lists them when the walk's screen appears, and tells the browser
@@ -9,11 +10,12 @@ import { useOnce } from "../../page/work.js";
  * @returns Whether there were any.
  */
 export function useForgettingPasskeys(isDone: boolean): boolean {
+  const { settings } = useSite();
   const { data: former } = useOnce(() => engine().passkeys.list());
   useEffect(() => {
     if (isDone) {
-      former?.forEach(({ credential }) => void forgetPasskey(credential));
+      former?.forEach((passkey) => discardPasskey(passkey, settings));
     }
-  }, [isDone, former]);
+  }, [isDone, former, settings]);
   return Boolean(former?.length);
 }

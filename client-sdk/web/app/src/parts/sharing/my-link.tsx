@@ -3,6 +3,8 @@ import { Copy } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
+import { appAddress } from "../../page/login.js";
+import { useSite } from "../../page/site.js";
 import { type Query, useOnce, useQuery } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Field } from "../../ui/fields.js";
@@ -14,7 +16,8 @@ import { QrCode } from "./qr-code.js";
 
 /** The app's own address, so that a phone's camera can open it. No server sees the invitation in the fragment. */
 function useMyLink(): Query<string> {
-  return useQuery(async () => `${location.origin}${location.pathname}#/contacts/add/${await engine().contacts.invitation()}`);
+  const address = appAddress(useSite().settings);
+  return useQuery(async () => `${address}#/contacts/add/${await engine().contacts.invitation()}`);
 }
 
 export function MyLink(): ReactNode {

@@ -13,6 +13,9 @@ import { Instead } from "./instead.js";
 import { Pdf } from "./pdf/pdf.js";
 import "./preview.css";
 
+/** The extension for Firefox has no sandbox: see extension/manifests.ts. */
+const CAN_DRAW_PDFS = location.protocol !== "moz-extension:";
+
 interface PreviewProps {
   readonly name: string;
   readonly type: string;
@@ -34,7 +37,11 @@ export function Preview(props: PreviewProps): ReactNode {
       {display === "picture" ? (
         <Picture {...props} />
       ) : display === "pdf" ? (
-        <Document {...props} />
+        CAN_DRAW_PDFS ? (
+          <Document {...props} />
+        ) : (
+          <Instead>{t.noSandbox}</Instead>
+        )
       ) : display === "text" ? (
         <PlainText {...props} />
       ) : (

@@ -1,12 +1,13 @@
-import { touchPasskey } from "@custodian/client/passkey";
 import { Fingerprint } from "lucide-react";
 import { type ReactNode, useSyncExternalStore } from "react";
+import { isOfExtension } from "../../bridge/passkey-domains.js";
 import { problemOf } from "../../bridge/problem.js";
 import type { PasskeyOffer } from "../../bridge/topics.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
+import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
-import { handOver, otherOutput } from "../../parts/passkeys/touch.js";
+import { askPasskey, hasUsedHostsPasskey, otherOutput } from "../../parts/passkeys/touch.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
@@ -25,6 +26,7 @@ interface UnlockWithPasskeyProps {
 /** The other way is always there, because a deleted passkey looks like Cancel. */
 export function UnlockWithPasskey({ offer, onAsking, onOtherWay }: UnlockWithPasskeyProps): ReactNode {
   const t = useTexts().passkeyUnlock;
+  const { settings } = useSite();
   const { run, isRunning, problem } = useAction();
   const standing = useTopic("stage");
   const stage = standing.name;
@@ -33,11 +35,12 @@ export function UnlockWithPasskey({ offer, onAsking, onOtherWay }: UnlockWithPas
   const isKeyFile = (stage === "keyless" && !standing.loss) || (isUnknown && offer.hasKeyFile);
 
   async function unlock(): Promise<void> {
-    const touching = touchPasskey(offer.inputs);
+    const touching = askPasskey(offer.inputs, settings);
     onAsking();
     const touch = await touching;
     try {
-      await engine().withPasskey.unlock(handOver(touch));
+      await engine().withPasskey.unlock(touch);
+      hasUsedHostsPasskey.set(settings.packaged !== undefined && !isOfExtension(touch));
     } catch (thrown) {
       if (problemOf(thrown).kind !== "passkey.otherOutput") {
         throw thrown;

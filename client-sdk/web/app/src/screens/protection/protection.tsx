@@ -20,6 +20,7 @@ import { DeleteAll } from "./delete-all.js";
 import { DownloadKey } from "./download-key.js";
 import { EmailScreen, EmailSection } from "./email-alerts.js";
 import { ExportAll } from "./export-all.js";
+import { ExtensionSection } from "./extension.js";
 import { ImportAll } from "./import-all.js";
 import { AddPasskey } from "./passkeys/add.js";
 import { ForgotSecret, PractiseSecret } from "./passkeys/practice.js";
@@ -139,6 +140,7 @@ function Overview(): ReactNode {
       </Section>
       <PasskeySection />
       <StaySection />
+      <ExtensionSection />
       <EmailSection />
       <WhoHolds />
       <Section title={t.data}>

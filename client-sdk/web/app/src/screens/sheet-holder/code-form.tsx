@@ -3,7 +3,9 @@ import { type KeyboardEvent, type ReactNode, useState } from "react";
 import type { CodeFault } from "../../bridge/held-sheet.js";
 import { engine, lock, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
+import { appAddress } from "../../page/login.js";
 import { leaveSheet, linkedCode } from "../../page/sheet-route.js";
+import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Field, Form } from "../../ui/fields.js";
@@ -18,6 +20,7 @@ import { SignInFirst } from "./sign-in-first.js";
  */
 export function CodeForm({ linked, hasLocked }: { linked: string; hasLocked: boolean }): ReactNode {
   const t = useTexts().sheetCode;
+  const { host } = new URL(appAddress(useSite().settings));
   const stage = useTopic("stage");
   const [code, setCode] = useState(() => inGroups(linked));
   const [fault, setFault] = useState<CodeFault>();
@@ -58,7 +61,7 @@ export function CodeForm({ linked, hasLocked }: { linked: string; hasLocked: boo
         />
         {fault === "unknown" && (
           <Notice tone="warning" title={t.unknown}>
-            {t.unknownAdvice(location.host)}
+            {t.unknownAdvice(host)}
           </Notice>
         )}
         <ProblemNotice problem={crash ?? problem} onRetry={crash && lock} />

@@ -11,6 +11,7 @@ export const preview: typeof English.preview = {
   protectedPdf: "Dieses PDF hat ein eigenes Passwort. Laden Sie es herunter, um es zu öffnen.",
   noViewer:
     "Die Anzeige für PDFs ließ sich nicht laden. Prüfen Sie Ihre Verbindung und laden Sie die Seite neu, oder laden Sie die Datei herunter.",
+  noSandbox: "Die Erweiterung für Firefox kann PDFs nicht sicher anzeigen. Laden Sie die Datei herunter, um sie zu öffnen.",
   brokenPage: "Diese Seite lässt sich nicht zeigen. Laden Sie die Datei herunter, um sie zu sehen.",
   page: (number) => `Seite ${number}`,
   pages: (count) => (count === 1 ? "1 Seite" : `${count} Seiten`),

@@ -9,6 +9,7 @@ export const preview = {
   brokenPdf: "This PDF cannot be shown. It may be damaged. Download it, and try another program.",
   protectedPdf: "This PDF has a password of its own. Download it to open it.",
   noViewer: "The viewer for PDFs could not be loaded. Check your connection and reload the page, or download the file.",
+  noSandbox: "The extension for Firefox cannot show PDFs safely. Download the file to open it.",
   brokenPage: "This page cannot be shown. Download the file to see it.",
   page: (number: number) => `Page ${number}`,
   pages: (count: number): string => (count === 1 ? "1 page" : `${count} pages`),

@@ -1,6 +1,7 @@
-import { forgetPasskey, makePasskey, type PasskeyInput, touchPasskey } from "@custodian/client/passkey";
+import { makePasskey, type PasskeyInput } from "@custodian/client/passkey";
 import { Fingerprint, LifeBuoy, LockKeyholeOpen, ShieldAlert } from "lucide-react";
 import { type ReactNode, useState } from "react";
+import { marked } from "../../../bridge/passkey-domains.js";
 import { problemOf } from "../../../bridge/problem.js";
 import type { Passkey } from "../../../engine/passkeys/rules.js";
 import { engine, useTopic } from "../../../page/engine.js";
@@ -8,7 +9,7 @@ import { useFormats } from "../../../page/formats.js";
 import { useTexts } from "../../../page/language.js";
 import { useSite } from "../../../page/site.js";
 import { useAction, useOnce } from "../../../page/work.js";
-import { handOver } from "../../../parts/passkeys/touch.js";
+import { askPasskey, discardPasskey } from "../../../parts/passkeys/touch.js";
 import { leaveTask, Task } from "../../../parts/tasks/task.js";
 import { Button } from "../../../ui/button.js";
 import { Form } from "../../../ui/fields.js";
@@ -49,16 +50,17 @@ function Naming({ present }: { present: readonly Passkey[] }): ReactNode {
   async function add(): Promise<void> {
     // After a theft, the person must tell former passkeys from this one in their password manager.
     const userName = `${user?.name ?? settings.name}, ${name.trim()}, ${date(new Date())}`;
-    const input = made ?? (await makePasskey({ appName: settings.name, userName, exclude: present }));
+    const rpId = settings.packaged?.passkey_domain;
+    const input = made ?? marked(await makePasskey({ appName: settings.name, userName, exclude: present, rpId }), settings);
     try {
-      await engine().passkeys.add(handOver(await touchPasskey([input])), name.trim());
+      await engine().passkeys.add(await askPasskey([input], settings), name.trim());
     } catch (thrown) {
       // A browser may want a fresh press for the second prompt. The next try then makes no further passkey.
       const { kind, mayHaveChanged } = problemOf(thrown);
       const isKept = kind === "passkey.notGiven" || mayHaveChanged;
       setMade(isKept ? input : undefined);
       if (!isKept) {
-        void forgetPasskey(input.credential);
+        discardPasskey(input, settings);
       }
       throw thrown;
     }

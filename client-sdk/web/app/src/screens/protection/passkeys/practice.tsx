@@ -1,11 +1,11 @@
 /** People forget a secret that they never type. These screens ask for it, and replace a forgotten one. */
-import { touchPasskey } from "@custodian/client/passkey";
 import { type ReactNode, useState } from "react";
 import { engine } from "../../../page/engine.js";
 import { useTexts } from "../../../page/language.js";
+import { useSite } from "../../../page/site.js";
 import { useAction, useOnce } from "../../../page/work.js";
 import { KeyFileChoice } from "../../../parts/key-file/key-file-choice.js";
-import { handOver } from "../../../parts/passkeys/touch.js";
+import { askPasskey } from "../../../parts/passkeys/touch.js";
 import { AskSecret } from "../../../parts/secret/ask-secret.js";
 import { EarlierStarts } from "../../../parts/secret/earlier-starts.js";
 import { ForgottenSecret } from "../../../parts/secret/forgotten-secret.js";
@@ -34,7 +34,8 @@ export function PractiseSecret(): ReactNode {
 /** It takes a passkey at the end, or else the spare key at the start. */
 export function ForgotSecret(): ReactNode {
   const t = useTexts().practice;
-  const passkeys = useOnce(() => engine().passkeys.list());
+  const { settings } = useSite();
+  const passkeys = useOnce(() => engine().passkeys.listUsable());
   const action = useAction();
   const [file, setFile] = useState<File>();
 
@@ -43,7 +44,7 @@ export function ForgotSecret(): ReactNode {
     setFile(chosen);
   }
   async function replace(secret: string, number: number | undefined): Promise<void> {
-    await engine().practice.replaceSecret(file ?? handOver(await touchPasskey(passkeys.data ?? [])), secret, number);
+    await engine().practice.replaceSecret(file ?? (await askPasskey(passkeys.data ?? [], settings)), secret, number);
     toast(t.kept);
     leaveTask();
   }

@@ -1,11 +1,14 @@
-import { canUsePasskeys, forgetPasskey } from "@custodian/client/passkey";
+import { canUsePasskeys } from "@custodian/client/passkey";
 import { Fingerprint, LifeBuoy, Pencil, Plus, Trash2 } from "lucide-react";
 import { type ReactNode, useState } from "react";
+import { isOfExtension } from "../../../bridge/passkey-domains.js";
 import type { Passkey } from "../../../engine/passkeys/rules.js";
 import { engine, useTopic } from "../../../page/engine.js";
 import { useFormats } from "../../../page/formats.js";
 import { useTexts } from "../../../page/language.js";
+import { useSite } from "../../../page/site.js";
 import { useOnce, useQuery } from "../../../page/work.js";
+import { discardPasskey } from "../../../parts/passkeys/touch.js";
 import { Button, IconButton } from "../../../ui/button.js";
 import { Dialog, FormDialog } from "../../../ui/dialog.js";
 import { Loaded } from "../../../ui/problem-notice.js";
@@ -25,7 +28,6 @@ export function PasskeySection(): ReactNode {
 
 function List({ level }: { level: "custodians" | "own" }): ReactNode {
   const t = useTexts().passkeys;
-  const { date } = useFormats();
   const passkeys = useQuery(() => engine().passkeys.list());
   const [asked, setAsked] = useState<{ dialog: keyof typeof DIALOGS; passkey: Passkey }>();
   const Asked = asked && DIALOGS[asked.dialog];
@@ -37,7 +39,7 @@ function List({ level }: { level: "custodians" | "own" }): ReactNode {
         {(all) => (
           <Rows>
             {all.map((passkey) => (
-              <Row key={passkey.credential} icon={Fingerprint} title={<bdi>{passkey.name}</bdi>} detail={t.added(date(passkey.added))}>
+              <Row key={passkey.credential} icon={Fingerprint} title={<bdi>{passkey.name}</bdi>} detail={<Detail passkey={passkey} />}>
                 <div className="passkey-actions">
                   <IconButton icon={Pencil} label={t.renameOne(passkey.name)} onPress={() => setAsked({ dialog: "rename", passkey })} />
                   <IconButton icon={Trash2} label={t.removeOne(passkey.name)} onPress={() => setAsked({ dialog: "remove", passkey })} />
@@ -59,6 +61,18 @@ function List({ level }: { level: "custodians" | "own" }): ReactNode {
   );
 }
 
+function Detail({ passkey }: { passkey: Passkey }): ReactNode {
+  const { passkeys: t, extension } = useTexts();
+  const { packaged } = useSite().settings;
+  const where = isOfExtension(passkey) ? extension.passkeyOfExtension : packaged && extension.passkeyOfHost;
+  return (
+    <>
+      {t.added(useFormats().date(passkey.added))}
+      {where && <div>{where}</div>}
+    </>
+  );
+}
+
 interface PasskeyDialogProps {
   readonly passkey: Passkey;
   readonly onClose: () => void;
@@ -77,12 +91,13 @@ function RenameDialog({ passkey, onClose }: PasskeyDialogProps): ReactNode {
 
 function RemoveDialog({ passkey, onClose }: PasskeyDialogProps): ReactNode {
   const t = useTexts().passkeys;
+  const { settings } = useSite();
   const { data: mayRemove, retry } = useOnce(() => engine().passkeys.mayChange());
   const title = t.removeTitle(<bdi>{passkey.name}</bdi>);
 
   async function remove(): Promise<void> {
     await engine().passkeys.remove(passkey.credential);
-    void forgetPasskey(passkey.credential);
+    discardPasskey(passkey, settings);
     toast(t.removed);
   }
   if (!mayRemove) {

@@ -7,6 +7,7 @@ import { engine, useTopic } from "../../../page/engine.js";
 import { useLanguage, useTexts } from "../../../page/language.js";
 import { appAddress } from "../../../page/login.js";
 import { useRoute } from "../../../page/route.js";
+import { useSite } from "../../../page/site.js";
 import { useAction } from "../../../page/work.js";
 import { forgetPage, noteEnded, noteMaking, unfinishedPage } from "../../../parts/sheets/unfinished.js";
 import { Confirm } from "../../../parts/tasks/confirm.js";
@@ -35,6 +36,7 @@ export function MakeSheet(): ReactNode {
 function Steps({ former }: { former: (Choice & { number: number }) | undefined }): ReactNode {
   const t = useTexts().newSheet;
   const language = useLanguage();
+  const { settings } = useSite();
   const { run, isRunning, problem } = useAction();
   const [phase, setPhase] = useState<Phase>(former ? { name: "confirming", choice: former } : { name: "choosing" });
   // An open tab alone must not be enough to get the key. At the service's level, the login gives it anyway.
@@ -56,7 +58,7 @@ function Steps({ former }: { former: (Choice & { number: number }) | undefined }
     setIsConfirmed(true);
     setPhase({ name: "choosing" });
     run(async () => {
-      const draft = await engine().sheetMaking.begin({ kind, waitMs, label, language, address: appAddress() });
+      const draft = await engine().sheetMaking.begin({ kind, waitMs, label, language, address: appAddress(settings) });
       if ("obstacle" in draft) {
         setPhase({ name: "choosing", obstacle: draft });
       } else if (draft.notTelling.length > 0) {

@@ -4,17 +4,18 @@ import { useFormats } from "../../../page/formats.js";
 import { useTexts } from "../../../page/language.js";
 import { useSite } from "../../../page/site.js";
 import { QrCode } from "../../../parts/sharing/qr-code.js";
-import { setupAddressOf } from "../../../settings/settings.js";
+import { extensionSources, setupAddressOf } from "../../../settings/settings.js";
 import { Region } from "../../../ui/region.js";
 import "./page.css";
 import { useWaitName } from "./wait.js";
 
 /** The page to print. Its reader may never have heard of this app. While it is on the screen, the browser prints nothing else. */
 export function SheetPage({ draft }: { draft: Draft }): ReactNode {
-  const t = useTexts().sheetPage;
+  const { sheetPage: t, extension } = useTexts();
   const { settings, user } = useSite();
   const { date } = useFormats();
   const waitName = useWaitName();
+  const sources = extensionSources(settings);
   const { number, created, address, code, link, kind, waitMs, label, set, threshold, custodians } = draft;
   return (
     <article className="sheet-page">
@@ -44,6 +45,17 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
       </div>
       <div>
         <h3>{t.how}</h3>
+        {sources.length > 0 && (
+          <p>
+            {extension.onSheet}
+            {sources.map(([browsers, source]) => (
+              <Fragment key={browsers}>
+                {` ${browsers}: `}
+                <span className="code">{source}</span>
+              </Fragment>
+            ))}
+          </p>
+        )}
         <ol>
           {t.steps(waitName(waitMs)).map((step) => (
             <li key={step}>{step}</li>

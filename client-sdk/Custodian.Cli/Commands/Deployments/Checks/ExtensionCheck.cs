@@ -1,0 +1,99 @@
+using System.Buffers.Binary;
+using System.IO.Compression;
+using Custodian.Cli.Commands.Deployments.Making;
+
+namespace Custodian.Cli.Commands.Deployments.Checks;
+
+/// <summary>Compares a package with the extension that it should be. A store signs and compresses it again, so only its files count.</summary>
+/// <param name="Browser">That of the extension which the package is closest to.</param>
+/// <param name="Differences">Empty if the package is that extension.</param>
+internal sealed record ExtensionCheck(string Browser, ImmutableArray<string> Differences)
+{
+    private const int MostBytes = 128 * 1024 * 1024;
+
+    /// <summary>The files with the stores' signatures. No page loads them.</summary>
+    private static readonly string[] s_signatures =
+    [
+        "_metadata/verified_contents.json",
+        "META-INF/cose.manifest",
+        "META-INF/cose.sig",
+        "META-INF/manifest.mf",
+        "META-INF/mozilla.rsa",
+        "META-INF/mozilla.sf",
+    ];
+
+    /// <param name="path">A .zip, .crx or .xpi.</param>
+    /// <exception cref="CommandFailedException">It cannot be read.</exception>
+    internal static ExtensionCheck Of(string path, ImmutableArray<Extension> expected)
+    {
+        try
+        {
+            byte[] package =
+                new FileInfo(path).Length <= MostBytes
+                    ? File.ReadAllBytes(path)
+                    : throw new InvalidDataException($"it is larger than {MostBytes / 1024 / 1024} MiB");
+            int start = StartOfZip(package);
+            using ZipArchive archive = new(new MemoryStream(package, start, package.Length - start));
+            return expected
+                .Select(one => new ExtensionCheck(one.Browser, [.. Compare(archive, one)]))
+                .MinBy(one => one.Differences.Length)!;
+        }
+        catch (Exception error)
+            when (error is IOException or UnauthorizedAccessException or ArgumentException or InvalidDataException or NotSupportedException)
+        {
+            throw CommandFailedException.Usage($"cannot read {path}: {Wording.OfFile(error)}", "name a .zip, .crx or .xpi file");
+        }
+    }
+
+    /// <summary>A .crx has its signatures before the archive: "Cr24", the format's version, their length, and they themselves.</summary>
+    private static int StartOfZip(ReadOnlySpan<byte> package) =>
+        package.Length >= 12 && package.StartsWith("Cr24"u8)
+            ? (int)Math.Min(12L + BinaryPrimitives.ReadUInt32LittleEndian(package[8..]), package.Length)
+            : 0;
+
+    private static IEnumerable<string> Compare(ZipArchive archive, Extension expected)
+    {
+        var entries = archive.Entries.Where(entry => !entry.FullName.EndsWith('/') || entry.Length > 0).ToLookup(entry => entry.FullName);
+        foreach (string name in expected.Files.Keys.Union(entries.Select(same => same.Key)).Except(s_signatures))
+        {
+            if (FaultOf([.. entries[name]], expected.Files.GetValueOrDefault(name)) is { } fault)
+            {
+                yield return $"{Wording.Line(name)} {fault}";
+            }
+        }
+    }
+
+    private static string? FaultOf(ZipArchiveEntry[] found, byte[]? expected) =>
+        (found, expected) switch
+        {
+            (_, null) => "does not belong to the extension",
+            ([], _) => "is missing",
+            ([var one], _) => IsSame(one, expected) ? null : "has other content",
+            _ => "is there twice, and a browser may take either",
+        };
+
+    private static bool IsSame(ZipArchiveEntry entry, byte[] expected)
+    {
+        // A store's manifest is a little longer. A small archive must not fill the memory.
+        byte[] content = new byte[expected.Length + 4096];
+        using Stream stream = entry.Open();
+        ReadOnlySpan<byte> found = content.AsSpan(0, stream.ReadAtLeast(content, content.Length, throwOnEndOfStream: false));
+        return found.SequenceEqual(expected)
+            || (entry.FullName == Extension.ManifestName && found.Length < content.Length && IsStoresManifest(found, expected));
+    }
+
+    /// <summary>A store writes the manifest in its own way, and adds where updates come from. These need the package's signing key.</summary>
+    private static bool IsStoresManifest(ReadOnlySpan<byte> found, byte[] expected)
+    {
+        try
+        {
+            JsonObject manifest = Section.Parse(Extension.ManifestName, Encoding.UTF8.GetString(found)).Json;
+            manifest.Remove("update_url");
+            return JsonNode.DeepEquals(manifest, JsonNode.Parse(expected));
+        }
+        catch (CommandFailedException)
+        {
+            return false;
+        }
+    }
+}

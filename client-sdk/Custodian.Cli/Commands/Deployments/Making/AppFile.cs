@@ -1,0 +1,46 @@
+namespace Custodian.Cli.Commands.Deployments.Making;
+
+/// <summary>The published <c>app.json</c>: all that the app's settings and its extension need beside the other published files.</summary>
+/// <param name="Settings">See <see cref="AppDescription.Settings"/>.</param>
+/// <param name="ExtensionId">The app's first host name. The extension's passkeys and its id in Firefox have it, so it never changes.</param>
+/// <param name="ExtensionVersion">A browser takes an update only if this has grown.</param>
+internal sealed record AppFile(AppAddresses Addresses, JsonObject Settings, string ExtensionId, int ExtensionVersion)
+{
+    internal const string Name = "app.json";
+
+    /// <summary>Chromium takes no higher number.</summary>
+    private const int HighestVersion = 65_535;
+
+    /// <summary>The app's origin.</summary>
+    internal string Origin => Addresses.Present!;
+
+    /// <param name="former">The file that is published now. Its version stays until the caller finds a change.</param>
+    internal static AppFile Of(AppDescription app, AppFile? former) =>
+        new(AppAddresses.Of(app), app.Settings, former?.ExtensionId ?? new Uri(app.Origin).IdnHost, former?.ExtensionVersion ?? 1);
+
+    /// <exception cref="CommandFailedException">A field is wrong; names it.</exception>
+    internal static AppFile Parse(Section file)
+    {
+        file.Only(["address", FormerAddress.Field, "extension_id", "extension_version", .. AppDescription.SettingNames]);
+        const string host = "a host name in small letters";
+        return new AppFile(
+            new AppAddresses(
+                file.RequiredText("address", "an https address without a path", text => WebOrigin.Of(text) == text),
+                file.Texts(FormerAddress.Field, WebOrigin.Form, text => WebOrigin.Of(text) is not null)
+            ),
+            AppDescription.ReadSettings(file),
+            file.RequiredText("extension_id", host, text => !text.Contains(':') && WebOrigin.Of($"https://{text}") == $"https://{text}"),
+            file.Number("extension_version", 1, HighestVersion) ?? throw file.Wrong("extension_version", "there")
+        );
+    }
+
+    internal JsonObject ToJson()
+    {
+        JsonObject json = Settings.DeepClone().AsObject();
+        json.Insert(0, "address", Origin);
+        json.Insert(1, FormerAddress.Field, Addresses.FormerJson());
+        json["extension_id"] = ExtensionId;
+        json["extension_version"] = ExtensionVersion;
+        return json;
+    }
+}

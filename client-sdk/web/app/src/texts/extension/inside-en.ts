@@ -1,0 +1,16 @@
+export const extension = {
+  title: "Browser extension",
+  why: "With the extension, this app runs from your own computer. Somebody who breaks into this website then cannot take your key.",
+  notOnPhones: "Install it on each computer that you use. There is none for phones.",
+  get: (browsers: string) => `Get it for ${browsers}`,
+  inside: "You are using the extension. This app runs from your own computer, and takes no code from the website.",
+  button: "To be sure of that, open the app with the extension's button in your browser's toolbar.",
+  earlier: "If you have used the website before, it has seen your key.",
+  newKey: "Get a new key",
+  newPasskey: "Add a passkey for the extension",
+  newPasskeyWhy: "You made this passkey at the website, so the website can ask for it too. Add a new one here. Then remove the former one.",
+  addPasskey: "Add it now",
+  passkeyOfExtension: "Works only in the extension",
+  passkeyOfHost: "Made at the website, which can ask for it too",
+  onSheet: "On a computer, first install the app's browser extension. Then nobody who breaks into the website can read the code.",
+};
