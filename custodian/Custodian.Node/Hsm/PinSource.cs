@@ -28,8 +28,9 @@ internal static class PinSource
     /// <summary>If /etc/custodian/pin is missing, the service gets a credential of only a line end. That counts as none.</summary>
     private static string? CredentialFile =>
         Environment.GetEnvironmentVariable("CREDENTIALS_DIRECTORY") is { Length: > 0 } folder
-        && new FileInfo(Path.Combine(folder, Credential)) is { Exists: true, Length: > 1 }
-            ? Path.Combine(folder, Credential)
+        && new FileInfo(Path.Combine(folder, Credential)) is { Exists: true, Length: > 0 } file
+        && !(file.Length == 1 && File.ReadAllBytes(file.FullName) is [(byte)'\n'])
+            ? file.FullName
             : null;
 
     /// <summary>The PIN in pinned memory; the caller disposes it.</summary>

@@ -87,6 +87,12 @@ public sealed partial class PinSourceTests : IDisposable
         {
             using HsmPin pin = PinSource.Read(pinFile: null);
             Assert.Equal(13, LengthOf(pin));
+
+            // The unit gives a lone line end to a node that has no PIN.
+            Write("custodian-pin", "\n", Owner);
+            Assert.False(PinSource.IsInEnvironment);
+            Write("custodian-pin", "7", Owner);
+            Assert.True(PinSource.IsInEnvironment);
         }
         finally
         {
