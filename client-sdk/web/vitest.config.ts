@@ -14,7 +14,7 @@ const SLOWER_SERVED = [
   "sdk/test/{account,export,new-key,sheets}/!(story).served.test.ts",
   "sdk/test/custody/{changes,lying-nodes,service}.served.test.ts",
   "sdk/test/vault/{hostile-sharing,hostile-vault,introductions,keys,large-change,put-batch,receipts}.served.test.ts",
-  "demo/test/extension/chromium.served.test.ts",
+  "demo/test/extension/*.served.test.ts",
   "demo/test/notices.served.test.ts",
   "demo/test/years/four-years.served.test.ts",
 ];

@@ -108,9 +108,9 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
     )
     {
         JsonObject uncovered = published.App.ToJson();
-        if (published.Service?.Parse().Set.Nodes is { } nodes)
+        foreach ((string field, JsonNode? value) in published.Settings().Where(setting => setting.Key is "login" or "service"))
         {
-            uncovered["service"] = new JsonArray([.. nodes.Select(node => (JsonNode)node.Address.OriginalString)]);
+            uncovered[field] = value?.DeepClone();
         }
 
         JsonObject hashes = new(
@@ -118,8 +118,8 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
         );
         List<string> lines =
         [
-            $"the custodians, the login and the vault have the fingerprint {fingerprint}; compare it with yours",
-            "it does not cover these settings, so read them:",
+            $"the published files have the fingerprint {fingerprint}; compare it with yours",
+            "it does not cover these settings, nor all fields of the login, so read them:",
             .. uncovered.Select(field => $"  {field.Key}: {Wording.Line(JsonText.Compact(field.Value))}"),
             .. hashes.Select(one => $"{one.Value}  {one.Key}"),
         ];

@@ -52,7 +52,7 @@ internal sealed class DeploymentMakeCommand
         if (description.App is not null)
         {
             var package = AppPackage.Read(parsed.GetValue(_app) ?? AppPackage.Installed);
-            app = await MadeApp.AddToAsync(files, description, package, former?.App, output);
+            app = await MadeApp.AddToAsync(files, description, package, output);
         }
 
         output.Write(files);

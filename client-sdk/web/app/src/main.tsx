@@ -23,7 +23,8 @@ takeSheetLinks();
 const root = createRoot(document.getElementById("app") ?? document.body);
 
 // Nothing is drawn before the catalogue is there, not even a failure. So no screen changes its language under the person's eyes.
-void Promise.allSettled([startLanguage(stop), start()]).then(([language, screen]) => {
+const catalogue = startLanguage(stop);
+void Promise.allSettled([catalogue, start()]).then(([language, screen]) => {
   if (language.status === "rejected") {
     stop(language.reason);
   } else if (screen.status === "rejected") {
@@ -48,9 +49,8 @@ async function start(): Promise<ReactNode> {
   carryOverReloads(unsavedNow);
   await inheritTabRecord();
   const settings = await loadSettings();
-  // Any site can frame an extension's page, and could then lead the person's clicks.
-  if (settings.packaged && top !== self) {
-    throw new Error("the app does not run inside another page");
+  if (settings.packaged) {
+    await prepareExtension();
   }
   const { light, dark } = accentsOf(settings.accent);
   document.documentElement.style.setProperty("--accent-on-light", light);
@@ -75,6 +75,15 @@ async function start(): Promise<ReactNode> {
       </Safety>
     </SiteContext>
   );
+}
+
+async function prepareExtension(): Promise<void> {
+  // Any site can frame an extension's page, and could then lead the person's clicks.
+  if (top !== self) {
+    throw new Error("the app does not run inside another page");
+  }
+  const [{ untilSitesAreAllowed }] = await Promise.all([import("./screens/allow-sites.js"), catalogue]);
+  await untilSitesAreAllowed((screen) => root.render(screen));
 }
 
 async function loadSettings(): Promise<Settings> {

@@ -14,7 +14,7 @@ const ORDERS: Record<string, string> = {
   "parts/": "things sharing secret key-file levels logins passkeys email sheets safety tasks",
   "screens/":
     "rescue entrance key-only things shared contacts request activity new-key protection sheet-holder frame " +
-    "not-saved.tsx unfit-browser.tsx broken.tsx later.ts app.tsx",
+    "allow-sites.tsx not-saved.tsx unfit-browser.tsx broken.tsx later.ts app.tsx",
 };
 
 /** These put the screens together. */

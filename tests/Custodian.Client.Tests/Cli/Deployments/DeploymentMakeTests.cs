@@ -279,7 +279,7 @@ public sealed class DeploymentMakeTests : IDisposable
                 Dictionary<string, byte[]> made = deployment.Files();
                 if (wanted.App is { } app)
                 {
-                    await MadeApp.AddToAsync(made, wanted, package, former: null, new OutputFolder(_desk.Folder["out"], 0));
+                    await MadeApp.AddToAsync(made, wanted, package, new OutputFolder(_desk.Folder["out"], 0));
                     Assert.Matches(@"^connect-src( https://[a-z0-9.:-]+)+;\z", Encoding.UTF8.GetString(made["site/nginx.conf"]));
                     Assert.Matches(@"\n    server_name [a-z0-9.-]+;\n", ServerBlock.Of(app, "/srv/1"));
                 }

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.IO.Compression;
 using System.Net;
@@ -40,9 +41,9 @@ public sealed class ExtensionTests : IDisposable
         settings.Remove("packaged");
         Assert.True(JsonNode.DeepEquals(_desk.MadeJson("site/public/settings.json"), settings));
         Assert.Equal(
-            "*://app.acme.example/* *://old.example/* https://login.acme.example/* https://node-1.example/* https://node-2.example/* "
-                + "https://node-3.example/* https://vault.example/* https://app.acme.example.invalid/*",
-            string.Join(' ', Manifest("firefox")["host_permissions"]!.AsArray().GetValues<string>())
+            "*://old.example/* https://login.acme.example/* https://node-1.example/* https://node-2.example/* "
+                + "https://node-3.example/* https://vault.example/*",
+            Hosts("optional_host_permissions")
         );
         Assert.Equal(_desk.Made("site/nginx.conf").TrimEnd(';'), (string?)Manifest("chromium")["policy"]);
     }
@@ -72,7 +73,7 @@ public sealed class ExtensionTests : IDisposable
     }
 
     [Fact]
-    public async Task Make_AppMovesAndTheFolderIsLost_KeepsTheIdAndThePasskeysDomainAndGoesOnCounting()
+    public async Task Make_AppMovesAndTheFolderIsLost_KeepsItsIdAndTheNeededHostsAndGoesOnCounting()
     {
         await _desk.MustMakeAsync(output: "lost");
         _desk.Set("app.address", "'https://vault.acme.example'");
@@ -81,8 +82,22 @@ public sealed class ExtensionTests : IDisposable
         await _desk.MustMakeAsync();
 
         Assert.Equal("custodian@app.acme.example", (string?)Manifest("firefox")["browser_specific_settings"]!["gecko"]!["id"]);
+        Assert.Equal("*://app.acme.example/* https://app.acme.example.invalid/*", Hosts("host_permissions"));
         Assert.Equal("2", (string?)Manifest("firefox")["version"]);
         Assert.Contains("\"app.acme.example.invalid\"", Unpack("chromium")["settings.json"], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Make_AfterAVersionWithoutAnApp_GoesOnCounting()
+    {
+        await _desk.MustMakeAsync();
+        _desk.Set("app", null);
+        await _desk.MustMakeAsync();
+        _desk.Folder.Write("deployment.json", OperatorsDesk.Good);
+
+        await _desk.MustMakeAsync();
+
+        Assert.Equal("2", (string?)Manifest("firefox")["version"]);
     }
 
     [Fact]
@@ -103,7 +118,7 @@ public sealed class ExtensionTests : IDisposable
             (int status, string said) = await RunAsync(source, "--out", _desk.Folder[$"built-{i}"]);
 
             Assert.True(status == ExitCode.Done, said);
-            Assert.Matches($"(?s){fingerprint}.*address: .https://app.acme.example.*service: ..https://node-4.example:8443", said);
+            Assert.Matches($"(?s){fingerprint}.*address: .https://app.acme.example.*service: .*https://node-4.example:8443", said);
             Assert.All(Extension.Browsers, browser =>
                 Assert.Equal(File.ReadAllBytes(Archive(browser)), File.ReadAllBytes(_desk.Folder[$"built-{i}/{browser}.zip"]))
             );
@@ -174,6 +189,42 @@ public sealed class ExtensionTests : IDisposable
         Assert.Contains($"WRONG: {why}", said, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("a second name", "unknown extra field")]
+    [InlineData("another name in the header", "differs from the directory")]
+    [InlineData("another archive in front", "its directory is not at its end")]
+    [InlineData("a second directory in a signature", "it has a second directory")]
+    [InlineData("a comment", "does not end as a ZIP archive does")]
+    public async Task Compare_ArchiveThatABrowserMayReadInAnotherWay_IsRefused(string trick, string why)
+    {
+        await _desk.MustMakeAsync();
+        byte[] good = await File.ReadAllBytesAsync(Archive("chromium"));
+        int entry = good.IndexOf("PK\u0001\u0002"u8);
+        int afterName = entry + 46 + "background.js".Length;
+        byte[] bent = trick switch
+        {
+            "a second name" => [.. good[..afterName], 0x75, 0x70, 0, 0, .. good[afterName..]],
+            "another name in the header" => [.. good[..30], (byte)'c', .. good[31..]],
+            "another archive in front" => [.. good, .. good],
+            "a second directory in a signature" => Pack(
+                new Dictionary<string, string>(Unpack("chromium")) { ["META-INF/cose.sig"] = "PK\u0006\u0007" },
+                CompressionLevel.NoCompression
+            ),
+            _ => [.. good[..^2], 1, 0, (byte)'c'],
+        };
+        if (trick == "a second name")
+        {
+            // The lengths of the entry's extra fields, and of the directory.
+            bent[entry + 30] += 4;
+            BinaryPrimitives.WriteInt32LittleEndian(bent.AsSpan(^10), bent.Length - 22 - entry);
+        }
+
+        (int status, string said) = await CompareAsync(bent);
+
+        Assert.Equal(ExitCode.Usage, status);
+        Assert.Contains(why, said, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Compare_MutatedPackage_IsRefusedOrDiffersUnlessItsFilesAreTheSame()
     {
@@ -190,7 +241,7 @@ public sealed class ExtensionTests : IDisposable
             try
             {
                 bool isSame = ExtensionCheck.Of(_desk.Folder["mutant.zip"], expected).Differences.IsEmpty;
-                Assert.True(!isSame || Unpack(new MemoryStream(mutant))["settings.json"] == files["settings.json"]);
+                Assert.True(!isSame || Unpack(new MemoryStream(mutant)).SequenceEqual(files));
                 outcomes.Add(isSame ? "same" : "differs");
             }
             catch (CommandFailedException)
@@ -202,14 +253,14 @@ public sealed class ExtensionTests : IDisposable
         Assert.Superset(new HashSet<string> { "differs", "refused" }, outcomes);
     }
 
-    private static byte[] Pack(IEnumerable<KeyValuePair<string, string>> files)
+    private static byte[] Pack(IEnumerable<KeyValuePair<string, string>> files, CompressionLevel level = CompressionLevel.Optimal)
     {
         using MemoryStream bytes = new();
         using (ZipArchive archive = new(bytes, ZipArchiveMode.Create))
         {
             foreach ((string name, string text) in files)
             {
-                using Stream entry = archive.CreateEntry(name).Open();
+                using Stream entry = archive.CreateEntry(name, level).Open();
                 entry.Write(Encoding.UTF8.GetBytes(text));
             }
         }
@@ -235,6 +286,8 @@ public sealed class ExtensionTests : IDisposable
     private Dictionary<string, string> Unpack(string browser) => Unpack(File.OpenRead(Archive(browser)));
 
     private JsonNode Manifest(string browser) => JsonNode.Parse(Unpack(browser)["manifest.json"])!;
+
+    private string Hosts(string field) => string.Join(' ', Manifest("firefox")[field]!.AsArray().GetValues<string>());
 
     private async Task<(int, string)> CompareAsync(byte[] package)
     {

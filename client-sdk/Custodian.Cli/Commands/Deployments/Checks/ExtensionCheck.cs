@@ -1,5 +1,3 @@
-using System.Buffers.Binary;
-using System.IO.Compression;
 using Custodian.Cli.Commands.Deployments.Making;
 
 namespace Custodian.Cli.Commands.Deployments.Checks;
@@ -32,28 +30,21 @@ internal sealed record ExtensionCheck(string Browser, ImmutableArray<string> Dif
                 new FileInfo(path).Length <= MostBytes
                     ? File.ReadAllBytes(path)
                     : throw new InvalidDataException($"it is larger than {MostBytes / 1024 / 1024} MiB");
-            int start = StartOfZip(package);
-            using ZipArchive archive = new(new MemoryStream(package, start, package.Length - start));
+            List<ZippedFile> archive = ZippedFile.ReadAll(package);
             return expected
                 .Select(one => new ExtensionCheck(one.Browser, [.. Compare(archive, one)]))
                 .MinBy(one => one.Differences.Length)!;
         }
-        catch (Exception error)
-            when (error is IOException or UnauthorizedAccessException or ArgumentException or InvalidDataException or NotSupportedException)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException or InvalidDataException)
         {
-            throw CommandFailedException.Usage($"cannot read {path}: {Wording.OfFile(error)}", "name a .zip, .crx or .xpi file");
+            string why = error is ArgumentOutOfRangeException ? "it is damaged" : Wording.OfFile(error);
+            throw CommandFailedException.Usage($"cannot read {path}: {why}", "name a .zip, .crx or .xpi file, as a store gives it");
         }
     }
 
-    /// <summary>A .crx has its signatures before the archive: "Cr24", the format's version, their length, and they themselves.</summary>
-    private static int StartOfZip(ReadOnlySpan<byte> package) =>
-        package.Length >= 12 && package.StartsWith("Cr24"u8)
-            ? (int)Math.Min(12L + BinaryPrimitives.ReadUInt32LittleEndian(package[8..]), package.Length)
-            : 0;
-
-    private static IEnumerable<string> Compare(ZipArchive archive, Extension expected)
+    private static IEnumerable<string> Compare(List<ZippedFile> archive, Extension expected)
     {
-        var entries = archive.Entries.Where(entry => !entry.FullName.EndsWith('/') || entry.Length > 0).ToLookup(entry => entry.FullName);
+        var entries = archive.Where(entry => !entry.Name.EndsWith('/') || entry.Size > 0).ToLookup(entry => entry.Name);
         foreach (string name in expected.Files.Keys.Union(entries.Select(same => same.Key)).Except(s_signatures))
         {
             if (FaultOf([.. entries[name]], expected.Files.GetValueOrDefault(name)) is { } fault)
@@ -63,7 +54,7 @@ internal sealed record ExtensionCheck(string Browser, ImmutableArray<string> Dif
         }
     }
 
-    private static string? FaultOf(ZipArchiveEntry[] found, byte[]? expected) =>
+    private static string? FaultOf(ZippedFile[] found, byte[]? expected) =>
         (found, expected) switch
         {
             (_, null) => "does not belong to the extension",
@@ -72,15 +63,10 @@ internal sealed record ExtensionCheck(string Browser, ImmutableArray<string> Dif
             _ => "is there twice, and a browser may take either",
         };
 
-    private static bool IsSame(ZipArchiveEntry entry, byte[] expected)
-    {
-        // A store's manifest is a little longer. A small archive must not fill the memory.
-        byte[] content = new byte[expected.Length + 4096];
-        using Stream stream = entry.Open();
-        ReadOnlySpan<byte> found = content.AsSpan(0, stream.ReadAtLeast(content, content.Length, throwOnEndOfStream: false));
-        return found.SequenceEqual(expected)
-            || (entry.FullName == Extension.ManifestName && found.Length < content.Length && IsStoresManifest(found, expected));
-    }
+    /// <summary>A store's manifest is a little longer. The limit keeps a small archive from filling the memory.</summary>
+    private static bool IsSame(ZippedFile file, byte[] expected) =>
+        file.Content(limit: expected.Length + 4096) is { } found
+        && (found.SequenceEqual(expected) || (file.Name == Extension.ManifestName && IsStoresManifest(found, expected)));
 
     /// <summary>A store writes the manifest in its own way, and adds where updates come from. These need the package's signing key.</summary>
     private static bool IsStoresManifest(ReadOnlySpan<byte> found, byte[] expected)

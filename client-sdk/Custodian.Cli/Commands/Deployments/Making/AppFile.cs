@@ -14,9 +14,23 @@ internal sealed record AppFile(AppAddresses Addresses, JsonObject Settings, stri
     /// <summary>The app's origin.</summary>
     internal string Origin => Addresses.Present!;
 
-    /// <param name="former">The file that is published now. Its version stays until the caller finds a change.</param>
+    /// <param name="former">See <see cref="Newest"/>. Its version stays until the caller finds a change.</param>
     internal static AppFile Of(AppDescription app, AppFile? former) =>
         new(AppAddresses.Of(app), app.Settings, former?.ExtensionId ?? new Uri(app.Origin).IdnHost, former?.ExtensionVersion ?? 1);
+
+    /// <summary>The newest file of a deployment; null if it has none. A version without an app, or of an earlier release, has none.</summary>
+    /// <param name="from">See <see cref="Description.From"/>. Its folder may have another file of this name.</param>
+    /// <exception cref="CommandFailedException">It is damaged.</exception>
+    internal static AppFile? Newest(OutputFolder output, string? from) =>
+        output
+            .Versions.Select(version => Path.Combine(version, Deployment.Published))
+            .Append(Path.GetDirectoryName(from))
+            .OfType<string>()
+            .Select(folder => Path.Combine(folder, Name))
+            .FirstOrDefault(file => File.Exists(file) && InputFile.Read(file).Contains("extension_id", StringComparison.Ordinal))
+            is { } newest
+            ? Parse(Section.Parse(newest, InputFile.Read(newest)))
+            : null;
 
     /// <exception cref="CommandFailedException">A field is wrong; names it.</exception>
     internal static AppFile Parse(Section file)

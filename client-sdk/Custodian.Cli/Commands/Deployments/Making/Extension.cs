@@ -83,17 +83,19 @@ internal sealed record Extension(string Browser, SortedDictionary<string, byte[]
 
     private static JsonObject Manifest(string template, AppFile app, ImmutableArray<string> servers)
     {
-        // Firefox takes no port here. The app's own hosts need http too, because the extension redirects that.
-        IEnumerable<string> hosts =
+        // Chrome turns an extension off when an update needs a further host, and the app's host would then be back. So the needed hosts
+        // never change, and the app asks for the others. Firefox takes no port here. The extension redirects http too.
+        string[] needed = [$"*://{app.ExtensionId}/*", $"https://{PasskeyDomain(app)}/*"];
+        IEnumerable<string> others =
         [
             .. app.Addresses.Former.Prepend(app.Origin).Select(address => $"*://{new Uri(address).IdnHost}/*"),
             .. servers.Select(origin => $"https://{new Uri(origin).IdnHost}/*"),
-            $"https://{PasskeyDomain(app)}/*",
         ];
         JsonObject manifest = Section.Parse(ManifestName, template).Json;
         manifest["name"] = app.Settings["name"]!.DeepClone();
         manifest["version"] = $"{app.ExtensionVersion}";
-        manifest["host_permissions"] = new JsonArray([.. hosts.Distinct().Select(host => (JsonNode)host)]);
+        manifest["host_permissions"] = new JsonArray([.. needed.Select(host => (JsonNode)host)]);
+        manifest["optional_host_permissions"] = new JsonArray([.. others.Except(needed).Select(host => (JsonNode)host)]);
         if (manifest["browser_specific_settings"]?["gecko"] is { } firefox)
         {
             firefox["id"] = $"custodian@{app.ExtensionId}";

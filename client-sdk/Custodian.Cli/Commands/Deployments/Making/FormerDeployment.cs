@@ -5,14 +5,7 @@ namespace Custodian.Cli.Commands.Deployments.Making;
 
 /// <summary>The files that are published now. People's records, accounts and vaults depend on them.</summary>
 /// <param name="File">The set file. The other files are beside it, and may be missing.</param>
-internal sealed record FormerDeployment(
-    string File,
-    FormerSet Custodians,
-    FormerSet? Service,
-    Section? Login,
-    string? VaultId,
-    AppFile? App
-)
+internal sealed record FormerDeployment(string File, FormerSet Custodians, FormerSet? Service, Section? Login, string? VaultId)
 {
     /// <param name="isAdopted">See <see cref="FormerSet.IsAdopted"/>.</param>
     /// <exception cref="CommandFailedException">A file cannot be used. To ignore it would switch off a check.</exception>
@@ -27,8 +20,7 @@ internal sealed record FormerDeployment(
             },
             Beside(Deployment.ServiceName) is { } service ? FormerSet.Read(service, keys) with { IsAdopted = isAdopted } : null,
             Parse(CustodianLogin.FileName),
-            Parse(CompanionFiles.VaultName)?.RequiredText("vault_id", "the vault's name"),
-            Parse(AppFile.Name) is { } app ? AppFile.Parse(app) : null
+            Parse(CompanionFiles.VaultName)?.RequiredText("vault_id", "the vault's name")
         );
 
         string? Beside(string name) => Path.Combine(Path.GetDirectoryName(file) ?? "", name) is var full && Path.Exists(full) ? full : null;

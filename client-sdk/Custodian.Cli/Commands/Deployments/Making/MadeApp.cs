@@ -5,13 +5,11 @@ namespace Custodian.Cli.Commands.Deployments.Making;
 internal sealed record MadeApp(PublishedApp Published, bool HasNewExtension)
 {
     /// <param name="files">Has the published files, and gets those of the app.</param>
-    /// <param name="former">The <c>app.json</c> that is published now, if there is one.</param>
     /// <exception cref="CommandFailedException">The app cannot serve this description.</exception>
     internal static async Task<MadeApp> AddToAsync(
         Dictionary<string, byte[]> files,
         Description description,
         AppPackage package,
-        AppFile? former,
         OutputFolder output
     )
     {
@@ -21,6 +19,7 @@ internal sealed record MadeApp(PublishedApp Published, bool HasNewExtension)
             throw description.Root.Wrong("app.extension", "left out: this release of the app has no extension", "install a newer app");
         }
 
+        var former = AppFile.Newest(output, description.From);
         PublishedApp published = await PublishedApp.ReadAsync(AppFile.Of(app, former), ReadPublished, CancellationToken.None);
         ImmutableArray<string> servers = published.Origins(description.Root.File);
 

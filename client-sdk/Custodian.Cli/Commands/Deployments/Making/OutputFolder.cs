@@ -21,7 +21,11 @@ internal sealed record OutputFolder(string Root, int Last)
         : Last > 0 ? Path.Combine(Root, $"{Last}")
         : null;
 
-    /// <summary>The set file of that version.</summary>
+    /// <summary>The numbered folders, the newest first.</summary>
+    internal IEnumerable<string> Versions =>
+        Last == 0 ? [] : Directory.EnumerateDirectories(Root).Where(path => NumberOf(path) > 0).OrderByDescending(NumberOf);
+
+    /// <summary>The set file of the version in use.</summary>
     internal string? FormerSetFile => Former is { } version ? Path.Combine(version, Deployment.Published, Deployment.SetName) : null;
 
     /// <summary>Looks at the folder, which need not exist.</summary>

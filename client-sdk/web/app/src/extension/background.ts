@@ -10,11 +10,7 @@ chrome.runtime.onStartup.addListener(() => undefined);
 // With a listener, an update waits. Firefox would close the app's tabs, and one of them may have the only copy of a new key.
 chrome.runtime.onUpdateAvailable.addListener(() => undefined);
 
-chrome.action.onClicked.addListener(() => {
-  // It asks only for hosts that the person has withdrawn, or that an update has added.
-  const origins = chrome.runtime.getManifest().host_permissions as string[];
-  void chrome.permissions.request({ origins }).finally(() => void chrome.tabs.create({ url: PAGE.href }));
-});
+chrome.action.onClicked.addListener(() => void chrome.tabs.create({ url: PAGE.href }));
 
 chrome.permissions.onAdded.addListener(update);
 chrome.permissions.onRemoved.addListener(update);

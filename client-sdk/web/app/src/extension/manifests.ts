@@ -30,6 +30,7 @@ export function manifestsFor(origins: string, release: string): Record<"chromium
       background: { service_worker: "background.js", type: "module" },
       // Otherwise a private window cannot show the extension's pages.
       incognito: "split",
+      cross_origin_opener_policy: { value: "same-origin" },
       sandbox: { pages: ["pdf.html"] },
       content_security_policy: { ...policy, sandbox: PDF_POLICY },
     },

@@ -15,7 +15,7 @@ export function hostOrigins({ address, former_addresses: former }: Packaged): st
  * @param permitted The origins of the host that the extension may redirect.
  */
 export function rulesFor(packaged: Packaged, page: URL, permitted: readonly string[]): Rule[] {
-  // A person can withdraw a permission. The browser would then skip the redirect, and load the host's page. Blocking needs no permission.
+  // Without the permission, the browser would skip the redirect, and load the host's page. Blocking needs none.
   const ofHost = hostOrigins(packaged).flatMap((origin) =>
     rulesOfHost(new URL(origin), permitted.includes(origin) ? redirectTo(page) : BLOCK),
   );

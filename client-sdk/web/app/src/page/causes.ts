@@ -30,9 +30,7 @@ async function findCause(problem: Problem): Promise<Problem | undefined> {
     return (await isReplaced()) ? { ...problem, kind: "newVersion" } : undefined;
   }
   const closed = UNREACHED.includes(problem.kind) ? await engine().servers.findClosed() : [];
-  const advice = location.protocol.endsWith("-extension:")
-    ? "Press the extension's button in the browser's toolbar, and allow it to reach them."
-    : `Add ${location.origin} to their web:origins. If it is there, look at any proxy in front of them.`;
+  const advice = `Add ${location.origin} to their web:origins. If it is there, look at any proxy in front of them.`;
   return closed.length > 0
     ? { ...problem, isServersFault: true, detail: `${closed.join(", ")}: reached, but closed to this page. ${advice}` }
     : undefined;

@@ -76,6 +76,7 @@ export const outside: Outside = {
     recommended: "Empfohlen",
     details: "Details",
     trust: "Bei jeder Wahl vertrauen Sie auch dieser Website, solange Sie sie nutzen.",
+    trustExtension: "Bei jeder Wahl vertrauen Sie auch dem Herausgeber dieser Erweiterung.",
   },
   levels: (name) => ({
     service: {
@@ -219,6 +220,12 @@ export const outside: Outside = {
       dash: "Es enthält einen Strich. Handys tippen oft –, Tastaturen aber -. Versuchen Sie den anderen.",
       otherLayout: "Es enthält Buchstaben, die nicht lateinisch sind. Stimmt die Tastaturbelegung?",
     },
+  },
+  allowSites: {
+    title: "Lassen Sie die Erweiterung Ihre Verwahrer erreichen",
+    lead: "Ihr Browser fragt Sie gleich und nennt die Websites dieses Dienstes und seiner Verwahrer. Ändern sie sich, fragt er wieder.",
+    allow: "Weiter",
+    refused: "Ohne diese Websites kann die Erweiterung Ihren Tresor nicht öffnen.",
   },
   passkeyUnlock: {
     title: "Tresor entsperren",
@@ -1083,7 +1090,8 @@ export const inside: Inside = {
   holders: {
     how: (needed: number, all: number) =>
       `Ihr Schlüssel ist auf ${all} Verwahrer verteilt. Beliebige ${needed} geben ihn zurück, zusammen mit Ihrer Anmeldung und Ihrem Geheimnis. ` +
-      `Würden sich ${needed} verschwören, könnten sie Ihr Geheimnis unbegrenzt raten. Es muss also schwer zu erraten sein. Sie vertrauen auch dem Betreiber dieser Website, denn Sie geben es hier ein.`,
+      `Würden sich ${needed} verschwören, könnten sie Ihr Geheimnis unbegrenzt raten. Es muss also schwer zu erraten sein.`,
+    website: "Sie vertrauen auch dem Betreiber dieser Website, denn Sie geben es hier ein.",
     health: {
       keeps: "Hütet einen Teil",
       lacks: "Hat keinen Teil",

@@ -107,6 +107,7 @@ export const outside = {
     recommended: "Recommended",
     details: "Details",
     trust: "With every choice, you also trust this website while you use it.",
+    trustExtension: "With every choice, you also trust the publisher of this extension.",
   },
   /** @param name The name of the service. */
   levels: (name: string): Record<Level, LevelTexts> => ({
@@ -245,6 +246,12 @@ export const outside = {
       dash: "It has a dash. Phones often type – where keyboards type -, so try the other one.",
       otherLayout: "It has letters that are not Latin. Is the right keyboard layout on?",
     },
+  },
+  allowSites: {
+    title: "Let the extension reach your custodians",
+    lead: "Your browser will ask you, and list the sites of this service and its custodians. It asks again if they change.",
+    allow: "Continue",
+    refused: "The extension cannot open your vault without these sites.",
   },
   passkeyUnlock: {
     title: "Unlock your vault",
@@ -1018,7 +1025,8 @@ export const inside = {
   holders: {
     how: (needed: number, all: number) =>
       `Your key is split among ${all} custodians. Any ${needed} of them give it back, together with your sign-in and your secret. ` +
-      `If ${needed} of them conspired, they could guess at your secret without limit. So it must be hard to guess. You also trust whoever runs this website, because you type the secret here.`,
+      `If ${needed} of them conspired, they could guess at your secret without limit. So it must be hard to guess.`,
+    website: "You also trust whoever runs this website, because you type the secret here.",
     health: {
       keeps: "Keeps a part",
       lacks: "Has no part",

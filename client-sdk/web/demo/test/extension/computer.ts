@@ -11,7 +11,12 @@ import { type Acme, LOGIN } from "./acme.js";
 
 export type BrowserName = "chromium" | "firefox";
 
+/** Only tests/long.sh installs Firefox. */
+export const BROWSERS: BrowserName[] = process.env.TESTS_EFFORT === "whole" ? ["chromium", "firefox"] : ["chromium"];
+
 export const PATIENT = { timeout: Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000, interval: 100 };
+
+export const ALLOW = "Let the extension reach your custodians";
 
 const AUTHENTICATOR = {
   protocol: "ctap2_1",
@@ -53,25 +58,37 @@ export class Computer {
       await run("/usr/bin/python3", ["-m", "zipfile", "--extract", archive, path]);
       await loadUnpacked(this.folder, path);
     }
-    await this.until("location.protocol").toMatch(/-extension:$/);
+    await this.browser.sees(ALLOW);
+    if (this.name === "chromium") {
+      // A driver cannot answer Chromium's prompt. It shows none for sites that the person has added in its settings.
+      const hosts = await this.browser.evaluate("chrome.runtime.getManifest().optional_host_permissions");
+      await this.#inSettings(`Promise.all(${JSON.stringify(hosts)}.map((host) => chrome.developerPrivate.addHostPermission(id, host)))`);
+    }
+    await this.browser.press("Continue");
+    await this.browser.sees("Extension");
+    await this.#untilRedirects(6);
   }
 
-  /** The person takes all sites from the extension, as the browser's settings let them. The tab must be in the extension. */
+  /** The person takes all sites from the extension, in Chromium's settings. The tab must be in the extension. */
   async withdrawPermissions(): Promise<void> {
+    await this.#inSettings(`chrome.developerPrivate.updateExtensionConfiguration({ extensionId: id, hostAccess: "ON_CLICK" })`);
+    await this.#untilRedirects(0);
+  }
+
+  /** Runs a script with the extension's `id`, in a further tab. */
+  async #inSettings(script: string): Promise<void> {
     const { browser } = this;
-    if (this.name === "firefox") {
-      await browser.evaluate("chrome.permissions.remove({ origins: chrome.runtime.getManifest().host_permissions })");
-    } else {
-      const extensionId = await browser.evaluate("location.host");
-      await browser.visit("chrome://extensions");
-      await browser.evaluate(
-        `chrome.developerPrivate.updateExtensionConfiguration({ extensionId: "${extensionId}", hostAccess: "ON_CLICK" })`,
-      );
-      await browser.visit(`chrome-extension://${extensionId}/index.html`);
-    }
-    await this.until(
-      `chrome.declarativeNetRequest.getDynamicRules().then((all) => all.some(({ action }) => action.type === "redirect"))`,
-    ).toBe(false);
+    const [id, handle] = [await browser.evaluate("location.host"), await browser.command("window", {}, "GET")];
+    await browser.command("window", await browser.command("window/new"));
+    await browser.visit("chrome://extensions");
+    await browser.evaluate(`((id) => ${script})("${id}")`);
+    await browser.command("window", {}, "DELETE");
+    await browser.command("window", { handle });
+  }
+
+  async #untilRedirects(count: number): Promise<void> {
+    const rules = "chrome.declarativeNetRequest.getDynamicRules()";
+    await this.until(`${rules}.then((all) => all.filter(({ action }) => action.type === "redirect").length)`).toBe(count);
   }
 
   /** Waits for an expression in the page to have a value. */

@@ -16,8 +16,9 @@ const QUIET = {
   "network.trr.mode": 5,
 };
 
-/** For sites with a certificate of the tests' authority, and for WebDriver's authenticator. */
-const WITH_PASSKEYS = {
+/** A driver cannot answer the browser's own prompts: for a passkey, and for an extension's permissions. */
+const WITHOUT_PROMPTS = {
+  "extensions.webextOptionalPermissionPrompts": false,
   "security.webauthn.allow_with_certificate_override": true,
   "security.webauth.webauthn_enable_softtoken": true,
   "security.webauth.webauthn_enable_usbtoken": false,
@@ -37,7 +38,7 @@ export async function startFirefox(folder: string, sites?: number): Promise<Brow
   const firstLine = once(createInterface(driver.stdout), "line");
   const prefs = {
     ...QUIET,
-    ...WITH_PASSKEYS,
+    ...WITHOUT_PROMPTS,
     "intl.accept_languages": "en-GB",
     "browser.download.folderList": 2,
     "browser.download.dir": join(folder, "Downloads"),

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { useTexts } from "../../page/language.js";
+import { useSite } from "../../page/site.js";
 import type { Level } from "../../settings/levels.js";
 import { Options } from "../../ui/options.js";
 import { LEVEL_ICONS, useLevelTexts } from "./level-texts.js";
@@ -28,6 +29,7 @@ export function LevelChoice({ levels, onChosen }: { levels: readonly Level[]; on
 export function LevelRisks({ levels }: { levels: readonly Level[] }): ReactNode {
   const t = useTexts().levelChoice;
   const words = useLevelTexts();
+  const { packaged } = useSite().settings;
   return (
     <details className="level-risks small">
       <summary>{t.details}</summary>
@@ -36,7 +38,7 @@ export function LevelRisks({ levels }: { levels: readonly Level[] }): ReactNode 
           <strong>{words[level].title}.</strong> {words[level].risks}
         </p>
       ))}
-      <p>{t.trust}</p>
+      <p>{packaged ? t.trustExtension : t.trust}</p>
     </details>
   );
 }

@@ -21,7 +21,7 @@ export async function askPasskey(inputs: readonly PasskeyInput[], settings: Sett
   const [first = [], second] = [ofExtension, ofHost].filter(({ length }) => length > 0);
   const ask = (some: PasskeyInput[]): Promise<PasskeyTouch> => touchPasskey(some, { rpId: some[0] && domainOf(some[0], settings) });
   const touch = await ask(first).catch((thrown: unknown) => {
-    if (second && thrown instanceof PasskeyError && thrown.failure === "notGiven") {
+    if (second && thrown instanceof PasskeyError && ["notGiven", "unsupported"].includes(thrown.failure)) {
       return ask(second);
     }
     throw thrown;

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { Advice, Health } from "../../engine/account/holders.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
+import { useSite } from "../../page/site.js";
 import { useReading } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Badge, Notice, type Tone } from "../../ui/notice.js";
@@ -14,12 +15,15 @@ const TONES: Partial<Record<Health, Tone>> = { keeps: "good", leaving: "info", f
 
 export function Custodians(): ReactNode {
   const t = useTexts().holders;
+  const { settings } = useSite();
   const holders = useReading(() => engine().key.holders(), "", useTopic("keyChanges"));
   return (
     <Loaded query={holders}>
       {(found) => (
         <div className="holders stack">
-          <p className="muted">{t.how(found.threshold, found.parts)}</p>
+          <p className="muted">
+            {t.how(found.threshold, found.parts)} {!settings.packaged && t.website}
+          </p>
           {found.advice && <NextStep advice={found.advice} onCheck={holders.retry} />}
           <Rows>
             {found.custodians.map(({ id, operator, region, health }) => (

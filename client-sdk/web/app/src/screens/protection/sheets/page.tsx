@@ -46,7 +46,7 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
       <div>
         <h3>{t.how}</h3>
         {sources.length > 0 && (
-          <p>
+          <p className="sheet-extension">
             {extension.onSheet}
             {sources.map(([browsers, source]) => (
               <Fragment key={browsers}>

@@ -1,68 +1,76 @@
 /** Somebody takes over the app's host, and a person goes on as usual. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { SECRET } from "../../../sdk/test/harness/person.js";
-import type { Acme } from "./acme.js";
-import { type BrowserName, Computer, PATIENT } from "./computer.js";
+import { useAcme } from "./acme.js";
+import { ALLOW, type BrowserName, BROWSERS, Computer, PATIENT } from "./computer.js";
 import { APP, EVIL, FORMER } from "./host.js";
 
 const NOTE = "The safe is behind the picture.";
 
-export function testBreakIn(acme: Acme, name: BrowserName): void {
-  test(`BreakIn_AtTheAppsHost_GetsNothingFromAPersonWithTheExtension: ${name}`, async () => {
-    const { computer, code } = await beforeAndAfterBreakIn(acme, name);
-    const { browser } = computer;
+// Each story is long.
+vi.setConfig({ testTimeout: 900_000 });
 
-    await computer.installExtension();
-    acme.host.reset(true);
-    const own = String(await browser.evaluate("location.href"));
-    await goOnAsUsual(computer, code);
+const acme = useAcme();
 
-    await browser.sees("Extension");
-    // The intruder's own page is all that this browser has fetched from them, and no call went to the false custodian.
-    expect(acme.host.seen.filter((line) => ![`${EVIL}/`, `${EVIL}/favicon.ico`].includes(line))).toEqual([]);
-    expect(await askForPasskey(computer)).toEqual({ "app.acme.example": "NotAllowedError", "app.acme.example.invalid": "SecurityError" });
-    expect(await shownInFrame(computer, own)).toBe(false);
-    expect(await shownInFrame(computer, `${APP}/`)).toBe(false);
-    for (const link of ["http://app.acme.example/#/a", "https://somebody@app.acme.example/#/a", `${APP}/setup/x#/a`, `${FORMER}/#/a`]) {
-      await follow(computer, link);
-      await computer.until("location.href").toBe(`${own}#/a`);
-    }
-    expect(acme.host.seen.filter((line) => !line.startsWith(EVIL))).toEqual([]);
-  }, 600_000);
+test.each(BROWSERS)("BreakIn_AtTheAppsHost_GetsNothingFromAPersonWithTheExtension: %s", async (name) => {
+  const { computer, code } = await beforeAndAfterBreakIn(name);
+  const { browser } = computer;
 
-  test(`BreakIn_AfterThePersonWithdrawsThePermissions_StillGetsNoVisit: ${name}`, async () => {
-    const computer = await Computer.start(acme, name);
-    acme.host.reset(false);
-    await computer.browser.visit(APP);
-    await computer.browser.sees("Sign in");
-    await computer.installExtension();
-    await computer.withdrawPermissions();
-    acme.host.reset(true);
+  await computer.installExtension();
+  acme.host.reset(true);
+  const own = String(await browser.evaluate("location.href"));
+  await goOnAsUsual(computer, code);
 
-    await computer.browser.visit(EVIL);
-    // Only one of the drivers reports a blocked visit.
-    await computer.browser.visit(`${APP}/`).catch((thrown: Error) => expect(thrown.message).toMatch(/blocked/i));
-    await computer.browser.visit(EVIL);
+  await browser.sees("Extension");
+  // The intruder's own page is all that this browser has fetched from them, and no call went to the false custodian.
+  expect(acme.host.seen.filter((line) => ![`${EVIL}/`, `${EVIL}/favicon.ico`].includes(line))).toEqual([]);
+  expect(await askForPasskey(computer)).toEqual({ "app.acme.example": "NotAllowedError", "app.acme.example.invalid": "SecurityError" });
+  expect(await shownInFrame(computer, own)).toBe(false);
+  expect(await shownInFrame(computer, `${APP}/`)).toBe(false);
+  for (const link of ["http://app.acme.example/#/a", "https://somebody@app.acme.example/#/a", `${APP}/setup/x#/a`, `${FORMER}/#/a`]) {
+    await follow(computer, link);
+    await computer.until("location.href").toBe(`${own}#/a`);
+  }
+  // With a handle on the tab, the intruder could later send it to a copy of the app.
+  await browser.visit(EVIL);
+  await browser.evaluate(`void (window.opened = open("${APP}/"))`);
+  await computer.until("window.opened.closed").toBe(true);
+  expect(acme.host.seen.filter((line) => !line.startsWith(EVIL))).toEqual([]);
+});
 
-    expect(acme.host.seen.filter((line) => !line.startsWith(EVIL))).toEqual([]);
-  }, 600_000);
+// Firefox blocks the visit too, but its driver then waits for ever.
+test("BreakIn_AfterThePersonWithdrawsThePermissions_StillGetsNoVisit", async () => {
+  const computer = await Computer.start(acme, "chromium");
+  acme.host.reset(false);
+  await computer.browser.visit(APP);
+  await computer.browser.sees("Sign in");
+  await computer.installExtension();
+  await computer.withdrawPermissions();
+  acme.host.reset(true);
 
-  test(`BreakIn_AtTheAppsHost_GetsSecretSheetAndPasskeyFromAPersonWithoutIt: ${name}`, async () => {
-    const { computer, code } = await beforeAndAfterBreakIn(acme, name);
+  await computer.browser.command("refresh");
+  await computer.browser.sees(ALLOW);
+  await computer.browser.visit(`${APP}/`);
 
-    await goOnAsUsual(computer, code);
+  await computer.browser.sees("ERR_BLOCKED_BY_CLIENT");
+  expect(acme.host.seen).toEqual([]);
+});
 
-    const loot = expect.arrayContaining(
-      [`typed ${SECRET}`, `#sheet=${code}`, "/custodian.v1.Custody/"].map((text) => expect.stringContaining(text)),
-    );
-    await expect.poll(() => acme.host.seen, PATIENT).toEqual(loot);
-    expect(await askForPasskey(computer)).toMatchObject({ "app.acme.example": "32 bytes" });
-    expect(await shownInFrame(computer, `${APP}/`)).toBe(true);
-  }, 600_000);
-}
+test.each(BROWSERS)("BreakIn_AtTheAppsHost_GetsSecretSheetAndPasskeyFromAPersonWithoutIt: %s", async (name) => {
+  const { computer, code } = await beforeAndAfterBreakIn(name);
+
+  await goOnAsUsual(computer, code);
+
+  const loot = expect.arrayContaining(
+    [`typed ${SECRET}`, `#sheet=${code}`, "/custodian.v1.Custody/"].map((text) => expect.stringContaining(text)),
+  );
+  await expect.poll(() => acme.host.seen, PATIENT).toEqual(loot);
+  expect(await askForPasskey(computer)).toMatchObject({ "app.acme.example": "32 bytes" });
+  expect(await shownInFrame(computer, `${APP}/`)).toBe(true);
+});
 
 /** The person has a note and a sheet. After the break-in they only look at the app once, which leaves the service worker. */
-async function beforeAndAfterBreakIn(acme: Acme, name: BrowserName): Promise<{ computer: Computer; code: string }> {
+async function beforeAndAfterBreakIn(name: BrowserName): Promise<{ computer: Computer; code: string }> {
   const computer = await Computer.start(acme, name);
   const { browser } = computer;
   acme.host.reset(false);
