@@ -138,7 +138,7 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
             lines.Add(
                 differences.IsEmpty
                     ? $"the package is this extension for {browser}"
-                    : $"the package differs in {Wording.Count(differences.Length, "file")}: it is of another release or version, or somebody has changed it"
+                    : $"the package differs in {Wording.Count(differences.Length, "file")}: it is another version, or it was changed"
             );
         }
 

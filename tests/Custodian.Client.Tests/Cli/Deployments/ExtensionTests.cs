@@ -35,7 +35,8 @@ public sealed class ExtensionTests : IDisposable
         Assert.Equal(["background.js", "index.html", "manifest.json", "settings.json"], files.Keys);
         JsonObject settings = JsonNode.Parse(files["settings.json"])!.AsObject();
         Assert.Equal(
-            """{"address":"https://app.acme.example:8443","former_addresses":["https://old.example"],"passkey_domain":"app.acme.example.invalid"}""",
+            """{"address":"https://app.acme.example:8443","former_addresses":["https://old.example"],"""
+                + "\"passkey_domain\":\"app.acme.example.invalid\"}",
             settings["packaged"]!.ToJsonString()
         );
         settings.Remove("packaged");

@@ -2,7 +2,7 @@ using Custodian.Cli.Commands.Deployments.Making;
 
 namespace Custodian.Cli.Commands.Deployments.Checks;
 
-/// <summary>Compares a package with the extension that it should be. A store signs and compresses it again, so only its files count.</summary>
+/// <summary>Compares a package with the extension that it should be. A store packs it again, so only its files count.</summary>
 /// <param name="Browser">That of the extension which the package is closest to.</param>
 /// <param name="Differences">Empty if the package is that extension.</param>
 internal sealed record ExtensionCheck(string Browser, ImmutableArray<string> Differences)
@@ -68,7 +68,7 @@ internal sealed record ExtensionCheck(string Browser, ImmutableArray<string> Dif
         file.Content(limit: expected.Length + 4096) is { } found
         && (found.SequenceEqual(expected) || (file.Name == Extension.ManifestName && IsStoresManifest(found, expected)));
 
-    /// <summary>A store writes the manifest in its own way, and adds where updates come from. These need the package's signing key.</summary>
+    /// <summary>A store writes the manifest in its own way, and adds an address for updates. Its key must sign each of these.</summary>
     private static bool IsStoresManifest(ReadOnlySpan<byte> found, byte[] expected)
     {
         try

@@ -2,7 +2,7 @@ namespace Custodian.Cli.Commands.Deployments.Making;
 
 /// <summary>The published <c>app.json</c>: all that the app's settings and its extension need beside the other published files.</summary>
 /// <param name="Settings">See <see cref="AppDescription.Settings"/>.</param>
-/// <param name="ExtensionId">The app's first host name. The extension's passkeys and its id in Firefox have it, so it never changes.</param>
+/// <param name="ExtensionId">The app's first host name. It never changes, because passkeys and Firefox's id have it.</param>
 /// <param name="ExtensionVersion">A browser takes an update only if this has grown.</param>
 internal sealed record AppFile(AppAddresses Addresses, JsonObject Settings, string ExtensionId, int ExtensionVersion)
 {
@@ -18,19 +18,27 @@ internal sealed record AppFile(AppAddresses Addresses, JsonObject Settings, stri
     internal static AppFile Of(AppDescription app, AppFile? former) =>
         new(AppAddresses.Of(app), app.Settings, former?.ExtensionId ?? new Uri(app.Origin).IdnHost, former?.ExtensionVersion ?? 1);
 
-    /// <summary>The newest file of a deployment; null if it has none. A version without an app, or of an earlier release, has none.</summary>
+    /// <summary>The newest file of a deployment; null if it has none. A version without an app has none.</summary>
     /// <param name="from">See <see cref="Description.From"/>. Its folder may have another file of this name.</param>
     /// <exception cref="CommandFailedException">It is damaged.</exception>
-    internal static AppFile? Newest(OutputFolder output, string? from) =>
-        output
-            .Versions.Select(version => Path.Combine(version, Deployment.Published))
-            .Append(Path.GetDirectoryName(from))
-            .OfType<string>()
-            .Select(folder => Path.Combine(folder, Name))
-            .FirstOrDefault(file => File.Exists(file) && InputFile.Read(file).Contains("extension_id", StringComparison.Ordinal))
-            is { } newest
-            ? Parse(Section.Parse(newest, InputFile.Read(newest)))
-            : null;
+    internal static AppFile? Newest(OutputFolder output, string? from)
+    {
+        IEnumerable<string?> folders =
+        [
+            .. output.Versions.Select(one => Path.Combine(one, Deployment.Published)),
+            Path.GetDirectoryName(from),
+        ];
+        foreach (string file in folders.OfType<string>().Select(folder => Path.Combine(folder, Name)).Where(File.Exists))
+        {
+            string text = InputFile.Read(file);
+            if (text.Contains("extension_id", StringComparison.Ordinal))
+            {
+                return Parse(Section.Parse(file, text));
+            }
+        }
+
+        return null;
+    }
 
     /// <exception cref="CommandFailedException">A field is wrong; names it.</exception>
     internal static AppFile Parse(Section file)

@@ -6,8 +6,8 @@ using System.Text.RegularExpressions;
 namespace Custodian.Cli.Commands.Deployments.Making;
 
 /// <summary>
-/// The web app as <c>deploy/package.sh --app</c> packs it. Only the files in its lists <c>SHA256SUMS</c> count. An archive is never unpacked
-/// to disk, so its own names and links lead nowhere.
+/// The web app as <c>deploy/package.sh --app</c> packs it. Only the files in its lists <c>SHA256SUMS</c> count. An archive is never
+/// unpacked to disk, so its own names and links lead nowhere.
 /// </summary>
 /// <param name="Site">The files of <c>public/</c> and the template of <c>nginx.conf</c>, by their paths.</param>
 /// <param name="Extension">The files of the folder <c>extension</c>, by their names. Null in a release before the extension.</param>

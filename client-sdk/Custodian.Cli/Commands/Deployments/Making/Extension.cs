@@ -48,7 +48,7 @@ internal sealed record Extension(string Browser, SortedDictionary<string, byte[]
         }
     }
 
-    /// <summary>The archive. It is not compressed, because another processor or another version of .NET may compress to other bytes.</summary>
+    /// <summary>The archive. It is not compressed, because another processor or version of .NET may give other bytes.</summary>
     internal byte[] Zip()
     {
         using MemoryStream bytes = new();

@@ -42,7 +42,7 @@ export async function startChromium(folder: string, sites: number, certificate: 
   return startSession(driver, listening, { "goog:chromeOptions": { binary, args: [...args, ...own], prefs } }, sites);
 }
 
-/** Installs an unpacked extension while the browser runs. Only the browser's own connection takes this command, and the driver has a tab's. */
+/** Installs an unpacked extension while the browser runs. The driver cannot send this command. */
 export async function loadUnpacked(folder: string, path: string): Promise<void> {
   const [port, place] = (await readFile(join(folder, "profile/DevToolsActivePort"), "utf8")).split("\n");
   const socket = new WebSocket(`ws://127.0.0.1:${port}${place}`);

@@ -21,5 +21,6 @@ export const extension: typeof english.extension = {
   passkeyOfExtension: "Funktioniert nur in der Erweiterung",
   passkeyOfHost: "Auf der Website erstellt, die auch danach fragen kann",
   onSheet:
-    "Am sichersten: Installieren Sie am Computer zuerst diese Browser-Erweiterung, und geben Sie den Code dort ein. Sonst sieht ihn die Website.",
+    "Am sichersten: Installieren Sie am Computer zuerst diese Browser-Erweiterung, " +
+    "und geben Sie den Code dort ein. Sonst sieht ihn die Website.",
 };
