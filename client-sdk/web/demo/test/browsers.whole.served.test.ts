@@ -101,6 +101,7 @@ test.each(["Firefox", "WebKit"] as const)(
     await fresh.press("Shared");
     await fresh.sees("Last read");
     await fresh.press("Stop sharing");
+    await fresh.sees("Cancel");
     await fresh.press("Stop sharing");
     await fresh.sees("You share nothing right now");
   },

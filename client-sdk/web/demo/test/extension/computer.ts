@@ -100,7 +100,6 @@ export class Computer {
   async signIn(): Promise<void> {
     const { browser } = this;
     await browser.press("Sign in");
-    // Firefox drops a click on a page that still waits for its styles.
     await this.until(`location.origin + " " + document.readyState`).toBe(`${LOGIN} complete`);
     if (await browser.evaluate("document.querySelector('[name=login]') !== null")) {
       await browser.type("//input[@name='login']", basename(this.folder));
@@ -156,7 +155,7 @@ export class Computer {
     await browser.press("Protection");
     await browser.press("Recovery sheets");
     await browser.press("Make a recovery sheet");
-    await browser.click("//label[contains(., 'For my own drawer')]");
+    await browser.tick("For my own drawer");
     await browser.press("Continue");
     await this.giveSecret("Continue");
     await browser.press("Continue without warnings");

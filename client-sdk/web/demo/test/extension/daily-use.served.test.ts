@@ -44,6 +44,8 @@ test.each(BROWSERS)("Extension_NewUser_StoresSharesPrintsAndStaysUnlockedWithout
   await expect.poll(() => readFileSync(join(computer.downloads, "passport.png")).equals(passport), PATIENT).toBe(true);
 
   await browser.press("My items");
+  // An item's own screen takes a file too, as its new version.
+  await computer.until("document.querySelector('h1')?.textContent").toBe("My items");
   await computer.store("lease.pdf", pdfOf(3, APP));
   await browser.press("lease.pdf");
   await expectPdf(computer);
@@ -67,7 +69,7 @@ test.each(BROWSERS)("Extension_NewUser_StoresSharesPrintsAndStaysUnlockedWithout
 
   await browser.press("Protection");
   await browser.sees("You are using the extension");
-  await browser.click("//label[contains(., 'Stay unlocked in this tab')]");
+  await browser.tick("Stay unlocked in this tab");
   await computer.until("sessionStorage.getItem('stay') !== null").toBe(true);
   await browser.command("refresh");
   await browser.sees("You are using the extension");
@@ -95,7 +97,7 @@ test.each(BROWSERS)("Extension_AtTheServicesLevel_MovesUpToAKeyFile: %s", async 
   await computer.store("note.txt", "The safe is behind the picture.");
 
   await browser.press("Protection");
-  await browser.click("//a[@href='#/protection/move']");
+  await browser.press("Change who keeps my key");
   await browser.press("Only I keep my key");
   await browser.press("Continue");
   await browser.press("Download my key");

@@ -5,13 +5,14 @@ import { setTimeout } from "node:timers/promises";
 import { openWall } from "./wall.js";
 
 const PATIENCE_MS = Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000;
+const ENTER = "\uE007";
 const ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
 
 /** WebKit's driver never answers a call if the page moves to another process meanwhile. So a test stops waiting, and looks again. */
 const UNANSWERED_MS = 10_000;
 
 /** The page is not there yet, or has just drawn itself anew. */
-const TOO_EARLY = /^(unanswered|no such element|no such frame|stale element reference|element not interactable|element click intercepted)/;
+const TOO_EARLY = /^(unanswered|no such element|no such frame|stale element reference|element not interactable)/;
 
 /**
  * Starts a browser. All addresses but those on loopback go to a proxy that hangs up.
@@ -64,15 +65,16 @@ export class Browser {
     await this.command("url", { url });
   }
 
-  /** Clicks the first element at an XPath. */
-  async click(path: string): Promise<void> {
-    await this.#with(path, (element) => callOrGoOn(`${element}/click`, {}));
-  }
-
   /** The button or link with this text, or with a part that has it. If a dialog is open, it presses the one in there. */
   async press(name: string): Promise<void> {
-    const path = `//*[self::button or self::a][not(ancestor::*[@inert or @hidden])][descendant-or-self::*[normalize-space()="${name}"]]`;
-    await this.click(path);
+    const usable = "[self::button or self::a][not(@disabled or @aria-disabled)][not(ancestor::*[@inert or @hidden])]";
+    const inFront = "[ancestor::*[@role='dialog'] or not(//*[@role='dialog'])]";
+    await this.#strike(`//*${usable}${inFront}[descendant-or-self::*[normalize-space()="${name}"]]`, ENTER);
+  }
+
+  /** Ticks the box, or chooses the option, whose label has this text. */
+  async tick(label: string): Promise<void> {
+    await this.#strike(`//label[contains(., "${label}")]//input`, " ");
   }
 
   async fill(label: string, text: string): Promise<void> {
@@ -108,6 +110,16 @@ export class Browser {
   /** Types into the field at an XPath. */
   async type(path: string, text: string): Promise<void> {
     await this.#with(path, (element) => call("POST", `${element}/value`, { text }));
+  }
+
+  /** A click would miss if a banner pushed the screen down at that moment. Firefox drops any input while a page waits for its styles. */
+  async #strike(path: string, text: string): Promise<void> {
+    await this.#with(path, async (element) => {
+      if ((await this.evaluate("document.readyState")) !== "complete") {
+        throw new Error("element not interactable: the page still loads");
+      }
+      await callOrGoOn(`${element}/value`, { text });
+    });
   }
 
   /** Waits for the element at an XPath, and gives `use` its address. */
