@@ -19,6 +19,9 @@ const QUIET = {
 /** A driver cannot answer the browser's own prompts: for a passkey, and for an extension's permissions. */
 const WITHOUT_PROMPTS = {
   "extensions.webextOptionalPermissionPrompts": false,
+  // The list of downloads would take the keyboard from the page.
+  "browser.download.alwaysOpenPanel": false,
+  "browser.download.panel.shown": true,
   "security.webauthn.allow_with_certificate_override": true,
   "security.webauth.webauthn_enable_softtoken": true,
   "security.webauth.webauthn_enable_usbtoken": false,
