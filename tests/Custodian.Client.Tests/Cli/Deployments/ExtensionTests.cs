@@ -229,8 +229,8 @@ public sealed class ExtensionTests : IDisposable
     [Fact]
     public async Task Compare_MutatedPackage_IsRefusedOrDiffersUnlessItsFilesAreTheSame()
     {
-        await _desk.MustMakeAsync();
-        Dictionary<string, string> files = Unpack("chromium");
+        // The bytes are the same on every run, so that the seed alone chooses the mutants.
+        Dictionary<string, string> files = new() { ["assets/app.js"] = new string('a', 200), ["index.html"] = "<p>" };
         ImmutableArray<Extension> expected =
         [
             new("chromium", new(files.ToDictionary(file => file.Key, file => Encoding.UTF8.GetBytes(file.Value)))),
@@ -261,8 +261,10 @@ public sealed class ExtensionTests : IDisposable
         {
             foreach ((string name, string text) in files)
             {
-                using Stream entry = archive.CreateEntry(name, level).Open();
-                entry.Write(Encoding.UTF8.GetBytes(text));
+                ZipArchiveEntry entry = archive.CreateEntry(name, level);
+                entry.LastWriteTime = new DateTimeOffset(2000, 1, 1, 0, 0, 0, TimeSpan.Zero);
+                using Stream content = entry.Open();
+                content.Write(Encoding.UTF8.GetBytes(text));
             }
         }
 

@@ -28,7 +28,7 @@ internal sealed record ZippedFile(string Name, bool IsDeflated, long Size, Array
         // A .crx has its signatures before the archive: "Cr24", the format's version, their length, and they themselves.
         ArraySegment<byte> zip = new ArraySegment<byte>(package).Slice(package.StartsWith("Cr24"u8) ? 12 + Long(package, 8) : 0);
         ArraySegment<byte> end = zip.Slice(zip.Count - EndSize);
-        Require(end.AsSpan().StartsWith("PK\u0005\u0006\0\0\0\0"u8), "it does not end as a ZIP archive does");
+        Require(end.AsSpan().StartsWith("PK\u0005\u0006\0\0\0\0"u8) && Short(end, 20) == 0, "it does not end as a ZIP archive does");
         Require(package.AsSpan(Math.Max(0, package.Length - SearchedBytes)).IndexOf("PK\u0006\u0007"u8) < 0, "it has a second directory");
         int directory = Long(end, 16);
         Require(zip.Count - EndSize - directory == Long(end, 12), "its directory is not at its end");
@@ -64,6 +64,7 @@ internal sealed record ZippedFile(string Name, bool IsDeflated, long Size, Array
     {
         ReadOnlySpan<byte> name = entry.Slice(EntrySize, Short(entry, 28));
         Require(entry.StartsWith("PK\u0001\u0002"u8) && header.AsSpan().StartsWith("PK\u0003\u0004"u8), "it is damaged");
+        Require(Short(entry, 34) == 0, "a file is in another part of the archive");
         Require((Short(entry, 8) & ~HarmlessFlags) == 0 && Short(entry, 10) is 0 or 8, "a file is encrypted, or compressed in a rare way");
         Require(
             entry[8..12].SequenceEqual(header.Slice(6, 4)) && name.SequenceEqual(header.Slice(HeaderSize, Short(header, 26))),
