@@ -49,9 +49,9 @@ public sealed class FreedMemoryTests
     public void IsInFreedMemory_OfWhatWasFreedAsItIs_IsTrue(int size)
     {
         // .NET compiles a method at its first call, and allocates on this thread for that. It could take the block away from the wipe.
-        FreeAndWipe(new Draws("a rehearsal").Bytes(P256.WordSize), size);
+        FreeAndWipe(new Draws("a rehearsal"), size);
 
-        Assert.Equal((true, false), FreeAndWipe(new Draws("a freed scalar").Bytes(P256.WordSize), size));
+        Assert.Equal((true, false), FreeAndWipe(new Draws("a freed scalar"), size));
     }
 
     [Fact]
@@ -76,16 +76,28 @@ public sealed class FreedMemoryTests
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static bool IsOnTheStack(byte[] secret) => (stackalloc byte[14_000]).IndexOf(secret) >= 0;
 
-    /// <summary>Frees a block with the scalar in it. Tells whether the search finds it before a wipe, and after it.</summary>
-    private static unsafe (bool Before, bool After) FreeAndWipe(byte[] scalar, int size)
+    /// <summary>
+    /// Tells whether the search finds a freed scalar without a wipe, and after one. Each has a block of its own, because the search can
+    /// move a block out of the thread's cache, where no wipe reaches it.
+    /// </summary>
+    private static (bool Without, bool After) FreeAndWipe(Draws draws, int size)
     {
+        (byte[] first, byte[] second) = (draws.Bytes(P256.WordSize), draws.Bytes(P256.WordSize));
+        Free(first, size);
+        bool without = IsInFreedMemory(first);
+
+        Free(second, size);
+        FreedMemory.Wipe();
+        return (without, IsInFreedMemory(second));
+    }
+
+    private static unsafe void Free(byte[] scalar, int size)
+    {
+        // With an empty cache, an allocation fills it. The block would then find no room there.
+        NativeMemory.Free(NativeMemory.Alloc((nuint)size));
         byte* block = (byte*)NativeMemory.Alloc((nuint)size);
         scalar.CopyTo(new Span<byte>(block + 64, scalar.Length));
         NativeMemory.Free(block);
-
-        bool before = IsInFreedMemory(scalar);
-        FreedMemory.Wipe();
-        return (before, IsInFreedMemory(scalar));
     }
 
     /// <summary>
