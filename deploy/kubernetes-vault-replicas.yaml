@@ -1,4 +1,5 @@
-# Three replicas of one vault, on your PostgreSQL and S3. See docs/operators/replicas.md. Do not run it in the cluster of a node.
+# Three replicas of one vault, on your PostgreSQL and S3. See docs/operators/replicas.md.
+# Prefer a cluster without a node, so that one break-in reaches only one server.
 # Replace the values in capitals. First create:
 #   the secret custodian-vault-credentials   with the keys postgres-password, s3-secret-key and log-key
 #   the secret custodian-vault-tls           of the type kubernetes.io/tls

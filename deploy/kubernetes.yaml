@@ -1,5 +1,14 @@
-# One node. Replace the values in capitals. First create the secrets custodian-pin (key custodian-pin) and custodian-tls (type
-# kubernetes.io/tls). Run each node of a set in another cluster, with another operator and another HSM.
+# One node. Run each node of a set in another cluster, with another operator and another HSM. Replace the values in capitals, and run:
+#   kubectl create secret generic custodian-pin --from-file=custodian-pin=PIN_FILE
+#   kubectl create secret tls custodian-tls --cert=tls.crt --key=tls.key
+#   kubectl apply -f deploy/kubernetes.yaml
+#   kubectl debug custodian-0 -it --same-node --copy-to=custodian-init --container=custodian -- \
+#     /usr/lib/custodian/custodian init --config /etc/custodian/node.json
+#   kubectl delete pod custodian-init
+# The pod restarts until "init" has run. With SoftHSM, give "init" the option --make-token. Run other commands like this:
+#   kubectl exec custodian-0 -- custodian status --config /etc/custodian/node.json
+# The node reads a renewed certificate by itself. A changed node.json needs a restart of the pod.
+# The metrics are private only if the cluster's network enforces a NetworkPolicy.
 apiVersion: v1
 kind: ConfigMap
 metadata: { name: custodian }
