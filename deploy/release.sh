@@ -10,9 +10,9 @@ usage() {
   cat <<'TXT'
 deploy/release.sh FOLDER
 
-Builds a release into the new or empty FOLDER: the packages for NuGet, npm and Debian, the native custody, the web app, a CycloneDX list
-of components for each, the notices of third parties, and SHA256SUMS. Programs are built for this machine's processor. It installs the
-Debian packages that the build lacks, and publishes nothing. See docs/releasing.md.
+Builds a release into the new or empty FOLDER: the packages for NuGet, npm and Debian, the native custody, the web app, the manual's
+site, a CycloneDX list of components for each, the notices of third parties, and SHA256SUMS. Programs are built for this machine's
+processor. It installs the Debian packages that the build lacks, and publishes nothing. See docs/releasing.md.
 TXT
 }
 
@@ -52,6 +52,11 @@ echo "building the web app and the package for npm"
 rm -rf "$web/sdk/dist"
 "$here/package.sh" --app --out "$out" >/dev/null
 (cd "$web" && npm pack --silent --workspace sdk --pack-destination "$out" >/dev/null)
+
+echo "rendering the manual"
+manual="custodian-manual_$(product_version)"
+"$here/manual.sh" "$out/$manual" >/dev/null
+tar --create --gzip --sort=name --owner=0 --group=0 --numeric-owner --remove-files --file "$out/$manual.tar.gz" --directory "$out" "$manual"
 
 echo "listing the components"
 node "$here/components/list.mjs" "$out" "$(product_version)"

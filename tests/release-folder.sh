@@ -83,6 +83,8 @@ for file in custody_*.deb custodian_*.deb custodian-vault_*.deb; do
     [[ $(dpkg-deb --field "$file" Depends) == *"$icu"* ]] || fail "$file does not take $icu"
   done
 done
+has "custodian-manual_$version.tar.gz" npm/minisearch@
+[ -s "$(echo "$work"/files/custodian-manual_*/*/index.html)" ] || fail "the manual has no first page"
 has "Custodian.Client.$version.nupkg" nuget/Grpc.Net.Client@
 ! grep -lE 'pkg:(nuget/Grpc\.Tools|npm/vite)@' components/* || fail "these lists name a tool of the build"
 for words in "Permission is hereby granted" "Apache License" "Redistribution and use in source and binary forms"; do

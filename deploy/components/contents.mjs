@@ -51,7 +51,7 @@ function read(file) {
       hasNative: has(/^usr\/bin\/custody$|\/native\/custody$/),
       inside: [
         ...texts(/\.deps\.json$/).flatMap(ofProgram),
-        ...texts(/\/public\/licenses\.txt$/).flatMap(ofSite),
+        ...texts(/(\/public|^custodian-manual_[^/]+)\/licenses\.txt$/).flatMap(ofSite),
         ...(has(/\/Custodian\.Client\.dll$|\/common-secrets\.js$|\/LICENSE-zxcvbn/) ? [commonPasswords()] : []),
       ],
       fetched: [...texts(/^[^/]+\.nuspec$/).flatMap(ofNuspec), ...texts(/^package\/package\.json$/).flatMap(ofManifest)],

@@ -39,7 +39,7 @@ export function licences() {
   function write(options, bundle) {
     collect(options, bundle);
     const sections = [...new Set([...folders].flatMap(sectionsOf))].sort();
-    const source = ["# Licenses", "The app has code of these libraries.", ...sections].join("\n\n");
+    const source = ["# Licenses", "The scripts have code of these libraries.", ...sections].join("\n\n");
     this.emitFile({ type: "asset", fileName: "licenses.txt", source: `${source}\n` });
   }
   return {
