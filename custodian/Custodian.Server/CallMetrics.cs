@@ -17,20 +17,22 @@ internal sealed class CallMetrics
         _calls = meter.CreateCounter<long>(
             "custodian.calls",
             "{call}",
-            "Calls by method and outcome: OK, a refusal's reason, CANCELLED or INTERNAL."
+            "Calls that ended. The outcome is OK, a refusal's reason, CANCELLED or INTERNAL. Labels: method, outcome."
         );
         _callSeconds = meter.CreateHistogram<double>(
             "custodian.call.duration",
             "s",
-            "Time from a call's arrival to its answer, by method.",
+            "Time from a call's arrival to its answer. A vault's Received waits for up to 30 s, so leave that method out of alerts "
+                + "on latency. Labels: method.",
             tags: null,
             DurationBuckets.Advice
         );
         _overloads = meter.CreateCounter<long>(
             "custodian.overloads",
             "{call}",
-            "Calls that met a limit, by which: address, account, account_writes, issuer, calls, address_calls, account_calls, key_lookups, "
-                + "plain_calls, account_hsm_calls, hsm or store."
+            "Calls refused at a limit: address, account, account_writes, issuer, calls, address_calls, account_calls, key_lookups, "
+                + "plain_calls, account_hsm_calls, hsm or store. key_lookups means a flood of tokens of recovery sheets, or a slow "
+                + "database. Labels: limit."
         );
     }
 

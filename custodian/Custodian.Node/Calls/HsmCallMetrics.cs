@@ -16,14 +16,15 @@ internal sealed class HsmCallMetrics
         _seconds = meter.CreateHistogram<double>(
             "custodian.hsm.duration",
             "s",
-            "Time of one HSM operation, by operation and outcome: OK or FAILED.",
+            "Time of one HSM operation. The outcome is OK or FAILED. Labels: operation, outcome.",
             tags: null,
             DurationBuckets.Advice
         );
         _refunds = meter.CreateCounter<long>(
             "custodian.refunds",
             "{charge}",
-            "Charges whose HSM operation failed, by outcome: REFUNDED, KEPT or FAILED."
+            "Refunds of an attempt after the HSM failed. The outcome is REFUNDED, KEPT, or FAILED if the database failed too. "
+                + "Labels: outcome."
         );
     }
 

@@ -25,6 +25,9 @@ internal sealed record HsmLimits
     /// <summary>Reads <c>limits:account_hsm_*</c>.</summary>
     /// <param name="places">How many calls of all accounts may use the HSM or wait for it. By default one account gets a quarter.</param>
     /// <param name="wait">How long a call may wait for the HSM.</param>
+    /// <setting name="limits:account_hsm_places" default="a quarter of `hsm:max_admitted`, at least 1">Calls of one user at the HSM, or in
+    /// the common queue for it.</setting>
+    /// <setting name="limits:account_hsm_calls">All calls of one user that need the HSM, including those that wait for a place.</setting>
     internal static HsmLimits Read(SettingsReader settings, int places, TimeSpan wait) =>
         new()
         {

@@ -89,6 +89,9 @@ internal sealed record NodeConfiguration : ServerSettings
     }
 
     /// <summary>Reads and checks every setting. Returns null, and all mistakes, when there is any.</summary>
+    /// <setting name="database:max_pages">SQLite's <c>max_page_count</c>. 0 means no limit.</setting>
+    /// <setting name="database:postgres:accept_unnoticed_rollback">Lets a node on PostgreSQL serve without witnesses. Then nobody notices
+    /// if a backup is put back, which gives spent attempts back.</setting>
     internal static NodeConfiguration? Read(SettingsReader settings)
     {
         NodeId node = ReadNodeId(settings);
@@ -133,6 +136,9 @@ internal sealed record NodeConfiguration : ServerSettings
 
     private static TimeSpan LongestCallOf(TimeSpan wait, TimeSpan operation) => wait + operation + Commits;
 
+    /// <setting name="node_id">The node's name, which is in the <c>aud</c> of its tokens. No other node or vault with the same issuer may
+    /// have it, not even in another set: the two would take each other's tokens. A DNS name of your own is safe, such as
+    /// <c>node-1.acme.example</c>.</setting>
     private static NodeId ReadNodeId(SettingsReader settings)
     {
         string text = settings.Required("node_id", "this node's name, the 'aud' of its tokens");
@@ -144,6 +150,7 @@ internal sealed record NodeConfiguration : ServerSettings
         return id;
     }
 
+    /// <setting name="sets">The <c>set_id</c> of each set that the node serves. At least one.</setting>
     private static ImmutableArray<SetId> ReadSets(SettingsReader settings)
     {
         var sets = ImmutableArray.CreateBuilder<SetId>();
@@ -169,6 +176,7 @@ internal sealed record NodeConfiguration : ServerSettings
         return sets.ToImmutable();
     }
 
+    /// <setting name="sheets:shortest_wait_s">The shortest wait that a recovery sheet may have. Lower it only for trials.</setting>
     private static TimeSpan ReadShortestWait(SettingsReader settings)
     {
         const string Name = "sheets:shortest_wait_s";
@@ -182,6 +190,10 @@ internal sealed record NodeConfiguration : ServerSettings
         return TimeSpan.FromSeconds(seconds);
     }
 
+    /// <setting name="attempts:free">Wrong attempts without a delay.</setting>
+    /// <setting name="attempts:first_delay_s">The delay after the free attempts. It doubles with each further one. 0 means no
+    /// delays.</setting>
+    /// <setting name="attempts:longest_delay_s">The longest delay between attempts. 0 means no delays.</setting>
     private static AttemptPolicy ReadAttempts(SettingsReader settings)
     {
         int first = settings.Number("attempts:first_delay_s", 30, 0, 86_400);

@@ -25,6 +25,7 @@ internal abstract record HsmDevice
     internal virtual IEnumerable<string> Warnings => [];
 
     /// <param name="data">The node's data folder.</param>
+    /// <setting name="hsm:kind">The kind of HSM. A node keeps it for life.</setting>
     internal static HsmDevice Read(SettingsReader settings, NodeId node, string data) =>
         settings.Choice(KindSetting, "pkcs11", TpmDevice.Word, KmsDevice.Word) switch
         {

@@ -32,14 +32,14 @@ internal sealed class HsmMetrics
             meter,
             "custodian.hsm.failures",
             "{process}",
-            "HSM processes that failed, by cause: Died, Hung, OutOfMemory, BadFrame, CanaryFailed or NotStarted.",
+            "HSM processes that failed: Died, Hung, OutOfMemory, BadFrame, CanaryFailed or NotStarted. Labels: cause.",
             [.. Enum.GetNames<HostEndCause>().Where(cause => cause != nameof(HostEndCause.Retired)), NotStarted]
         );
         _recycles = new CountsByCause(
             meter,
             "custodian.hsm.recycles",
             "{process}",
-            "HSM processes replaced as planned, by cause: Count or Memory.",
+            "HSM processes replaced as planned, because of Count or Memory. Labels: cause.",
             Enum.GetNames<RecycleCause>()
         );
     }

@@ -3,10 +3,6 @@ using Custodian.Server.Settings;
 namespace Custodian.Node.Hsm;
 
 /// <summary>The HSM, and how the node uses it.</summary>
-/// <param name="PinFile">File with the user PIN, mode 0600; null takes CUSTODIAN_PIN or the systemd credential 'custodian-pin'.</param>
-/// <param name="Sessions">Sessions, and so operations at once. Default twice the number of cores.</param>
-/// <param name="WaitMs">Longest wait for a free session before a call is answered OVERLOADED, milliseconds. Default 2000.</param>
-/// <param name="MaxWaiting">Most calls that may wait. Default 256.</param>
 /// <param name="MaxAdmitted">
 /// The most calls that wait for the HSM, use it, or commit their change. Default 16 for each session, at most 128. So the sessions stay
 /// busy while other calls commit.
@@ -28,6 +24,16 @@ internal sealed record HsmSettings(HsmDevice Device, string? PinFile, int Sessio
     internal int ResealRate { get; init; } = 100;
 
     /// <param name="data">The node's data folder.</param>
+    /// <setting name="hsm:pin_file" default="the systemd credential `custodian-pin`, or the variable `CUSTODIAN_PIN`">A file with the PIN,
+    /// mode 0600, in UTF-8. A byte-order mark and line ends do not count.</setting>
+    /// <setting name="hsm:sessions" default="twice the number of cores; 16 for KMS">Operations at once. The token must allow one session
+    /// more. A TPM has one.</setting>
+    /// <setting name="hsm:max_admitted" default="16 for each session up to 128, and at least one for each; 4 for a TPM">Calls that may be
+    /// at the HSM at once, including its queue and their commits.</setting>
+    /// <setting name="hsm:wait_ms">How long a call may wait to be admitted. A call with a longer predicted wait is refused at
+    /// once.</setting>
+    /// <setting name="hsm:max_waiting">How many calls may wait to be admitted.</setting>
+    /// <setting name="hsm:reseal_rate">Records a second that <c>keys reseal</c> brings under a new key. 0 pauses it.</setting>
     internal static HsmSettings Read(SettingsReader settings, NodeId node, string data)
     {
         HsmDevice device = HsmDevice.Read(settings, node, data);

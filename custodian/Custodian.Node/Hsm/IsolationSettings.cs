@@ -8,9 +8,6 @@ namespace Custodian.Node.Hsm;
 /// Where <c>serve</c> runs the HSM's driver, from the settings <c>hsm:*</c>. All other commands run it in their own process.
 /// </summary>
 /// <param name="InProcess">Whether the module runs in the node's process, for tests. Default false: it has a process of its own.</param>
-/// <param name="DeadlineMs">How long one operation may take, milliseconds, before its process is killed. Default 5000.</param>
-/// <param name="MemoryMb">The process is killed above this many MiB of memory. It is replaced before it reaches them. Default 1024.</param>
-/// <param name="RecycleAfter">Keys made or unwrapped after which the process is replaced; 0 never. Default 100000.</param>
 internal sealed record IsolationSettings(bool InProcess, int DeadlineMs, int MemoryMb, int RecycleAfter)
 {
     private const int LongestDeadlineMs = 600_000;
@@ -29,6 +26,13 @@ internal sealed record IsolationSettings(bool InProcess, int DeadlineMs, int Mem
 
     internal static IsolationSettings Default { get; } = new(false, 5000, 1024, 100_000);
 
+    /// <setting name="hsm:isolation">Whether the module runs in a process of its own, or in the node's.</setting>
+    /// <setting name="hsm:deadline_ms">The longest time for one operation. Then the node kills the module's process, and replaces it. Its
+    /// start may take six times as long: at least 30 s, and at most 4 minutes unless one operation may take longer.</setting>
+    /// <setting name="hsm:memory_mb">Above this many MiB, the node kills the module's process. Above three quarters of it, the node
+    /// replaces the process without refusing a call.</setting>
+    /// <setting name="hsm:recycle_after">The node replaces the module's process after it has made or unwrapped this many keys, because
+    /// modules leak memory. 0 means never.</setting>
     internal static IsolationSettings Read(SettingsReader settings, HsmKind kind) =>
         new(
             settings.Choice("hsm:isolation", "process", "in_process") == "in_process",

@@ -20,6 +20,8 @@ internal sealed partial record KmsDevice(string Region, NodeId Node, string? End
 
     internal override EvaluationMode? OnlyMode => EvaluationMode.Memory;
 
+    /// <setting name="hsm:region">The AWS region of KMS.</setting>
+    /// <setting name="hsm:endpoint">Another address of KMS, such as a VPC endpoint.</setting>
     internal static KmsDevice Read(SettingsReader settings, NodeId node)
     {
         string region = settings.Required("hsm:region", "the AWS region of the keys, such as eu-west-1").ToLowerInvariant();

@@ -18,6 +18,9 @@ internal sealed record Pkcs11Device(string Module, string Label, string? Serial 
 
     private string TokenName => Serial is null ? $"'{Label}'" : $"'{Label}' with serial {Serial}";
 
+    /// <setting name="hsm:module">The path of the PKCS#11 module.</setting>
+    /// <setting name="hsm:token">The label of the token.</setting>
+    /// <setting name="hsm:serial">The serial number of the token, if several tokens have the same label.</setting>
     internal static Pkcs11Device Read(SettingsReader settings) =>
         new(
             settings.RequiredFile("hsm:module", "the path of the PKCS#11 module, such as /usr/lib/softhsm/libsofthsm2.so"),

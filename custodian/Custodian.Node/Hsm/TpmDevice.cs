@@ -43,9 +43,10 @@ internal sealed record TpmDevice(string Tcti, string Folder) : HsmDevice
     internal bool HasKeys => File.Exists(Path.Combine(Folder, TpmKeySet.FileName));
 
     /// <summary>A path stands for the device at that path.</summary>
+    /// <setting name="hsm:tcti">The path of the TPM's device, or a TCTI such as <c>swtpm:port=2321</c>.</setting>
     internal static TpmDevice Read(SettingsReader settings, string data)
     {
-        string tcti = settings.Optional("hsm:tcti")?.Trim() ?? UsualTcti;
+        string tcti = settings.Text("hsm:tcti", UsualTcti);
         return new(tcti.StartsWith("/dev/", StringComparison.Ordinal) ? $"device:{tcti}" : tcti, data);
     }
 

@@ -25,7 +25,13 @@ internal sealed class KeyMetrics
             "{record}",
             "Records under a seal key older than the newest."
         );
-        meter.CreateObservableGauge("custodian.keys.unusable", () => _unusable, "{key}", "Keys of the node that the HSM cannot use.");
+        meter.CreateObservableGauge(
+            "custodian.keys.unusable",
+            () => _unusable,
+            "{key}",
+            "Keys with the node's labels that the HSM cannot use, such as a disabled key in AWS KMS; 1 if the last key of a purpose "
+                + "is unusable."
+        );
     }
 
     internal void SetUnusable(int keys) => _unusable = keys;

@@ -10,6 +10,8 @@ internal sealed record WebOrigins(ImmutableArray<string> Origins)
 {
     internal static WebOrigins None { get; } = new([]);
 
+    /// <setting name="web:origins">The origins of the web apps that may call the server, such as <c>https://app.example</c>. See
+    /// <see href="docs/operators/settings.md#browsers">Browsers</see>.</setting>
     internal static WebOrigins Read(SettingsReader settings) =>
         new([.. settings.Values("web:origins").Select(item => ReadOrigin(settings, item)).OfType<string>().Distinct()]);
 

@@ -25,7 +25,8 @@ internal static class DataMetrics
                 "custodian.backup.age",
                 () => (time.GetUtcNow() - (DataHistory.LastBackup(database) ?? made)).TotalSeconds,
                 "s",
-                $"Time since the last '{program} backup', or since '{program} init' if there was none."
+                $"Time since the last '{program} backup', or since '{program} init' if there was none. "
+                    + "Replicas on PostgreSQL do not have it: watch the backups of PostgreSQL instead."
             );
         }
 
@@ -33,7 +34,8 @@ internal static class DataMetrics
             "custodian.store.commit_failures",
             () => DataHistory.FailedCommits(database),
             "{commit}",
-            "Commits whose outcome is unknown, over all starts of the server; each ends it."
+            "Failed commits to SQLite since the database was made. Each ends the server, so a file beside the database keeps the "
+                + "count."
         );
     }
 }

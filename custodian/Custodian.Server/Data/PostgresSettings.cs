@@ -68,6 +68,21 @@ internal sealed partial record PostgresSettings
     internal string Name => $"{Database}.{Schema} (PostgreSQL)";
 
     /// <summary>Reads the settings, and notes their mistakes. Null if none of them is set.</summary>
+    /// <setting name="database:postgres:hosts">The primary and its standbys, each as <c>host</c> or <c>host:port</c>, or the folder of a
+    /// Unix socket. At least one. A folder may have colons; a number after the last one is the port.</setting>
+    /// <setting name="database:postgres:database">The name of the database.</setting>
+    /// <setting name="database:postgres:user">The role that logs in.</setting>
+    /// <setting name="database:postgres:schema">The schema with this server's tables and nothing else.</setting>
+    /// <setting name="database:postgres:password_file" default="the systemd credential `postgres-password`">A file with the role's
+    /// password. Each new connection reads it again.</setting>
+    /// <setting name="database:postgres:certificate">A PEM file with a client certificate.</setting>
+    /// <setting name="database:postgres:key">A PEM file with the key of the client certificate.</setting>
+    /// <setting name="database:postgres:ca_file" default="the system's authorities">Certificates to trust for the hosts.</setting>
+    /// <setting name="database:postgres:idle_write_ms">After this time, PostgreSQL ends the write of a replica that hangs.</setting>
+    /// <setting name="database:postgres:commit_wait_ms">How long a commit or a call's statement may take. Connecting to one host may take a
+    /// quarter of it.</setting>
+    /// <setting name="database:postgres:lease_ms">How long the leader's lease, a command's lease and a replica's entry in the list last
+    /// after a renewal.</setting>
     internal static PostgresSettings? Read(SettingsReader settings, string usualSchema)
     {
         if (settings.Optional(Section) is not null)
@@ -133,7 +148,7 @@ internal sealed partial record PostgresSettings
 
     private static string ReadSchema(SettingsReader settings, string usual)
     {
-        string schema = settings.Optional($"{Section}:schema") ?? usual;
+        string schema = settings.Text($"{Section}:schema", usual);
         if (!SchemaForm().IsMatch(schema))
         {
             settings.Mistake(

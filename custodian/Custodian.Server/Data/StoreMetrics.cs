@@ -27,12 +27,12 @@ internal sealed class StoreMetrics
             "custodian.store.tampered",
             () => TamperedCount,
             "{account}",
-            "Accounts refused because a row did not authenticate."
+            "Accounts refused because a row was edited, and does not authenticate."
         );
         _erasures = meter.CreateCounter<long>(
             "custodian.store.erasures",
             "{checkpoint}",
-            "Truncations of the write-ahead log after key material was destroyed."
+            "Erasures of destroyed keys. Each truncates the write-ahead log."
         );
     }
 

@@ -27,25 +27,26 @@ internal sealed class DeliveryMetrics
             "custodian.notices.waiting",
             () => new Measurement<long>(Backlog?.Waiting ?? 0, tags),
             "{notice}",
-            "Notices that wait for their delivery."
+            "Notices that are due or have failed. A merged mail counts only after its merge time, and then once for each type and "
+                + "sheet in it. Mails to addresses that do not exist are left out. Only the leader counts. Labels: way, of."
         );
         meter.CreateObservableGauge(
             "custodian.notices.age",
             () => new Measurement<double>(AgeOf(Backlog, time), tags),
             "s",
-            "How long the oldest of them has waited."
+            "How long the oldest notice of custodian.notices.waiting has waited. Labels: way, of."
         );
         meter.CreateObservableCounter(
             "custodian.notices.sent",
             () => new Measurement<long>(Interlocked.Read(ref _sent), tags),
             "{notice}",
-            "Notices that the mail server or the webhook has taken."
+            "Notices that the mail server or the webhook has taken. Labels: way, of."
         );
         meter.CreateObservableCounter(
             "custodian.notices.failures",
             () => _failures.Select(count => new Measurement<long>(count.Value, [.. tags, new("cause", count.Key)])),
             "{try}",
-            "Tries to deliver a notice that failed."
+            "Failed tries to deliver a notice: unreachable, refused or damaged. Labels: way, of, cause."
         );
     }
 

@@ -34,6 +34,18 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
     internal string Name => Host.Contains(':') ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
 
     /// <summary>Reads the settings, and notes their mistakes. Null if none of them is set.</summary>
+    /// <setting name="notices:mail:host">The mail server. Its certificate must have this name.</setting>
+    /// <setting name="notices:mail:security">How TLS begins. The server sends nothing without TLS.</setting>
+    /// <setting name="notices:mail:port">The mail server's port.</setting>
+    /// <setting name="notices:mail:from">The sender's address.</setting>
+    /// <setting name="notices:mail:greeting_name" default="the machine's name if it is a full one, else the domain of `from`">The name with
+    /// which the server greets the mail server (<c>EHLO</c>).</setting>
+    /// <setting name="notices:mail:user" default="no login">The user at the mail server.</setting>
+    /// <setting name="notices:mail:password_file" default="the systemd credential `mail-password`">A file with the user's password, which
+    /// others cannot read. Each connection reads it again.</setting>
+    /// <setting name="notices:mail:ca_file" default="the system's authorities">Certificates to trust for the mail server.</setting>
+    /// <setting name="notices:mail:wait_s">How long a connection, and each mail, may take.</setting>
+    /// <setting name="notices:mail:merge_s">How long the server collects events that are not urgent for one mail.</setting>
     internal static MailSettings? Read(SettingsReader settings)
     {
         if (!settings.HasSection(Section))

@@ -23,6 +23,11 @@ internal sealed record NoticeSettings(
     /// <summary>A set that the node no longer serves may still have mails that wait.</summary>
     internal string AppNameOf(string place) => AppNames.GetValueOrDefault(place, place);
 
+    /// <setting name="notices:server_name" default="the node's or vault's id">The server's name in mails: one line of at most 64
+    /// characters.</setting>
+    /// <setting name="notices:app_name" default="the set's or vault's id">The app's name in mails.</setting>
+    /// <setting name="notices:sets:N:set">The set that this entry is for.</setting>
+    /// <setting name="notices:sets:N:app_name" default="`notices:app_name`">The app's name for this set.</setting>
     internal static NoticeSettings ReadOfNode(SettingsReader settings, string node, IReadOnlyList<string> sets)
     {
         string? usualApp = ReadName(settings, "notices:app_name");

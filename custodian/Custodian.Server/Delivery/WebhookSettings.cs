@@ -15,6 +15,10 @@ internal sealed record WebhookSettings(string Section, string Place, string? Nod
     internal TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>Reads the settings, and notes their mistakes. Null if none of them is set, or one is wrong.</summary>
+    /// <setting name="*:webhook:url">The HTTPS address of the app's receiver.</setting>
+    /// <setting name="*:webhook:secrets_file">A file with one <c>whsec_</c> secret in each line.</setting>
+    /// <setting name="*:webhook:ca_file" default="the system's authorities">Certificates to trust for the receiver.</setting>
+    /// <setting name="*:webhook:wait_s">How long a request may take.</setting>
     internal static WebhookSettings? Read(SettingsReader settings, string section, string place, string? node)
     {
         if (!settings.HasSection(section))

@@ -24,6 +24,8 @@ internal sealed record Deployment(string Path, DeploymentFile? Content, IReadOnl
     /// Reads the file, and adds its issuers and origins to the settings. So this comes before they are read. Null without the setting.
     /// </summary>
     /// <param name="server">The name of this server.</param>
+    /// <setting name="deployment">The file <see href="docs/operators/settings.md#serversjson">servers.json</see>, which adds issuers,
+    /// origins and witnesses.</setting>
     internal static Deployment? Read(SettingsReader settings, string server, bool isVault)
     {
         if (settings.OptionalPath(Setting) is not { } path)

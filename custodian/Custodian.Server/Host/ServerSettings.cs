@@ -27,6 +27,7 @@ internal abstract record ServerSettings
     internal required IPEndPoint Listen { get; init; }
 
     /// <summary>The folder of everything that it stores.</summary>
+    /// <setting name="data">The folder of the database, and of a vault's contents.</setting>
     internal required string DataFolder { get; init; }
 
     internal abstract DatabaseOptions Database { get; }
@@ -87,5 +88,6 @@ internal abstract record ServerSettings
         }
     }
 
+    /// <setting name="database:queue">How many calls may wait for the database's writer.</setting>
     protected static int ReadDatabaseQueue(SettingsReader settings) => settings.Number("database:queue", 1024, 1, 1_000_000);
 }

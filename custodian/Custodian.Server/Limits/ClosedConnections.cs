@@ -20,7 +20,8 @@ internal sealed partial class ClosedConnections(
         .CreateCounter<long>(
             "custodian.connections.closed",
             "{connection}",
-            "Connections closed before the TLS handshake, by the limit that they met: connections, address_connections or trusted_proxies."
+            "Connections closed before the TLS handshake, at a limit: connections, address_connections or trusted_proxies. Labels: "
+                + "limit."
         );
 
     /// <param name="limit">The setting under <c>limits:</c> that the connection met.</param>

@@ -4,12 +4,6 @@ namespace Custodian.Server.Limits;
 
 /// <summary>The timeouts for clients (<c>limits:*</c>).</summary>
 /// <param name="CallWait">How long a call may take to arrive, and then to find its places at the HSM and in the store.</param>
-/// <param name="Handshake">How long a TLS handshake may take.</param>
-/// <param name="Headers">How long a request's headers may take.</param>
-/// <param name="KeepAlive">How long a connection without a call is kept.</param>
-/// <param name="Ping">After this time without data, the server sends the client a ping.</param>
-/// <param name="PingAnswer">How long the client may take to answer the ping.</param>
-/// <param name="LowestRate">The lowest rate of a request or an answer, in bytes a second. After some grace, a slower one is ended.</param>
 internal sealed record DeadlineSettings(
     TimeSpan CallWait,
     TimeSpan Handshake,
@@ -27,6 +21,15 @@ internal sealed record DeadlineSettings(
     /// <summary>The longest <see cref="CallWait"/> that can be set.</summary>
     internal static TimeSpan MostCallWait { get; } = TimeSpan.FromSeconds(LongestCallWait);
 
+    /// <setting name="limits:call_wait_s">The longest wait of a call for the HSM and the database. A Delete also waits while a backup or
+    /// <c>verify</c> reads; the client sends it again afterwards.</setting>
+    /// <setting name="limits:handshake_s">The longest time for a TLS handshake, or for a load balancer's PROXY header before it.
+    /// <c>status</c> waits this long for the server's answer.</setting>
+    /// <setting name="limits:headers_s">The longest time for the headers of a request.</setting>
+    /// <setting name="limits:keep_alive_s">How long an idle connection stays open.</setting>
+    /// <setting name="limits:ping_s">After this silence, the server asks whether the client is still there.</setting>
+    /// <setting name="limits:ping_answer_s">How long the server waits for the answer to that.</setting>
+    /// <setting name="limits:lowest_bytes_per_second">The slowest transfer, after 5 s of grace.</setting>
     internal static DeadlineSettings Read(SettingsReader settings) =>
         new(
             ReadSeconds(settings, "call_wait", 30, LongestCallWait),

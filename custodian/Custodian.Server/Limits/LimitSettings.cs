@@ -25,6 +25,9 @@ internal sealed record LimitSettings(int Connections, int AddressConnections, Ca
     /// <summary>Reads <c>limits:*</c>.</summary>
     /// <param name="settings">The settings.</param>
     /// <param name="accountHsmCalls">How many calls of one user may use the HSM or wait for it; 0 for no limit, null without an HSM.</param>
+    /// <setting name="limits:connections">Connections at once. At a vault, even one byte of an unfinished request can make a connection
+    /// hold 64 KiB.</setting>
+    /// <setting name="limits:address_connections">Connections at once from one client address.</setting>
     internal static LimitSettings Read(SettingsReader settings, int? accountHsmCalls = null) =>
         new(
             settings.Number("limits:connections", 10_000, 1, MostAtOnce),
@@ -35,6 +38,18 @@ internal sealed record LimitSettings(int Connections, int AddressConnections, Ca
             Proxies = TrustedProxies.Read(settings),
         };
 
+    /// <setting name="limits:address_rate">Calls a second from one address, counted before the token is checked.</setting>
+    /// <setting name="limits:address_burst">Calls from one address at once after a pause.</setting>
+    /// <setting name="limits:account_rate">Calls a second of one user.</setting>
+    /// <setting name="limits:account_burst">Calls of one user at once after a pause.</setting>
+    /// <setting name="limits:issuer_rate">Calls a second of all users of one issuer, for a node that several apps use.</setting>
+    /// <setting name="limits:issuer_burst">Calls of one issuer's users at once after a pause.</setting>
+    /// <setting name="limits:calls">Calls in progress with a good token.</setting>
+    /// <setting name="limits:address_calls">Calls in progress with a good token from one address.</setting>
+    /// <setting name="limits:account_calls">Calls in progress of one user. The default rises if one access token needs more for
+    /// <c>limits:account_hsm_calls</c>. It is 0 if that setting or <c>limits:account_rate</c> is 0.</setting>
+    /// <setting name="limits:watches">Health streams (<c>grpc.health.v1.Health/Watch</c>) at once.</setting>
+    /// <setting name="limits:address_watches">Health streams at once from one address.</setting>
     private static CallLimits ReadCalls(SettingsReader settings, int? accountHsmCalls)
     {
         Rate account = ReadRate(settings, "account", UsualAccountRate, 500);
@@ -70,6 +85,9 @@ internal sealed record LimitSettings(int Connections, int AddressConnections, Ca
     /// An operator who lets one user call more often than usual expects more writes of that user, too. So the defaults grow with the rate
     /// of calls, and without such a rate there is none of writes.
     /// </summary>
+    /// <setting name="limits:account_writes_per_minute">Writes a minute of one user. The default rises in proportion to
+    /// <c>limits:account_rate</c>, and is 0 if that is 0.</setting>
+    /// <setting name="limits:account_writes_burst">Writes of one user at once after a pause. The default rises in the same way.</setting>
     private static Rate ReadWrites(SettingsReader settings, Rate calls)
     {
         int times = Math.Max(1, calls.Times / UsualAccountRate);

@@ -14,6 +14,16 @@ internal sealed record NamedAccount(UInt128 Key, Rate Calls, Rate Writes, int Ca
     private const int UsualCallsAtOnce = 3 * LimitSettings.UsualAccountCalls;
 
     /// <summary>Reads <c>limits:accounts</c>. By default, each call of such an account may be a write.</summary>
+    /// <setting name="limits:accounts:N:issuer">One of <c>issuers</c>. After a move of the login, the former issuer.</setting>
+    /// <setting name="limits:accounts:N:subject">The value of that issuer's <c>subject_claim</c>. After a move, the former one.</setting>
+    /// <setting name="limits:accounts:N:rate">Replaces <c>limits:account_rate</c>.</setting>
+    /// <setting name="limits:accounts:N:burst">Replaces <c>limits:account_burst</c>. The default is ten times the rate.</setting>
+    /// <setting name="limits:accounts:N:writes_per_minute">Replaces <c>limits:account_writes_per_minute</c>. The default is 60 times the
+    /// rate.</setting>
+    /// <setting name="limits:accounts:N:writes_burst">Replaces <c>limits:account_writes_burst</c>. The default is 60 times the rate, but at
+    /// least 5000.</setting>
+    /// <setting name="limits:accounts:N:calls">Replaces <c>limits:account_calls</c>. For each 150, the account gets the vault's
+    /// <see href="docs/spec/vault.md#9-calls">usual places</see> for each kind of call.</setting>
     internal static ImmutableArray<NamedAccount> ReadAll(SettingsReader settings)
     {
         HashSet<string?> issuers =

@@ -9,6 +9,8 @@ internal sealed record TrustedProxies(ImmutableArray<IPNetwork> Networks)
 {
     internal static TrustedProxies None { get; } = new([]);
 
+    /// <setting name="limits:trusted_proxies">The addresses and networks of your load balancers, which tell each client's
+    /// address.</setting>
     internal static TrustedProxies Read(SettingsReader settings) =>
         new([.. settings.Values("limits:trusted_proxies").Select(item => ReadNetwork(settings, item)).OfType<IPNetwork>()]);
 

@@ -76,6 +76,21 @@ internal sealed record WitnessSettings
     /// <param name="witness">This node; null for a vault, which is in no set and witnesses no logs.</param>
     /// <param name="vault">The vault's name, which no node may have; null for a node.</param>
     /// <param name="deployment">Adds nodes and a vault. If the settings name one of them too, they win.</param>
+    /// <setting name="witness:set_files">Set files. Their nodes that are not retired are the server's peers, and witness its log. A node
+    /// witnesses their logs, and those of the retired nodes that are not gone.</setting>
+    /// <setting name="witness:keys">The file <c>log-keys.json</c> with the keys of these nodes.</setting>
+    /// <setting name="witness:answers" default="half of the peers, rounded up" range="0 to the number of peers">After a start, a node
+    /// answers Evaluate, and a vault Change and Read, only when this many peers have sent their copy of its newest checkpoint. 0 switches
+    /// this off.</setting>
+    /// <setting name="witness:nodes" default="all peers">The <c>node_id</c> of each witness, if only some nodes witness the log.</setting>
+    /// <setting name="witness:logs">The <c>vault_id</c> of each vault whose log this node witnesses, too. They are no peers.</setting>
+    /// <setting name="witness:log_keys">The file with the keys of these vaults. Only the names in <c>witness:logs</c> count.</setting>
+    /// <setting name="witness:public:N:url">A further witness (C2SP tlog-witness): its address before <c>/add-checkpoint</c>. It does not
+    /// count for the majority.</setting>
+    /// <setting name="witness:public:N:key">That witness's key, as <c>name+id+key</c>.</setting>
+    /// <setting name="witness:public_interval_s">The time between two checkpoints for each further witness.</setting>
+    /// <setting name="log:public">Whether everybody may read the newest checkpoint at <c>/log/checkpoint</c>. On a quiet server, its size
+    /// tells outsiders when somebody used the server.</setting>
     internal static WitnessSettings Read(SettingsReader settings, NodeId? witness, string? vault, DeploymentFile? deployment = null)
     {
         string[] files = [.. settings.Values(SetFiles)];

@@ -12,6 +12,8 @@ internal sealed record MetricsSettings(IPEndPoint? Listen, Uri? Collector)
 
     /// <summary>Reads <c>metrics:listen</c> and <c>otlp:endpoint</c>.</summary>
     /// <param name="server">Where the server itself listens.</param>
+    /// <setting name="metrics:listen">IP address and port where Prometheus reads <c>/metrics</c>, over plain HTTP.</setting>
+    /// <setting name="otlp:endpoint">An OpenTelemetry collector that takes gRPC, such as <c>http://127.0.0.1:4317</c>.</setting>
     internal static MetricsSettings Read(SettingsReader settings, IPEndPoint server) =>
         new(ReadListen(settings, server), ReadCollector(settings));
 

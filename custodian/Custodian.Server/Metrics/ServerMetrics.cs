@@ -19,7 +19,7 @@ internal static class ServerMetrics
             "custodian.ready",
             () => readiness.Current.IsReady ? 1 : 0,
             null,
-            "1 if calls may be sent here, else 0."
+            "1 if the server is ready for calls, else 0."
         );
         meter.CreateObservableGauge(
             "custodian.certificate.left",
@@ -37,13 +37,13 @@ internal static class ServerMetrics
             "custodian.issuer.keys",
             () => access.Issuers.Select(issuer => Of(issuer, issuer.Keys.Current.Count)),
             "{key}",
-            "Keys that tokens of an issuer are checked with. Without any, its tokens are rejected."
+            "Usable keys of an issuer. Without any, its tokens are rejected. Labels: issuer."
         );
         meter.CreateObservableGauge(
             "custodian.issuer.age",
             () => from issuer in access.Issuers let age = issuer.Keys.Age where age is not null select Of(issuer, age.Value.TotalSeconds),
             "s",
-            "Time since an issuer's OpenID provider gave its keys."
+            "Time since an issuer's OpenID provider gave its keys. Labels: issuer."
         );
     }
 

@@ -35,7 +35,8 @@ internal static class ReplicaMetrics
             "custodian.leader.lease_age",
             () => (database.Options.Clock.GetUtcNow() - UnixTime.FromMs(presence.Census.LeaderRenewedMs)).TotalSeconds,
             "s",
-            "Time since a leader renewed its lease, as far as this replica knows."
+            "Time since a leader renewed its lease, usually 1 or 2 s. Above database:postgres:lease_ms, this replica knows of no "
+                + "leader."
         );
         meter.CreateObservableCounter(
             "custodian.store.reconnections",

@@ -8,6 +8,8 @@ namespace Custodian.Server.Settings;
 internal static class ListenAddress
 {
     /// <summary>Reads <c>listen</c>, the address of the server itself.</summary>
+    /// <setting name="listen">IP address and port, such as <c>0.0.0.0:8443</c>, or <c>[::]:8443</c> for IPv6 and IPv4. Port 0 takes a free
+    /// one.</setting>
     internal static IPEndPoint ReadOwn(SettingsReader settings, int usualPort)
     {
         string text = settings.Required("listen", $"an address and port, such as 0.0.0.0:{usualPort}; port 0 takes a free one");

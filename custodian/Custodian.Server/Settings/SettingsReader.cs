@@ -13,6 +13,11 @@ internal sealed record SettingMistake(string Setting, string Problem)
 /// Reads settings by name and collects every mistake instead of stopping at the first. A setting that nothing asked for is a mistake as
 /// well: a misspelt name must not silently mean its default.
 /// </summary>
+/// <remarks>
+/// The comment of a method that reads a setting has a <c>setting</c> tag with its meaning for operators. A test makes
+/// docs/reference/settings.md from these tags and from <see cref="OnAsked"/>, and fails if a tag is missing. The attributes <c>default</c>
+/// and <c>range</c> are for values that are not constant.
+/// </remarks>
 /// <param name="folder">The folder that relative paths start from.</param>
 /// <param name="filesOf">The sections whose files are read, such as <c>tls</c>; null for all. Other files may be missing.</param>
 internal sealed class SettingsReader(IConfiguration configuration, string folder, IReadOnlyList<string>? filesOf = null)
@@ -28,6 +33,9 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
 
     /// <summary>Whether <c>deployment</c> names a file that is missing or wrong. Then the issuers and witnesses are not all known.</summary>
     internal bool LacksDeployment { get; set; }
+
+    /// <summary>Is told each name that is asked for, with what the question shows of it. Null in a server.</summary>
+    internal Action<string, SettingForm>? OnAsked { get; init; }
 
     /// <summary>Whether a setting is there, or any below its name.</summary>
     internal bool Has(string setting) => configuration.GetSection(setting).Exists();
@@ -62,19 +70,31 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
     internal string? Optional(string setting)
     {
         _asked.Add(setting);
+        OnAsked?.Invoke(setting, new());
         string? value = configuration[setting];
         return string.IsNullOrWhiteSpace(value) ? null : value.Trim();
+    }
+
+    internal string Text(string setting, string fallback)
+    {
+        OnAsked?.Invoke(setting, new() { Default = fallback });
+        return Optional(setting) ?? fallback;
     }
 
     /// <summary>Whether a setting is there with no value, such as an empty list.</summary>
     internal bool IsEmpty(string setting) => configuration[setting] is { } value && string.IsNullOrWhiteSpace(value);
 
     /// <summary>Whether any setting below this name is there.</summary>
-    internal bool HasSection(string section) => configuration.GetSection(section).GetChildren().Any();
+    internal bool HasSection(string section)
+    {
+        OnAsked?.Invoke(section, new() { IsSection = true });
+        return configuration.GetSection(section).GetChildren().Any();
+    }
 
     /// <summary>The name under which a renamed setting has its value. The former name still counts; both together are a mistake.</summary>
     internal string Renamed(string former, string name)
     {
+        OnAsked?.Invoke(former, new() { NewName = name });
         if (Optional(former) is null)
         {
             return name;
@@ -90,6 +110,7 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
 
     internal string Required(string setting, string shouldBe)
     {
+        OnAsked?.Invoke(setting, new() { IsRequired = true });
         string? value = Optional(setting);
         if (value is null)
         {
@@ -102,6 +123,7 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
     /// <summary>The indexes of a list of sections or values, such as <c>issuers:0</c>.</summary>
     internal IReadOnlyList<string> Items(string setting)
     {
+        OnAsked?.Invoke(setting, new() { IsList = true });
         if (Optional(setting) is not null)
         {
             Mistake(setting, $"is a list; set its entries as {setting}:0, {setting}:1 and so on");
@@ -115,6 +137,7 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
 
     internal int Number(string setting, int fallback, int lowest, int highest)
     {
+        OnAsked?.Invoke(setting, new() { Default = fallback, Range = (lowest, highest) });
         if (Optional(setting) is not { } text)
         {
             return fallback;
@@ -133,6 +156,7 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
     /// <summary>True or false; false by default.</summary>
     internal bool Flag(string setting)
     {
+        OnAsked?.Invoke(setting, new() { Default = false });
         bool value = false;
         if (Optional(setting) is { } text && !bool.TryParse(text, out value))
         {
@@ -145,6 +169,7 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
     /// <summary>One of several words; the first is the default.</summary>
     internal string Choice(string setting, params ReadOnlySpan<string> words)
     {
+        OnAsked?.Invoke(setting, new() { Default = words[0], Words = [.. words] });
         if (Optional(setting) is not { } text || words.Contains(text))
         {
             return Optional(setting) ?? words[0];
@@ -206,7 +231,7 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
                 Mistake(
                     key,
                     $"is not a setting, in the file, as --override or as the variable {ConfigurationLoader.VariableOf(key)}; "
-                        + "docs/operators/settings.md lists all settings"
+                        + "docs/reference/settings.md lists all settings"
                 );
             }
         }

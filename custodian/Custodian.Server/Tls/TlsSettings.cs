@@ -18,6 +18,13 @@ internal sealed record TlsSettings(string? CertificateFile, string? KeyFile, str
     internal ImmutableArray<string> Files => [.. new[] { CertificateFile, KeyFile, PfxFile, PfxPasswordFile }.OfType<string>()];
 
     /// <summary>Reads <c>tls:*</c>, and notes what does not fit together.</summary>
+    /// <setting name="tls:certificate">A PEM file with the certificate and its intermediates.</setting>
+    /// <setting name="tls:key">A PEM file with the certificate's key.</setting>
+    /// <setting name="tls:pfx">Certificate and key as one PFX file, in place of the two PEM files.</setting>
+    /// <setting name="tls:pfx_password_file">A file with the password of the PFX file.</setting>
+    /// <setting name="tls:minimum">The lowest version of TLS.</setting>
+    /// <setting name="tls:pins">The <see href="docs/operators/sets.md#pins">pins</see> that clients have for this server. The server does
+    /// not use a renewed certificate that they would refuse.</setting>
     internal static TlsSettings Read(SettingsReader settings)
     {
         var tls = new TlsSettings(

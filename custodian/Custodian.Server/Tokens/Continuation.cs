@@ -6,6 +6,8 @@ namespace Custodian.Server.Tokens;
 internal static class Continuation
 {
     /// <summary>Reads the setting of one issuer. Null if it has none.</summary>
+    /// <setting name="issuers:N:continues:issuer">The former issuer, whose accounts this one continues.</setting>
+    /// <setting name="issuers:N:continues:subject_claim">The claim of the new tokens that has the former subject.</setting>
     internal static FormerIssuer? Read(SettingsReader settings, string issuer)
     {
         string section = $"{issuer}:continues";

@@ -51,6 +51,10 @@ internal sealed record IssuerSettings(string Issuer, string? JwksFile, string? C
 
     /// <summary>Reads <c>issuers</c>; each must have keys that can be had.</summary>
     /// <param name="scope">The scope of this kind of server. A setting can change it for access tokens.</param>
+    /// <setting name="issuers:N:issuer">The exact <c>iss</c> of the provider's tokens. It is a part of every account's name.</setting>
+    /// <setting name="issuers:N:jwks_file" default="OpenID discovery">A file with the provider's keys. The server reads it again when it
+    /// changes.</setting>
+    /// <setting name="issuers:N:ca_file" default="the system's authorities">Certificates to trust for discovery.</setting>
     internal static ImmutableArray<IssuerSettings> ReadAll(SettingsReader settings, string scope = TokenProfile.CustodyScope)
     {
         var issuers = ImmutableArray.CreateBuilder<IssuerSettings>();

@@ -21,6 +21,9 @@ internal sealed record LoginProfile(ImmutableArray<string> ClientIds, TimeSpan L
     internal string Server { get; init; } = "";
 
     /// <summary>Reads what <c>issuers:N</c> says of bound logins. Null if it has no <c>client_ids</c>.</summary>
+    /// <setting name="issuers:N:client_ids">The provider's clients whose bound logins count.</setting>
+    /// <setting name="issuers:N:login_life_s">How long a bound login counts.</setting>
+    /// <setting name="issuers:N:access_tokens">Whether access tokens count, too. Without <c>client_ids</c>, they always count.</setting>
     internal static LoginProfile? Read(SettingsReader settings, string issuer, string scope)
     {
         ImmutableArray<string> clients = [.. settings.Values($"{issuer}:client_ids").Select(setting => ReadClientId(settings, setting))];

@@ -43,6 +43,13 @@ internal sealed record TokenProfile
     internal TokenProfile For(string server) => this with { Audience = Audience.Replace(Name, server, StringComparison.Ordinal) };
 
     /// <summary>Reads what <c>issuers:N</c> says of its tokens.</summary>
+    /// <setting name="issuers:N:subject_claim">The claim that names the user. Never change it.</setting>
+    /// <setting name="issuers:N:audience">The only <c>aud</c> of an access token: <c>{node_id}</c>, or an absolute URI with that in it. The
+    /// server puts its name in.</setting>
+    /// <setting name="issuers:N:scope_claim">The claim with the scopes of an access token.</setting>
+    /// <setting name="issuers:N:scope">The scope that an access token must have, perhaps among others.</setting>
+    /// <setting name="issuers:N:longest_life_s">The longest time from <c>iat</c> to <c>exp</c> of an access token.</setting>
+    /// <setting name="issuers:N:typ" default="any">The <c>typ</c> in an access token's header, such as <c>at+jwt</c>.</setting>
     internal static TokenProfile Read(SettingsReader settings, string issuer, string scope)
     {
         var standard = new TokenProfile();
@@ -50,7 +57,7 @@ internal sealed record TokenProfile
         {
             Audience = ReadAudience(settings, $"{issuer}:audience"),
             ScopeClaim = settings.Choice($"{issuer}:scope_claim", "scope", "scp"),
-            Scope = ReadWord(settings, $"{issuer}:scope") ?? scope,
+            Scope = ReadWord(settings, $"{issuer}:scope") ?? settings.Text($"{issuer}:scope", scope),
             SubjectClaim = settings.Choice($"{issuer}:subject_claim", "sub", "oid"),
             Continues = Continuation.Read(settings, issuer),
             LongestLife = TimeSpan.FromSeconds(
@@ -62,7 +69,7 @@ internal sealed record TokenProfile
 
     private static string ReadAudience(SettingsReader settings, string setting)
     {
-        string audience = settings.Optional(setting) ?? Name;
+        string audience = settings.Text(setting, Name);
         if (audience != Name && !IsTemplate(audience))
         {
             settings.Mistake(

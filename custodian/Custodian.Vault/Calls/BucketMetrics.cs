@@ -18,7 +18,8 @@ internal sealed class BucketMetrics
             meter,
             "custodian.contents.failures",
             "{failure}",
-            "Calls and runs of the housekeeping that failed at S3.",
+            "Calls and runs of the housekeeping that failed at S3. unreachable: the store did not answer, or failed. refused: a "
+                + "setting or a permission is wrong, or an object is lost, and the log names it. Labels: cause.",
             [Unreachable, Refused]
         );
     }

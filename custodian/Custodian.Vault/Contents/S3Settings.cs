@@ -38,6 +38,18 @@ internal sealed record S3Settings
     internal required TimeSpan Silence { get; init; }
 
     /// <summary>Returns null if none of the settings is there.</summary>
+    /// <setting name="contents:s3:endpoint">Such as <c>https://s3.eu-central-1.amazonaws.com</c>. <c>http://</c> works only on
+    /// loopback.</setting>
+    /// <setting name="contents:s3:region">The bucket's region.</setting>
+    /// <setting name="contents:s3:bucket">The bucket. Each vault needs a bucket or a folder of its own.</setting>
+    /// <setting name="contents:s3:prefix">A folder in the bucket.</setting>
+    /// <setting name="contents:s3:access_key_id">The access key. It must list, read, write and delete in the bucket.</setting>
+    /// <setting name="contents:s3:secret_key_file" default="the systemd credential `s3-secret-key`">A file with the access key's secret.
+    /// The vault reads it at its start, and looks for no other credentials.</setting>
+    /// <setting name="contents:s3:ca_file" default="the system's authorities">The only certificates to trust for the store.</setting>
+    /// <setting name="contents:s3:keep_deleted_days">How long a deleted content stays in the bucket. It must be longer than the age of your
+    /// oldest backup of the database.</setting>
+    /// <setting name="contents:s3:silence_s">How long the store may be silent during a request.</setting>
     internal static S3Settings? Read(SettingsReader settings, Quotas quotas)
     {
         if (!settings.HasSection(Section))
@@ -53,7 +65,7 @@ internal sealed record S3Settings
         return new S3Settings
         {
             Endpoint = ReadEndpoint(settings),
-            Region = RequireWord(settings, "region", settings.Optional($"{Section}:region") ?? "us-east-1"),
+            Region = RequireWord(settings, "region", settings.Text($"{Section}:region", "us-east-1")),
             Bucket = RequireWord(settings, "bucket", settings.Required($"{Section}:bucket", "the name of the bucket")),
             Prefix = ReadPrefix(settings),
             AccessKeyId = ReadAccessKeyId(settings),

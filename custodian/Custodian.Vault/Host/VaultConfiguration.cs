@@ -98,6 +98,8 @@ internal sealed record VaultConfiguration : ServerSettings
     /// <exception cref="OperatorException">A file that the settings name cannot be used.</exception>
     internal BucketContents? OpenBucket() => S3 is null ? null : new BucketContents(S3);
 
+    /// <setting name="vault_id">The vault's name, which is the <c>aud</c> of its tokens. It is in everything that devices sign, so it can
+    /// never change.</setting>
     private static VaultId ReadVaultId(SettingsReader settings)
     {
         string text = settings.Required("vault_id", "this vault's name, the 'aud' of its tokens");

@@ -105,7 +105,7 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
             "custodian.received.waiting",
             () => received.Waiting,
             "{call}",
-            "Calls that wait for an event of a grant."
+            "Calls that wait for new events about grants. Each process of a business usually has one."
         );
     }
 

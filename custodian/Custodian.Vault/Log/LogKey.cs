@@ -55,6 +55,8 @@ internal sealed class LogKey : ILogSigner, IDisposable
     private string Name => LogOrigin.KeyName(Server);
 
     /// <summary>The path of the file: <c>log:key_file</c>, else the systemd credential, else a file in the data folder.</summary>
+    /// <setting name="log:key_file" default="the systemd credential `log-key`, else `log.key` in `data`">The file with the key that signs
+    /// the log. <c>init</c> makes it if it is missing. All replicas need the same key.</setting>
     internal static string ReadPath(SettingsReader settings, string dataFolder) =>
         settings.OptionalPath(Setting)
         ?? (

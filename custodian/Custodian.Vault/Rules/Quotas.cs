@@ -28,6 +28,12 @@ internal sealed record Quotas(long VersionBytes, long AccountBytes, int Attribut
     private const long Mebibyte = 1 << 20;
 
     /// <summary>Reads <c>quota:*</c>.</summary>
+    /// <setting name="quota:version_mib">The largest content of one version, as ciphertext. With S3 at most 5120.</setting>
+    /// <setting name="quota:account_mib">Everything that one account has. At most 256 MiB of it can be names and keys of items, and as much
+    /// can be grants that are not withdrawn.</setting>
+    /// <setting name="quota:attributes">How many items one account may have.</setting>
+    /// <setting name="quota:reserve_mib">When the disk has less free space, people can store, share and ask nothing more. They can still
+    /// read, delete and withdraw.</setting>
     internal static Quotas Read(SettingsReader settings) =>
         new(
             settings.Number("quota:version_mib", 256, 1, 1_000_000) * Mebibyte,

@@ -5,8 +5,8 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Reference;
 
 /// <summary>
-/// Compares what operators see of <c>custodian-vault</c> with the files in this folder. The node's tests have the log events and metrics of
-/// both servers.
+/// Compares what operators see of <c>custodian-vault</c> with the files in this folder and in docs/reference. The node's tests have the
+/// settings, log events and metrics of both servers.
 /// </summary>
 [CollectionDefinition(nameof(ReferenceTests), DisableParallelization = true)]
 [Collection(nameof(ReferenceTests))]
@@ -15,7 +15,13 @@ public sealed class ReferenceTests
     private readonly ServerProgram _program = new("custodian-vault", VaultCommand.RunAsync);
 
     [Fact]
-    public async Task Help_OfEveryCommand_IsAsRecorded() => Recorded("help").AssertIs(await _program.ReadHelpAsync(VaultCommand.Build()));
+    public async Task Help_OfEveryCommand_IsAsOnItsPage()
+    {
+        var page = new CommandPage("custodian-vault", "vault", VaultCommand.Build);
+
+        page.AssertIsRecorded();
+        await _program.AssertHelpIsAsync(page);
+    }
 
     [Fact]
     public async Task Commands_OfANewVault_PrintAndStoreAsRecorded()

@@ -15,17 +15,16 @@ internal sealed partial class ServerProgram(string name, Func<string[], Task<int
 {
     private const string Prompt = "$ ";
 
-    /// <summary>The help of a command, and of all commands below it.</summary>
-    internal async Task<List<string>> ReadHelpAsync(Command command, params string[] path)
+    /// <summary>Asserts that each command prints the help that the page was made from. The terminal may break its lines.</summary>
+    internal async Task AssertHelpIsAsync(CommandPage page)
     {
-        string help = (await RunAsync([.. path, "--help"])).Replace(RootCommand.ExecutableName, name, StringComparison.Ordinal);
-        List<string> pages = [Prompt + string.Join(' ', [.. path, "--help"]), help];
-        foreach (Command below in command.Subcommands)
+        foreach (string[] path in page.Paths)
         {
-            pages.AddRange(await ReadHelpAsync(below, [.. path, below.Name]));
+            string printed = (await RunAsync([.. path, "--help"])).Replace(RootCommand.ExecutableName, name, StringComparison.Ordinal);
+            Assert.Equal(Letters($"{page.PrintHelp(path)}exit 0"), Letters(printed));
         }
 
-        return pages;
+        static string Letters(string text) => string.Concat(text.Where(letter => !char.IsWhiteSpace(letter)));
     }
 
     /// <summary>
