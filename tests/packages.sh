@@ -68,7 +68,7 @@ quiet dotnet run
 grep -qx "the key came back" "$folder/log" || { cat "$folder/log"; exit 1; }
 
 # Each of these pages begins with a whole program, and shows what it prints.
-for page in docs/apps/account.md docs/apps/custody.md docs/apps/vault.md docs/apps/new-key.md docs/apps/notices.md; do
+for page in docs/apps/account.md docs/apps/custody.md docs/apps/sharing.md docs/apps/new-key.md docs/apps/sheets.md; do
   block "$page" csharp 1 >Program.cs
   quiet dotnet run --no-restore
   block "$page" text 1 | diff - "$folder/log" || { echo "failed: the program of $page prints something else"; exit 1; }

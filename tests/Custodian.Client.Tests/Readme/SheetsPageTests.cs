@@ -1,3 +1,5 @@
+using Custodian.Vault;
+
 namespace Custodian.Client.Tests.Readme;
 
 /// <summary>Runs the program of docs/apps/sheets.md.</summary>
@@ -23,11 +25,11 @@ public sealed class SheetsPageTests
     {
         // page: begin
         await using TestCustodians custodians = await TestCustodians.StartAsync(nodes: 3, threshold: 2);
-        byte[] key = RandomNumberGenerator.GetBytes(32);
+        await using CustodianAccount phone = custodians.NewAccount("anna");
+        await using UnlockedAccount anna = await phone.CreateAsync("four words make sense");
 
-        // The owner prints the code, and types its last group from the paper.
-        await using CustodianClient anna = custodians.NewClient("anna");
-        await using SheetDraft draft = await anna.BeginSheetAsync(key, new SheetOptions { Kind = SheetKind.Trusted, KeyIsRandom = true });
+        // Anna prints the code, and types its last group from the paper.
+        await using UserSheetDraft draft = await anna.Sheets.BeginAsync(new SheetOptions { Kind = SheetKind.Trusted });
         string paper = draft.Code.ToGroups();
         await draft.FinishAsync(paper.AsSpan()[^4..]);
 
@@ -38,12 +40,12 @@ public sealed class SheetsPageTests
         Console.WriteLine($"he waits {claimed.Wait.Days} days");
 
         // She sees the claim, and could stop it.
-        SheetSummary seen = (await anna.SheetsAsync()).Sheets[0];
-        Console.WriteLine($"sheet {seen.Number}: {seen.State}");
+        Attention seen = (await anna.AttentionAsync())[0];
+        Console.WriteLine($"{seen.Kind}: sheet {seen.Sheet!.Number} is {seen.Sheet.State}");
 
         custodians.LetTimePass(claimed.Wait);
         using OpenedSheet opened = await brother.OpenAsync();
-        Console.WriteLine($"he has the key: {opened.PrivateKey.FixedTimeEquals(key)}");
+        Console.WriteLine($"he has the key: {opened.PrivateKey.FixedTimeEquals(anna.Key)}");
 
         // page: end
     }

@@ -114,10 +114,10 @@ public sealed class OpenIdTokensTests : IDisposable
         CustodianLogin login = CustodianLogin.Load(loginFile, custodians);
         await using OpenIdTokens tokens = new(login, new RefreshTokenFile(tokenFile));
         OpenIdUser user = await tokens.LogInAsync(OpenBrowser);
+        // page: end
 
         CustodianClientOptions options = new() { Token = tokens.GetAsync };
         login.ApplyTo(options);
-        // page: end
         Assert.Equal("maria@acme.example", user.Name);
         Assert.NotEmpty(await options.Token(NodeId.Parse("node-1"), default));
         string source = await File.ReadAllTextAsync(

@@ -13,15 +13,15 @@ import { blockOfPage, makeProject, MODULES, serveBuilt } from "../harness/web-pr
 const LOG_IN = `
 if (tokens.isAnswer(location.href)) await tokens.finishLogIn(location.href);
 else await new Promise(() => tokens.beginLogIn().then((address) => location.assign(address)));
-const custodians =`;
+const account =`;
 
 test("NewKeyProgram_OfThePage_CompilesAndReplacesAStolenKey", async () => {
   // The walk asks the user to save only a key that no client has made.
   const owner = await Owner.at("custodians", crypto.getRandomValues(new Uint8Array(32)));
-  const program = (await blockOfPage("ts", "new-key.md")).replace("\nconst custodians =", LOG_IN);
+  const program = (await blockOfPage("ts", "new-key.md", 2)).replace("\nconst account =", LOG_IN);
   const project = await makeProject({
     // The provider of the tests has no certificate.
-    "src/main.ts": program.replace("parse(loginFile)", "parse(loginFile, { allowPlainLoopback: true })"),
+    "src/main.ts": program.replace("parse(login)", "parse(login, { allowPlainLoopback: true })"),
     "src/custodians.json": JSON.stringify({ ...realm.set, nodes: realm.set.nodes.map((node) => ({ ...node, ca_file: undefined })) }),
     "src/login.json": JSON.stringify({ issuer: realm.provider, client_id: "web", bound: true }),
     "src/vault.json": JSON.stringify({ ...realm.vault, ca_file: undefined }),

@@ -13,10 +13,10 @@ export interface Site {
   close(): Promise<void>;
 }
 
-/** The first block of code in this language on a page for developers. */
-export async function blockOfPage(language: string, name = "browser.md"): Promise<string> {
+/** A block of code on a page for developers. `number` counts the blocks in this language, from 1. */
+export async function blockOfPage(language: string, name = "browser.md", number = 1): Promise<string> {
   const page = await readFile(join(ROOT, "docs/apps", name), "utf8");
-  return page.split(`\`\`\`${language}\n`)[1]!.split("```")[0]!;
+  return page.split(`\`\`\`${language}\n`)[number]!.split("```")[0]!;
 }
 
 let unpacked: Promise<string> | undefined;
