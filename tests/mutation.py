@@ -54,7 +54,7 @@ TARGETS = {
         is_sampled=True,
     ),
     "argon2": Target(CRYPTOGRAPHY, "Argon2/*", "Client", "Cryptography/Argon2* Cryptography/Bl*", is_sampled=True),
-    "node": Target("custodian/Custodian.Core", "*.cs Log/* Rules/*", "Node", "Core/* Records/* Witnessing/Sketched*", "Core/LogStanding*"),
+    "node": Target("custodian/Custodian.Core", "*.cs Log/* Rules/*", "Node", "Core/* Records/* Witnessing/Sketched*", "Core/PeerCheck*"),
     "retirement": Target("client-sdk/Custodian.Client", "Retirement/RetirementRule.cs", "Client", "Quorum/*Scenario* Quorum/Sample*"),
     "walk": Target("client-sdk/Custodian.Vault.Client", "NewKeys/WalkRule.cs", "Client", "NewKeys/WalkRuleTests.cs"),
 }

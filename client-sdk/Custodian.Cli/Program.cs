@@ -3,7 +3,7 @@ using Custodian.Cli.Commands;
 using Custodian.Cli.Secrets;
 using Custodian.Vault.Protocol;
 
-HomelessUser.UseEmptyStores();
+MissingHomeFolder.UseEmptyStores();
 HeaderMapper.UseEverywhere();
 using WindowsLetters? letters = WindowsLetters.Begin();
 return await CustodyCommand.RunAsync(args, CommandEnvironment.OfProcess());

@@ -79,7 +79,7 @@ internal sealed class NodeFlows(NodeId node, MemoryStore store)
 
     internal EvaluateResponse Evaluate(AccountName name, EvaluateRequest wire)
     {
-        PointedEvaluate pointed = RequestParser.Evaluate(wire, name.IsOfSheet);
+        ParsedEvaluate pointed = RequestParser.Evaluate(wire, name.IsOfSheet);
         return pointed.Proof is { } proof
             ? Evaluate(name.Id, wire, account => SheetEvaluateRule.ByLogin(account, pointed.Call, proof, node, store.SheetsMs))
             : Evaluate(name.Id, wire, account => EvaluateRule.Decide(account, pointed.Call, Attempts, MemoryStore.AttemptsMs));

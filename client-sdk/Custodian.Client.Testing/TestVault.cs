@@ -25,7 +25,7 @@ namespace Custodian.Client.Testing;
 /// </example>
 public sealed class TestVault : IAsyncDisposable
 {
-    // As a real vault: a Change after a theft names every attribute.
+    // As a real vault: a Change after a theft names every item.
     private const int MaxRequestSize = 8 << 20;
 
     private readonly WebApplication _server;

@@ -92,7 +92,7 @@ internal sealed class ClientFlows(ClientCore core)
             key.Options = key.Options with { MaxAttempts = key.Options.MaxAttempts ?? core.Options.MaxAttemptsFor(present.Header) };
         }
 
-        Situation change = new Situation(key.Goal, view, present.Header).NamingTheKey();
+        RetirementFacts change = new RetirementFacts(key.Goal, view, present.Header).NamingTheKey();
         return await new EnrolmentFlow(operation, view, owners, opened: null, change)
             .RunAsync(key, utf8, cancellation)
             .ConfigureAwait(false);
@@ -173,7 +173,7 @@ internal sealed class ClientFlows(ClientCore core)
         using SecretBytes owned = ownerKey;
         Operation operation = new(core, progress);
         AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
-        Situation now = new(Goal.Removal, view, OwnedHeader(operation, view, ownerKey, view.ToTry)) { GivenUp = records };
+        RetirementFacts now = new(RetirementGoal.Removal, view, OwnedHeader(operation, view, ownerKey, view.ToTry)) { GivenUp = records };
         using SigningKey owner = SigningKey.Create(ownerKey.Span);
         return await RetirementFlow.RunAsync(operation, now.ActiveAsShown(), owner, cancellation).ConfigureAwait(false);
     }
@@ -302,7 +302,7 @@ internal sealed class ClientFlows(ClientCore core)
     {
         if (records.Count == 0)
         {
-            throw Absence.Explain(operation.Set, view);
+            throw MissingRecordReason.Explain(operation.Set, view);
         }
 
         if (!SigningKey.TryCreate(ownerKey.Span, out SigningKey? key))

@@ -190,7 +190,7 @@ public sealed partial class CustodianClient
     }
 
     /// <summary>
-    /// Stores the key anew at every node, under the secret that has just recovered it: for nodes that lack the record, see
+    /// Stores the key again at every node, under the secret that has just recovered it: for nodes that lack the record, see
     /// <see cref="RecoverResult.MissingAt"/>. The new record has a new owner key; keep that in the place of the former one, which is
     /// useless afterwards.
     /// </summary>
@@ -235,7 +235,7 @@ public sealed partial class CustodianClient
     /// the key, recover the new key once before you give up the former one.
     /// </summary>
     /// <param name="ownerKey">The owner key of the record that stays, 32 bytes. Copied before this returns.</param>
-    /// <param name="records">The records that the user gives up. Those that are gone already are passed over.</param>
+    /// <param name="records">The records that the user gives up. Those that are gone already are skipped.</param>
     /// <param name="progress">Told about each node; may be called from any thread.</param>
     /// <param name="cancellation">Cancels; what was destroyed stays destroyed.</param>
     /// <exception cref="OwnerKeyRejectedException">The key is not that of a record that the nodes hold.</exception>

@@ -18,8 +18,8 @@ public sealed partial class CustodianClient
         WithKeyAsync(NewSheetFlow(), new SecretBytes(key), (flow, copy) => flow.ListAsync(copy, cancellation));
 
     /// <summary>
-    /// Reads what has happened to the user's sheets, also to deleted ones, from the nodes' audit logs. One node's word is enough for an
-    /// event. Needs only the login, and throws nothing for nodes that fail. A node shows what happened at least a second or two ago.
+    /// Reads what has happened to the user's sheets, also to deleted ones, from the nodes' audit logs. A report from one node is enough for
+    /// an event. Needs only the login, and throws nothing for nodes that fail. A node shows what happened at least a second or two ago.
     /// </summary>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="TokenRejectedException">The tokens name different users, or none does.</exception>

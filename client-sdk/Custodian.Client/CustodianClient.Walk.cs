@@ -15,7 +15,7 @@ public sealed partial class CustodianClient
     {
         CustodianClientOptions options = Options.Checked();
         (options.AllowWeakSecret, options.IsOfAccount) = (allowWeakSecret, true);
-        return new(start == 0 ? new ClientCore(_core, Custodians, options) : StartOverCore(start, options));
+        return new(start == 0 ? new ClientCore(_core, Custodians, options) : FreshStartCore(start, options));
     }
 
     /// <summary>Renews a record if the rule allows that unasked. It asks the nodes again before it decides.</summary>
@@ -66,7 +66,7 @@ public sealed partial class CustodianClient
         int needed = Options.NodesNeeded(Custodians);
         int ready = Custodians.Participants.Count(node => nodes[node.Id].Condition == NodeCondition.Answered);
         return ready >= needed ? null
-            : nodes.Values.Count(Absence.IsTokenTrouble) >= needed - ready
+            : nodes.Values.Count(MissingRecordReason.IsTokenTrouble) >= needed - ready
                 ? new TokenRejectedException("too few nodes take the access tokens", nodes)
             : new EnrollmentRefusedException(needed, ready, retryAfter: null, nodes)
             {

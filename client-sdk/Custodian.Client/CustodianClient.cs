@@ -169,46 +169,46 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
         CallAsync(progress, told => _flows.ReadHistoryAsync(told, cancellation));
 
     /// <summary>
-    /// Makes a client for users who start over: they forgot the secret and have no owner key, but the app still has the private key. It
+    /// Makes a client for a fresh start: the user forgot the secret and has no owner key, but the app still has the private key. It
     /// uses another account at the same nodes, with its own secret and its own attempts. The first record stays as it is. Enrol with the
     /// first number that <see cref="DescribeRestartsAsync"/> does not name.
     /// </summary>
-    /// <param name="number">Which time it is, 1..9.</param>
+    /// <param name="number">The number of the fresh start, 1..9.</param>
     /// <returns>The client. It uses the connections of this one: dispose it first.</returns>
     /// <exception cref="ArgumentOutOfRangeException">The number is not 1..9.</exception>
     /// <exception cref="NotSupportedException">
-    /// The set's name has more than 55 characters, or this client is itself one for starting over.
+    /// The set's name has more than 55 characters, or this client is itself one for a fresh start.
     /// </exception>
-    public CustodianClient ForRestart(int number) => new(StartOverCore(number, _core.Options));
+    public CustodianClient ForRestart(int number) => new(FreshStartCore(number, _core.Options));
 
     /// <summary>
-    /// Asks every node for the accounts that the user enrolled when starting over. Costs no attempt. Anybody who can log in as the user can
+    /// Asks every node for the accounts of the user's fresh starts. Costs no attempt. Anybody who can log in as the user can
     /// enrol there too. So an app must never try a secret at one of these accounts on its own: a thief who enrolled a guess would learn
     /// whether it was right. Show the user the dates, and try only the accounts that the user recognises.
     /// </summary>
     /// <param name="cancellation">Cancels.</param>
     /// <returns>
-    /// The account under each number. A number is left out if the nodes hold nothing there: the next time can use it. All are left out if
-    /// <see cref="ForRestart"/> is not supported.
+    /// The account under each number. A number is left out if the nodes hold nothing there: the next fresh start can use it. All are left
+    /// out if <see cref="ForRestart"/> is not supported.
     /// </returns>
     /// <exception cref="TokenRejectedException">The tokens name different users, or none does.</exception>
     public async Task<IReadOnlyDictionary<int, AccountDescription>> DescribeRestartsAsync(CancellationToken cancellation = default)
     {
         _core.ThrowIfDisposed();
-        if (_core.Set.StartOver(1) is null)
+        if (_core.Set.FreshStart(1) is null)
         {
             return ReadOnlyDictionary<int, AccountDescription>.Empty;
         }
 
         CustodianClientOptions options = _core.Options.WithTokensAskedOnce();
-        var found = await Task.WhenAll(Enumerable.Range(1, SetId.MaxStartOvers).Select(DescribeAsync)).ConfigureAwait(false);
+        var found = await Task.WhenAll(Enumerable.Range(1, SetId.MaxFreshStarts).Select(DescribeAsync)).ConfigureAwait(false);
         return found
             .Where(f => f.Account.Absence is not RecordNotFoundException { Remains: [] })
             .ToImmutableSortedDictionary(f => f.Number, f => f.Account);
 
         async Task<(int Number, AccountDescription Account)> DescribeAsync(int number)
         {
-            await using CustodianClient client = new(StartOverCore(number, options));
+            await using CustodianClient client = new(FreshStartCore(number, options));
             return (number, await client.DescribeAsync(null, cancellation).ConfigureAwait(false));
         }
     }
@@ -225,13 +225,13 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
     /// </summary>
     public void Dispose() => _core.Dispose();
 
-    private ClientCore StartOverCore(int number, CustodianClientOptions options)
+    private ClientCore FreshStartCore(int number, CustodianClientOptions options)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(number, 1);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(number, SetId.MaxStartOvers);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(number, SetId.MaxFreshStarts);
         return new ClientCore(
             _core,
-            _core.Set.StartOver(number) ?? throw new NotSupportedException($"users of the set {_core.Set.Id} cannot make a fresh start"),
+            _core.Set.FreshStart(number) ?? throw new NotSupportedException($"users of the set {_core.Set.Id} cannot make a fresh start"),
             options
         );
     }

@@ -85,8 +85,8 @@ public sealed class CustodianClientOptions
 
     /// <summary>
     /// Let an enrolment succeed when threshold + 1 nodes have stored the record, though not all: it then survives one lost or lying node,
-    /// and no more. If two devices make a user's first enrolment at the same moment, both may fail, and the user must then start over: see
-    /// <see cref="CustodianClient.ForRestart"/>. Default false.
+    /// and no more. If two devices make a user's first enrolment at the same moment, both may fail, and the user must then make a fresh
+    /// start: see <see cref="CustodianClient.ForRestart"/>. Default false.
     /// </summary>
     public bool AllowPartialEnrolment { get; set; }
 

@@ -55,8 +55,8 @@ public sealed class HistoryEvidence
     public string ToJson() => EvidenceFile.Write(Set, _logs, Version).ToJsonString(new JsonSerializerOptions { WriteIndented = true });
 
     /// <summary>
-    /// The nodes whose logs lack events that they showed in an earlier answer. Such a node was restored from a backup or set up anew, or it
-    /// hides events. Events of the last minute are not compared.
+    /// The nodes whose logs lack events that they showed in an earlier answer. Such a node was restored from a backup or set up again, or
+    /// it hides events. Events of the last minute are not compared.
     /// </summary>
     /// <param name="earlier">An earlier answer about the same account. The result of <see cref="Remember"/> is enough.</param>
     public ImmutableArray<NodeId> FindChanged(HistoryEvidence earlier)

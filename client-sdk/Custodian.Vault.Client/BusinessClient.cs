@@ -8,8 +8,8 @@ namespace Custodian.Vault;
 /// </summary>
 /// <remarks>
 /// <para>
-/// Show a visitor the link of <see cref="MakeRequestAsync"/>. Store the answers that <see cref="FollowAsync"/> brings. When the visitor comes
-/// back with a code, <see cref="ReleaseAsync"/> tells which answer is theirs. Only then can you read its items.
+/// Show a visitor the link of <see cref="MakeRequestAsync"/>. Store the answers that <see cref="FollowAsync"/> brings. When the visitor
+/// comes back with a code, <see cref="ReleaseAsync"/> tells which answer is theirs. Only then can you read its items.
 /// </para>
 /// <para>
 /// The client keeps nothing about customers, and needs no contacts. Several processes can use one account at once. The first call opens the
@@ -20,7 +20,7 @@ public sealed class BusinessClient : IDisposable
 {
     private readonly BusinessSite _site;
     private readonly BusinessAccount _account;
-    private readonly NewsFlow _news;
+    private readonly BusinessEventFlow _events;
     private readonly ReleaseFlow _release;
 
     /// <summary>Makes a client. This calls no server.</summary>
@@ -33,7 +33,7 @@ public sealed class BusinessClient : IDisposable
         ArgumentNullException.ThrowIfNull(options);
         RequestSigning.DomainOf(site);
         (_site, _account) = (site, new BusinessAccount(root, options));
-        (_news, _release) = (new NewsFlow(_account, options), new ReleaseFlow(_account));
+        (_events, _release) = (new BusinessEventFlow(_account, options), new ReleaseFlow(_account));
     }
 
     /// <summary>The JSON that the site must serve at <see cref="BusinessSite.ContactFilePath"/>. Without it, nobody can answer.</summary>
@@ -50,7 +50,7 @@ public sealed class BusinessClient : IDisposable
         RequestSigning.Sign(await _account.OpenAsync(cancellation).ConfigureAwait(false), _site, request);
 
     /// <summary>
-    /// Brings each page of news as soon as there is one, until it is cancelled. If the vault or the login server is away or refuses the
+    /// Brings each page of events as soon as there is one, until it is cancelled. If the vault or the login server is away or refuses the
     /// token, it tries again, at least every 10 s. Any other failure ends it.
     /// </summary>
     /// <param name="cursor">The cursor of the last page that you have stored; null to begin with the oldest event.</param>
@@ -61,24 +61,25 @@ public sealed class BusinessClient : IDisposable
     public IAsyncEnumerable<BusinessNews> FollowAsync(string? cursor, Action<Exception> onFailure, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(onFailure);
-        return _news.FollowAsync(cursor, onFailure, cancellation);
+        return _events.FollowAsync(cursor, onFailure, cancellation);
     }
 
-    /// <summary>Reads one page of news. It may be empty.</summary>
+    /// <summary>Reads one page of events. It may be empty.</summary>
     /// <param name="cursor">See <see cref="FollowAsync"/>.</param>
     /// <param name="wait">How long to wait if nothing is new; more than 30 s counts as 30 s. Default: not at all.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="ArgumentException">The text is no cursor.</exception>
     public Task<BusinessNews> ReadNewsAsync(string? cursor, TimeSpan wait = default, CancellationToken cancellation = default) =>
-        _news.ReadAsync(cursor, wait, cancellation);
+        _events.ReadAsync(cursor, wait, cancellation);
 
     /// <summary>
     /// Finds the answer of the person who uses a web session. Somebody can begin at your site and forward the link to a victim. Only the
     /// victim's app knows the code of the victim's answer.
     /// </summary>
     /// <remarks>
-    /// The browser can bring the code before your news has the answer. The vault has it by then. So if this returns null, store the pages of
-    /// <see cref="ReadNewsAsync"/> until <see cref="BusinessNews.HasMore"/> is false, and call it again. Then null means a wrong code.
+    /// The browser can bring the code before your events have the answer. The vault has it by then. So if this returns null, store the
+    /// pages of <see cref="ReadNewsAsync"/> until <see cref="BusinessNews.HasMore"/> is false, and call it again. Then null means a wrong
+    /// code.
     /// </remarks>
     /// <param name="answers">The stored answers with this reference.</param>
     /// <param name="reference">The reference from the web session that began the request. Never take it from the address or a form.</param>
@@ -102,8 +103,8 @@ public sealed class BusinessClient : IDisposable
 
     /// <summary>
     /// Releases an answer without its code. With this call you state that you sent the link to a known customer over your own channel, such
-    /// as their inbox in your app. Never use it for a link that a visitor of your site got. A known customer can forward a link, too: compare
-    /// <see cref="ReleasedAnswer.Customer"/> with that of an earlier answer if you have one.
+    /// as their inbox in your app. Never use it for a link that a visitor of your site got. A known customer can forward a link, too:
+    /// compare <see cref="ReleasedAnswer.Customer"/> with that of an earlier answer if you have one.
     /// </summary>
     /// <param name="answer">A stored answer.</param>
     /// <param name="reference">The reference of the link that you sent to this customer.</param>
@@ -146,8 +147,8 @@ public sealed class BusinessClient : IDisposable
     }
 
     /// <summary>
-    /// Makes the proof of an item's consent, which a third party can verify offline. Store it at once, and again after a withdrawal: 90 days
-    /// after the customer has deleted their account, the vault gives none. The call can wait a few seconds for the vault's log.
+    /// Makes the proof of an item's consent, which a third party can verify offline. Store it at once, and again after a withdrawal: 90
+    /// days after the customer has deleted their account, the vault gives none. The call can wait a few seconds for the vault's log.
     /// </summary>
     /// <param name="item">An item of a released answer.</param>
     /// <param name="cancellation">Cancels.</param>

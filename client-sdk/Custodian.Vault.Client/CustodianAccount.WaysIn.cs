@@ -69,12 +69,12 @@ public sealed partial class CustodianAccount
         }
 
         await RequireNewAsync(cancellation).ConfigureAwait(false);
-        UnlockedAccount account = new(_device, key, RootHolder.Own, isFromHolder: true) { MayBeginVault = true };
+        UnlockedAccount account = new(_device, key, RootHolder.Own, isFromLevel: true) { MayBeginVault = true };
         return await account.BeginAsync(beginsVault: true, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>
-    /// Gets the key back from the custodians. Once it is back, nothing throws it away: if the vault does not open,
+    /// Gets the key back from the custodians. Once the key is back, no later failure discards it: if the vault does not open,
     /// <see cref="UnlockedAccount.AttentionAsync"/> says so. If custodians have changed, the account then moves the key to the present
     /// ones in the background. <see cref="UnlockedAccount.DisposeAsync"/> waits for that.
     /// </summary>
@@ -127,7 +127,7 @@ public sealed partial class CustodianAccount
             .RunAsync(_device.Custodians(start), secret, key => _device.FitsVaultAsync(key, cancellation), _device.Progress, cancellation)
             .ConfigureAwait(false);
         _device.RememberStart(start);
-        UnlockedAccount account = new(_device, recovery.Result.PrivateKey, RootHolder.Custodians, isFromHolder: true);
+        UnlockedAccount account = new(_device, recovery.Result.PrivateKey, RootHolder.Custodians, isFromLevel: true);
         account.Keep(recovery);
         account.RenewLater(secret);
 
@@ -143,11 +143,11 @@ public sealed partial class CustodianAccount
             .RunAsync(_device.Service.Client, secret, key => _device.FitsVaultAsync(key, cancellation), null, cancellation)
             .AtServiceAsync()
             .ConfigureAwait(false);
-        UnlockedAccount account = new(_device, recovered.PrivateKey, RootHolder.Service, isFromHolder: true)
+        UnlockedAccount account = new(_device, recovered.PrivateKey, RootHolder.Service, isFromLevel: true)
         {
             MayBeginVault = !VaultRoots.IsBeingReplaced(recovered),
         };
-        account.Turns.Later(() => _device.RenewAtServiceAsync(recovered));
+        account.StepQueue.Later(() => _device.RenewAtServiceAsync(recovered));
         return await account.BeginAsync(beginsVault, cancellation).ConfigureAwait(false);
     }
 
@@ -164,7 +164,7 @@ public sealed partial class CustodianAccount
             level = RootHolder.Own;
         }
 
-        UnlockedAccount account = new(_device, fitting ?? repaired, level, isFromHolder: isFile && level == RootHolder.Own);
+        UnlockedAccount account = new(_device, fitting ?? repaired, level, isFromLevel: isFile && level == RootHolder.Own);
         await account.BeginAsync(beginsVault: false, cancellation).ConfigureAwait(false);
 
         // After these failures, the vault has not refused the key, and the user must decide something.

@@ -13,12 +13,13 @@ namespace Custodian.Vault;
 /// Show(await unlocked.AttentionAsync());
 /// await unlocked.Vault.PutAsync(file, new VaultCard("Passport", "image/jpeg"));
 /// </code>
-/// Each way in takes all steps that a safe unlocking needs. It copies keys and secrets before it returns, and zeroes its copies. A refusal
-/// is an <see cref="AccountException"/>. Servers fail with <see cref="CustodyException"/> or <see cref="VaultException"/>.
+/// Each method that unlocks takes all steps that a safe unlocking needs. It copies keys and secrets before it returns, and zeroes its
+/// copies. A refusal is an <see cref="AccountException"/>. Servers fail with <see cref="CustodyException"/> or
+/// <see cref="VaultException"/>.
 /// </remarks>
 public sealed partial class CustodianAccount : IAsyncDisposable
 {
-    private readonly Device _device;
+    private readonly AccountDevice _device;
 
     /// <summary>For an app that makes and disposes the clients itself. Pass none of <see cref="CustodianClient.ForRestart"/>.</summary>
     /// <exception cref="ArgumentException">There are neither custodians nor a vault, or the service has the custodians' set_id.</exception>
@@ -60,16 +61,21 @@ public sealed partial class CustodianAccount : IAsyncDisposable
         }
     }
 
-    /// <summary>The numbers under which the custodians keep a key. It costs no attempt.</summary>
+    /// <summary>
+    /// Lists the keys that the custodians keep, by the numbers of their fresh starts. The first key has the number 0. It costs no attempt.
+    /// </summary>
     public Task<AccountStarts> StartsAsync(CancellationToken cancellation = default) => _device.StartsAsync(cancellation);
 
     /// <summary>
-    /// Goes on under a number that the user has picked; null takes the choice back. Never try numbers for them: a thief of the login could
-    /// have put a guess of the secret under any other.
+    /// Uses the fresh start that the user has picked by its number; null takes the choice back. Never try numbers on your own: a thief of
+    /// the login could have put a guess of the secret under any other.
     /// </summary>
     public void ChooseStart(int? number) => _device.ChosenStart = number;
 
-    /// <summary>Only then may a user of custodians call <see cref="UnlockWithServiceAsync"/>, to read and to move again.</summary>
+    /// <summary>
+    /// Whether a move from the service to another level was interrupted. Only then may a user of custodians call
+    /// <see cref="UnlockWithServiceAsync"/>, to read the vault and to repeat the move.
+    /// </summary>
     public async Task<bool> IsMoveBrokenOffAsync(CancellationToken cancellation = default) =>
         MayAskService
         && await _device.DescribeVaultAsync(cancellation).ConfigureAwait(false) is { Keyrings.Count: > 1 }
@@ -115,7 +121,7 @@ public sealed partial class CustodianAccount : IAsyncDisposable
         // A vault that a reset has set aside is in nobody's way.
         if (
             await _device.DescribeVaultAsync(cancellation).ConfigureAwait(false) is { Keyrings.Count: > 0 } vault
-            && (vault.ResetMs == 0 || Moment.Of(vault.ResetMs) > _device.Vault.TimeProvider.GetUtcNow())
+            && (vault.ResetMs == 0 || VaultTime.Of(vault.ResetMs) > _device.Vault.TimeProvider.GetUtcNow())
         )
         {
             bool mayAllBeGone = _device.Servers.Custodians?.Custodians is { } set && set.Gone.Length >= set.MinThreshold;
@@ -129,6 +135,6 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     private async Task<ImmutableArray<KeptStart>> StartsToChooseAsync(CancellationToken cancellation) =>
         _device is { HasCustodians: true, ChosenStart: null }
         && _device.Notes.Read() is { Start: null, Level: null or RootHolder.Custodians }
-            ? Device.Kept(await _device.Custodians(0).DescribeRestartsAsync(cancellation).ConfigureAwait(false))
+            ? AccountDevice.Kept(await _device.Custodians(0).DescribeRestartsAsync(cancellation).ConfigureAwait(false))
             : [];
 }

@@ -11,13 +11,13 @@ public sealed partial class UnlockedAccount
 
     /// <summary>
     /// Deletes the sheets, the vault and the key, for good. At the custodians, the user must have typed the secret. After a failure, call
-    /// it again on this object: the secret may no longer open what is left. Keys under other numbers stay.
+    /// it again on this object: the secret may no longer open what is left. The keys of other fresh starts stay.
     /// </summary>
     /// <returns>The sheets that missing nodes may still have. Tell the user to destroy those pages.</returns>
     /// <exception cref="AccountException">Unless the problem is <see cref="AccountProblem.KeyStillNeeded"/>, the vault stays.</exception>
     /// <exception cref="SeveralKeysException">The custodians keep another record. Nothing was deleted.</exception>
     public Task<SheetRemoval> DeleteEverythingAsync(CancellationToken cancellation = default) =>
-        Turns.TakeAsync(
+        StepQueue.TakeAsync(
             async () =>
             {
                 VaultClient? vault = await Device.DescribeVaultAsync(cancellation).ConfigureAwait(false) is { Keyrings.Count: > 0 }
@@ -48,13 +48,13 @@ public sealed partial class UnlockedAccount
             cancellation
         );
 
-    /// <summary>The vault stays if the key's holder would refuse its part.</summary>
+    /// <summary>The vault stays if the key's level would refuse its part.</summary>
     private async Task RequireDeletableKeyAsync(CancellationToken cancellation)
     {
         if (Level == RootHolder.Service)
         {
             // Neither the service nor a vault has vouched for this key. The service may keep another, which a vault needs.
-            AccountException.ThrowIf(!_isFromHolder && _vault is null && !_isBeingDeleted, AccountProblem.OtherKey);
+            AccountException.ThrowIf(!_isFromLevel && _vault is null && !_isBeingDeleted, AccountProblem.OtherKey);
             await Device.DescribeServiceAsync(cancellation).ConfigureAwait(false);
             _isBeingDeleted = true;
         }

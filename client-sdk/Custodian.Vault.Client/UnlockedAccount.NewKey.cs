@@ -9,13 +9,15 @@ public sealed partial class UnlockedAccount
     /// <summary>Names the present keys. The invitation changes when the vault gets new ones.</summary>
     private IEnumerable<string> NamesOfKeys => new[] { _vault?.Invitation, Record?.Id.ToString() }.OfType<string>();
 
-    /// <summary>Gives the user a new key, after a theft or for another holder, and goes on with that. If it fails, call it again.</summary>
-    /// <param name="options">The account fills in the holder and the root, and never leaves the vault out.</param>
+    /// <summary>
+    /// Gives the user a new key, after a theft or for another level, and uses that key from then on. If it fails, call it again.
+    /// </summary>
+    /// <param name="options">The account fills in the level and the root, and never leaves the vault out.</param>
     /// <param name="start">A free number, if the key moves to custodians who keep another one.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <inheritdoc cref="UserServers.ReplaceKeyAsync" path="/exception"/>
     public Task ReplaceKeyAsync(NewKeyOptions options, int? start = null, CancellationToken cancellation = default) =>
-        Turns.TakeAsync(
+        StepQueue.TakeAsync(
             async () =>
             {
                 ArgumentNullException.ThrowIfNull(options);
@@ -45,19 +47,22 @@ public sealed partial class UnlockedAccount
                 NewKeyResult done = await Device.ServersAt(start ?? _start).ReplaceKeyAsync(walk, cancellation).ConfigureAwait(false);
                 DropKeys();
                 (Key, Level, _start, VaultError) = (done.Key, level, start ?? _start, null);
-                (_isFromHolder, MayBeginVault, IsEndangered) = (true, false, false);
+                (_isFromLevel, MayBeginVault, IsEndangered) = (true, false, false);
                 await TryOpenAsync(beginsVault: false, cancellation).ConfigureAwait(false);
             },
             cancellation
         );
 
-    /// <summary>Keeps the walk on the list of <see cref="AttentionAsync"/> until the key is replaced. Call it with a lock-out.</summary>
-    public Task NoteTheftAsync(CancellationToken cancellation = default) => Turns.TakeAsync(() => Task.Run(NoteTheft), cancellation);
+    /// <summary>
+    /// Remembers a theft, so that <see cref="AttentionAsync"/> asks for a new key until the key is replaced. Call it when you lock a thief
+    /// out.
+    /// </summary>
+    public Task NoteTheftAsync(CancellationToken cancellation = default) => StepQueue.TakeAsync(() => Task.Run(NoteTheft), cancellation);
 
     /// <summary>Destroys the key that the custodians still keep after a move. It asks for that key's secret.</summary>
     /// <returns>False if they keep the vault's present key. That one stays.</returns>
     public Task<bool> DestroyFormerKeyAsync(NewKeyQuestions ask, CancellationToken cancellation = default) =>
-        Turns.TakeAsync(() => Servers.DestroyFormerKeyAsync(RootHolder.Custodians, ask, cancellation), cancellation);
+        StepQueue.TakeAsync(() => Servers.DestroyFormerKeyAsync(RootHolder.Custodians, ask, cancellation), cancellation);
 
     /// <summary>Whether the user has reported a theft or begun its walk, and the stolen key still counts.</summary>
     internal async Task<bool> FindTheftAsync(CancellationToken cancellation)
@@ -69,7 +74,7 @@ public sealed partial class UnlockedAccount
 
         if (
             _recovered is null
-            || RecordMark.Unfinished(_recovered.ContentType, (await _recovered.Settlement.ConfigureAwait(false)).Leftovers) is null
+            || ReplacementTag.Unfinished(_recovered.ContentType, (await _recovered.Settlement.ConfigureAwait(false)).Leftovers) is null
         )
         {
             return false;
@@ -77,7 +82,7 @@ public sealed partial class UnlockedAccount
 
         // The walk may have ended since that recovery.
         AccountDescription now = await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false);
-        return now.Record is null || RecordMark.Unfinished(_recovered.ContentType, now.Leftovers) is not null;
+        return now.Record is null || ReplacementTag.Unfinished(_recovered.ContentType, now.Leftovers) is not null;
     }
 
     private void NoteTheft() => Device.Notes.Change(notes => notes with { Stolen = NamesOfKeys.FirstOrDefault() ?? notes.Stolen });

@@ -10,7 +10,7 @@ public sealed partial class UnlockedAccount
     private SettlementReport? _beforeRenewal;
 
     /// <summary>Renews the record that this secret has just recovered, if that is due. It keeps a copy of the secret until then.</summary>
-    internal void RenewLater(TypedSecret secret) => Turns.Later(TypedSecret.UseLater(secret.Span, RenewIfDueAsync));
+    internal void RenewLater(TypedSecret secret) => StepQueue.Later(TypedSecret.UseLater(secret.Span, RenewIfDueAsync));
 
     private async Task<bool> RenewIfDueAsync(TypedSecret secret)
     {

@@ -59,7 +59,10 @@ public sealed partial class UnlockedAccount
             cancellation
         );
 
-    /// <summary>Brings the key to the present custodians, with all attempts. Whenever this breaks off, the same secret unlocks.</summary>
+    /// <summary>
+    /// Stores the key again at the present custodians, and so gives all attempts back. If this is interrupted, the same secret still
+    /// unlocks.
+    /// </summary>
     public Task RenewAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
         WithSecretAsync(
             secret,
@@ -83,12 +86,12 @@ public sealed partial class UnlockedAccount
 
     /// <summary>Whether <see cref="ChangeForgottenSecretAsync"/> works now.</summary>
     public Task<bool> CanChangeForgottenSecretAsync(CancellationToken cancellation = default) =>
-        Turns.TakeAsync(
+        StepQueue.TakeAsync(
             () => HasSecret && Device.HasVault ? Servers.CanChangeForgottenSecretAsync(Key, cancellation) : Task.FromResult(false),
             cancellation
         );
 
-    /// <summary>Gives the key a new secret without the former one, which ends. It also cures a key that has no attempts left.</summary>
+    /// <summary>Sets a new secret without asking for the former one, which stops working. It also works if no attempts are left.</summary>
     /// <exception cref="AccountException"><see cref="AccountProblem.NeedsFreshStart"/>: no vault has the record's owner key.</exception>
     public Task ChangeForgottenSecretAsync(ReadOnlySpan<char> newSecret, CancellationToken cancellation = default) =>
         WithSecretAsync(
@@ -134,7 +137,7 @@ public sealed partial class UnlockedAccount
                 int start = number ?? throw new AccountException(AccountProblem.NoFreeStart);
                 await Device.EnrolAsync(start, Key, typed, cancellation).ConfigureAwait(false);
                 _recovered?.Dispose();
-                (_start, _recovered, Level, _isFromHolder, IsEndangered) = (start, null, RootHolder.Custodians, false, false);
+                (_start, _recovered, Level, _isFromLevel, IsEndangered) = (start, null, RootHolder.Custodians, false, false);
 
                 // The user needs the number by now, also if this fails.
                 await ((Task)RecoverAgainAsync(typed, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -144,7 +147,7 @@ public sealed partial class UnlockedAccount
         );
 
     private Task<T> WithSecretAsync<T>(ReadOnlySpan<char> secret, Func<TypedSecret, Task<T>> step, CancellationToken cancellation) =>
-        TypedSecret.UseAsync(secret, typed => Turns.TakeAsync(() => step(typed), cancellation));
+        TypedSecret.UseAsync(secret, typed => StepQueue.TakeAsync(() => step(typed), cancellation));
 
     /// <summary>Recovers the key that this device has. Another device may have put another key under this secret.</summary>
     private Task<SettlementReport> RecoverAgainAsync(TypedSecret secret, CancellationToken cancellation) =>

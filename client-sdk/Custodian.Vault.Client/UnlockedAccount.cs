@@ -5,8 +5,9 @@ namespace Custodian.Vault;
 
 /// <summary>An account whose key is back. Show <see cref="AttentionAsync"/> after unlocking, and dispose the account to lock it.</summary>
 /// <remarks>
-/// Its methods and its steps in the background take turns, so no callback of a walk may wait for one. Cancel a walk before you dispose.
-/// Whoever holds this object can make any change. So if it has been unlocked for a while, call <see cref="ConfirmAsync"/> first.
+/// Its methods and its background steps run one at a time. So a callback of <see cref="ReplaceKeyAsync"/> must not wait for one of them.
+/// Cancel that call before you dispose. Whoever holds this object can make any change. So if it has been unlocked for a while, call
+/// <see cref="ConfirmAsync"/> first.
 /// </remarks>
 public sealed partial class UnlockedAccount : IAsyncDisposable
 {
@@ -16,12 +17,12 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     /// <summary>The last recovery from the custodians, if the user has typed the secret.</summary>
     private RecoverResult? _recovered;
 
-    /// <summary>A sheet or a spare file does not show that the level's holder still has the key.</summary>
-    private bool _isFromHolder;
+    /// <summary>A sheet or a spare file does not show that the custodians or the service still have the key.</summary>
+    private bool _isFromLevel;
 
-    internal UnlockedAccount(Device device, SecretBytes key, RootHolder level, bool isFromHolder)
+    internal UnlockedAccount(AccountDevice device, SecretBytes key, RootHolder level, bool isFromLevel)
     {
-        (Device, _start, Level, _isFromHolder) = (device, device.Start, level, isFromHolder);
+        (Device, _start, Level, _isFromLevel) = (device, device.Start, level, isFromLevel);
         (Key, Sheets, Notices) = (new(key.Span), new(this), new(this));
     }
 
@@ -59,21 +60,23 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     /// <summary>The custodians have not given the last attempt back. Do not dispose the account before <see cref="RenewAsync"/>.</summary>
     public bool IsEndangered { get; private set; }
 
-    /// <summary>The lower level under the user's number, such as for the history. It lacks the account's guards.</summary>
+    /// <summary>
+    /// The lower-level API for the user's present fresh start, such as for the history. It lacks the account's safety checks.
+    /// </summary>
     public UserServers Servers => Device.ServersAt(_start);
 
-    internal Turns Turns { get; } = new();
+    internal StepQueue StepQueue { get; } = new();
 
-    internal Device Device { get; }
+    internal AccountDevice Device { get; }
 
     private CustodianClient Custodians => Device.Custodians(_start);
 
     /// <summary>Waits for the steps in the background: settlement, renewal, owner key, passes, and the service's records.</summary>
-    public Task IdleAsync(CancellationToken cancellation = default) => Turns.TakeAsync(() => Task.CompletedTask, cancellation);
+    public Task IdleAsync(CancellationToken cancellation = default) => StepQueue.TakeAsync(() => Task.CompletedTask, cancellation);
 
     /// <summary>All that the user must know, the most urgent entry first. It waits for slow servers, and costs no attempt.</summary>
     public Task<IReadOnlyList<Attention>> AttentionAsync(CancellationToken cancellation = default) =>
-        Turns.TakeAsync(
+        StepQueue.TakeAsync(
             async () =>
             {
                 SettlementReport? settled = _recovered is null ? null : await _recovered.Settlement.ConfigureAwait(false);
@@ -121,14 +124,14 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
 
     /// <summary>Tries to open the vault again, with the key that is back.</summary>
     public Task OpenVaultAsync(CancellationToken cancellation = default) =>
-        Turns.TakeAsync(() => OpenAsync(options => VaultClient.OpenAsync(Key.Memory, options, cancellation)), cancellation);
+        StepQueue.TakeAsync(() => OpenAsync(options => VaultClient.OpenAsync(Key.Memory, options, cancellation)), cancellation);
 
     /// <summary>
-    /// Takes the vault's word for a vault that is gone or shows older data, and begins one if there is none. Call it only if the user
+    /// Accepts that the user's vault is gone or shows older data, and begins an empty one if there is none. Call it only if the user
     /// expects that, such as after a restore that the operator has confirmed. Then show them <see cref="VaultClient.Lost"/>.
     /// </summary>
     public Task BelieveVaultAsync(CancellationToken cancellation = default) =>
-        Turns.TakeAsync(
+        StepQueue.TakeAsync(
             async () =>
             {
                 bool begins = await MayStillBeginVaultAsync(cancellation).ConfigureAwait(false);
@@ -142,12 +145,12 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
 
     /// <summary>Ends a reset that somebody has asked for, or brings back the vault that it has set aside.</summary>
     public Task UndoResetAsync(CancellationToken cancellation = default) =>
-        Turns.TakeAsync(
+        StepQueue.TakeAsync(
             async () =>
             {
                 if (_vault is null)
                 {
-                    bool isRecovered = _recovered is null ? _isFromHolder : !VaultRoots.IsBeingReplaced(_recovered);
+                    bool isRecovered = _recovered is null ? _isFromLevel : !VaultRoots.IsBeingReplaced(_recovered);
                     await OpenAsync(options => VaultClient.UndoResetAsync(Key.Memory, options, isRecovered, cancellation))
                         .ConfigureAwait(false);
                     return;
@@ -163,13 +166,13 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
         );
 
     /// <summary>Waits for the calls that run and the steps in the background. Then zeroes the keys, and closes the vault.</summary>
-    public async ValueTask DisposeAsync() => await Turns.CloseAsync(DropKeys).ConfigureAwait(false);
+    public async ValueTask DisposeAsync() => await StepQueue.CloseAsync(DropKeys).ConfigureAwait(false);
 
     /// <summary>The first turn. A new user waits for the owner key: they may forget their secret before they type it again.</summary>
     internal async Task<UnlockedAccount> BeginAsync(bool beginsVault, CancellationToken cancellation)
     {
-        Turns.Later(Device.EndLoginsLateAsync);
-        await Turns.TakeAsync(() => TryOpenAsync(beginsVault, cancellation), CancellationToken.None).ConfigureAwait(false);
+        StepQueue.Later(Device.EndLoginsLateAsync);
+        await StepQueue.TakeAsync(() => TryOpenAsync(beginsVault, cancellation), CancellationToken.None).ConfigureAwait(false);
         await (beginsVault ? IdleAsync(CancellationToken.None) : Task.CompletedTask).ConfigureAwait(false);
         return this;
     }
@@ -179,9 +182,9 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     {
         _recovered?.Dispose();
         (_recovered, IsEndangered) = recovery;
-        (Level, _isFromHolder, MayBeginVault) = (RootHolder.Custodians, true, VaultRoots.MayBeginVault(_recovered));
-        Turns.Later(() => recovery.Result.Settlement);
-        Turns.Later(KeepOwnerKeyAsync);
+        (Level, _isFromLevel, MayBeginVault) = (RootHolder.Custodians, true, VaultRoots.MayBeginVault(_recovered));
+        StepQueue.Later(() => recovery.Result.Settlement);
+        StepQueue.Later(KeepOwnerKeyAsync);
     }
 
     /// <summary>A vault that does not open must not cost the key, so it throws nothing.</summary>
@@ -189,7 +192,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     {
         if (!Device.HasVault)
         {
-            Turns.Later(TidySheetsAsync);
+            StepQueue.Later(TidySheetsAsync);
             return;
         }
 
@@ -216,12 +219,12 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
 
         // A move that is not finished may still be undone.
         Device.Notes.Change(notes => _vault.HasFormerKeys ? notes : notes with { Level = Level });
-        Turns.Later(KeepOwnerKeyAsync);
-        Turns.Later(TidySheetsAsync);
-        Turns.Later(DestroyAtServiceAsync);
+        StepQueue.Later(KeepOwnerKeyAsync);
+        StepQueue.Later(TidySheetsAsync);
+        StepQueue.Later(DestroyAtServiceAsync);
     }
 
-    /// <summary>Another device may have deleted the key since the unlocking. While its holder is silent, no vault begins.</summary>
+    /// <summary>Another device may have deleted the key since the unlocking. While its level's nodes are silent, no vault begins.</summary>
     private async Task<bool> MayStillBeginVaultAsync(CancellationToken cancellation)
     {
         try

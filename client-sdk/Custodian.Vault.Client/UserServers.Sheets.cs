@@ -106,7 +106,7 @@ public sealed partial class UserServers
         return sheet.IsOwn
             && await new Transport.VaultTokens(Vault!).AccountAsync(cancellation).ConfigureAwait(false)
                 == new VaultAccount(Vault!.Vault, sheet.Issuer, sheet.Subject)
-            && (await ShownKeyrings.AskAsync(Vault, cancellation).ConfigureAwait(false)).PresentFit(sheet.PrivateKey) == Fit.Opened;
+            && (await ShownKeyrings.AskAsync(Vault, cancellation).ConfigureAwait(false)).PresentFit(sheet.PrivateKey) == KeyMatch.Opened;
     }
 
     internal CustodianClient SheetCustodians => Custodians ?? throw new ArgumentException("Custodians should be given");

@@ -6,7 +6,7 @@ using Custodian.Vault.NewKeys;
 namespace Custodian.Vault;
 
 /// <summary>
-/// All servers at which a user's login counts, and the operations that need them together: a new key after a theft or for another holder,
+/// All servers at which a user's login counts, and the operations that need them together: a new key after a theft or for another level,
 /// a new secret for a forgotten one (new-key.md), addresses for notices (notices.md), and recovery sheets (sheets.md). Leave out the
 /// servers that the app does not have. It disposes none of them. This is the lower level of <see cref="CustodianAccount"/>.
 /// </summary>
@@ -37,7 +37,7 @@ public sealed partial class UserServers
     /// a theft, it begins with <see cref="LockOutAsync"/>.
     /// </summary>
     /// <remarks>It keeps no note of its progress. If it fails, nothing is lost: call it again, on this device or another one.</remarks>
-    /// <param name="options">The goal, the holders and the questions.</param>
+    /// <param name="options">The goal, the levels and the questions.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <returns>The key, for the caller to dispose.</returns>
     /// <exception cref="ArgumentException">An option is missing or wrong, or the new key or secret is the present one.</exception>
@@ -80,8 +80,8 @@ public sealed partial class UserServers
     }
 
     /// <summary>
-    /// Whether an account of this login may be lost if a key is destroyed. It also knows the accounts that a reset has set aside. Ask before
-    /// you delete or replace a key in your own way.
+    /// Whether an account of this login may be lost if a key is destroyed. It also knows the accounts that a reset has set aside. Ask
+    /// before you delete or replace a key in your own way.
     /// </summary>
     /// <param name="key">The key that goes. Null if you cannot read it, as with an owner key: it may then open any account.</param>
     /// <param name="staying">The key that takes its place; null if none does.</param>
@@ -94,24 +94,24 @@ public sealed partial class UserServers
     }
 
     /// <summary>
-    /// Destroys the keys at a holder that do not open the user's present vault. If one of them opens another vault of the user, or a client
-    /// did not make it, the user must save it first. A record without attempts stays, because nobody can open or destroy it.
+    /// Destroys the keys at one level that do not open the user's present vault. If one of them opens another vault of the user, or a
+    /// client did not make it, the user must save it first. A record without attempts stays, because nobody can open or destroy it.
     /// </summary>
     /// <param name="holder">The custodians or the service.</param>
     /// <param name="ask">The questions for the user.</param>
     /// <param name="cancellation">Cancels.</param>
-    /// <returns>False if the holder keeps the vault's present key. That one stays.</returns>
+    /// <returns>False if that level keeps the vault's present key. That one stays.</returns>
     /// <inheritdoc cref="ReplaceKeyAsync" path="/exception"/>
     public Task<bool> DestroyFormerKeyAsync(RootHolder holder, NewKeyQuestions ask, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(ask);
         Require(holder != RootHolder.Own, "holder should be Custodians or Service");
         Require(Vault is not null, "Vault should be given");
-        RequireHolder(holder, ask);
+        RequireLevel(holder, ask);
         return FormerKeyFlow.RunAsync(this, holder, ask, cancellation);
     }
 
-    /// <summary>Whether <see cref="ChangeForgottenSecretAsync"/> works now. If not, the user can start over.</summary>
+    /// <summary>Whether <see cref="ChangeForgottenSecretAsync"/> works now. If not, the user can make a fresh start.</summary>
     /// <param name="root">The key that the custodians keep.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="ArgumentException"><see cref="Custodians"/> or <see cref="Vault"/> is null.</exception>
@@ -145,8 +145,8 @@ public sealed partial class UserServers
     }
 
     /// <summary>
-    /// Gives the user's key a new secret without the former one, which ends. It also cures a record that has no attempts left. It uses the
-    /// owner key of <see cref="VaultClient.KeepOwnerKeyAsync"/>, so the record loses its label and content type.
+    /// Sets a new secret without asking for the former one, which stops working. It also works if the record has no attempts left. It uses
+    /// the owner key of <see cref="VaultClient.KeepOwnerKeyAsync"/>, so the record loses its label and content type.
     /// </summary>
     /// <param name="root">The key that the custodians keep. Have the user show it again, as a passkey or a file.</param>
     /// <param name="newSecret">The secret from now on. Zero it when the task has ended.</param>
@@ -225,11 +225,11 @@ public sealed partial class UserServers
         Require(holder != RootHolder.Own || options.Root is not null, "Root should be given for the holder Own");
         Require(next != RootHolder.Own || !makesKey || options.Ask!.NewFile is not null, "Ask.NewFile should be given for the holder Own");
         Require(Vault is null || !options.LeavesVaultOut, "Vault should be null with LeavesVaultOut");
-        RequireHolder(holder, options.Ask!);
-        RequireHolder(next, options.Ask!);
+        RequireLevel(holder, options.Ask!);
+        RequireLevel(next, options.Ask!);
     }
 
-    private void RequireHolder(RootHolder holder, NewKeyQuestions ask)
+    private void RequireLevel(RootHolder holder, NewKeyQuestions ask)
     {
         Require(Enum.IsDefined(holder), "a holder should be Custodians, Service or Own");
         Require(holder != RootHolder.Service || Service is not null, "Service should be given for this holder");

@@ -12,13 +12,15 @@ public enum VaultCause
     /// <summary>The server is not trusted. A proxy may be reading along, or the vault has another certificate now.</summary>
     ServerUntrusted,
 
-    /// <summary>The account has reached its quota. Removing attributes or old versions makes room.</summary>
+    /// <summary>The account has reached its quota. Removing items or old versions makes room.</summary>
     AccountFull,
 
     /// <summary>One content is larger than the vault allows. Even an empty account would not take it.</summary>
     ContentTooLarge,
 
-    /// <summary>The text has no link to a request, several, or one that is cut off, changed or too long. The user should copy it again.</summary>
+    /// <summary>
+    /// The text has no link to a request, several, or one that is cut off, changed or too long. The user should copy it again.
+    /// </summary>
     LinkDamaged,
 
     /// <summary>The request has expired. The user needs a new link.</summary>
@@ -43,8 +45,8 @@ public enum VaultCause
     OpenedWithSheet,
 
     /// <summary>
-    /// The vault does not have the pass of this recovery sheet. The owner has stopped or deleted the sheet, replaced the key, or deleted the
-    /// account. Or the sheet is for another vault.
+    /// The vault does not have the pass of this recovery sheet. The owner has stopped or deleted the sheet, replaced the key, or deleted
+    /// the account. Or the sheet is for another vault.
     /// </summary>
     PassRejected,
 

@@ -13,9 +13,9 @@ public sealed partial class VaultClient
     public bool IsRootChanging => _session.State.IsRootChanging;
 
     /// <summary>
-    /// Whether the account still has the keys that its root replaces (keys.md section 2): a move to another holder has not finished, or the
-    /// vault shows older data. The former holder knows these keys. So every change fails with <see cref="VaultFailure.RootIsChanging"/>,
-    /// except <see cref="SettleRootAsync"/> and then <see cref="ReplaceKeysAsync"/>.
+    /// Whether the account still has the keys that its root replaces (keys.md section 2): a move to another level has not finished, or the
+    /// vault shows older data. Whoever kept the former root knows these keys. So every change fails with
+    /// <see cref="VaultFailure.RootIsChanging"/>, except <see cref="SettleRootAsync"/> and then <see cref="ReplaceKeysAsync"/>.
     /// </summary>
     public bool HasFormerKeys => _session.HasFormerKeys;
 
@@ -26,8 +26,10 @@ public sealed partial class VaultClient
     /// </summary>
     public bool IsFromBeforeNewKey => _session.IsFromBeforeNewKey;
 
-    /// <summary>Whether answers to a business say that the operator keeps the root. See <see cref="VaultOptions.IsKeyHeldByPlatform"/>.</summary>
-    public bool IsKeyHeldByPlatform => _session.Holder == KeyHolder.Platform;
+    /// <summary>
+    /// Whether answers to a business say that the operator keeps the root. See <see cref="VaultOptions.IsKeyHeldByPlatform"/>.
+    /// </summary>
+    public bool IsKeyHeldByPlatform => _session.Level == StatedLevel.Service;
 
     /// <summary>
     /// Whether a root opens the account, as far as this device knows. Does not ask the vault. Ask this before the custodians get

@@ -43,7 +43,7 @@ public sealed partial class VaultClient
     /// it: the device's clock may be wrong. It is the device's time if both agree within five minutes, or if the vault does not tell its
     /// own. The client also writes this time into everything that it signs.
     /// </summary>
-    public DateTimeOffset Now => Moment.Of(_session.NowMs);
+    public DateTimeOffset Now => VaultTime.Of(_session.NowMs);
 
     /// <summary>Everything that the user has shared, in force or not, newest first.</summary>
     public IReadOnlyList<VaultShare> Shares => _sharing.List();
@@ -105,8 +105,8 @@ public sealed partial class VaultClient
         return _contacts.RemoveAsync(contact, cancellation);
     }
 
-    /// <summary>Lets a contact read the newest version of an attribute.</summary>
-    /// <param name="id">The attribute.</param>
+    /// <summary>Lets a contact read the newest version of an item.</summary>
+    /// <param name="id">The item.</param>
     /// <param name="reader">The contact.</param>
     /// <param name="consent">The words that the user agreed to.</param>
     /// <param name="until">The end of the grant. The contact keeps any copy that was read before.</param>
@@ -120,11 +120,11 @@ public sealed partial class VaultClient
     ) => _sharing.ShareAsync(_session.State.Find(id, _session.State.NewestVersion(id)), reader, consent, until, cancellation);
 
     /// <summary>
-    /// Answers an ask: lets the contact read the newest version of an attribute. The vault then removes the ask for the user's
+    /// Answers an ask: lets the contact read the newest version of an item. The vault then removes the ask for the user's
     /// other devices; an early vault does not.
     /// </summary>
     /// <param name="ask">The ask.</param>
-    /// <param name="id">The attribute.</param>
+    /// <param name="id">The item.</param>
     /// <param name="consent">The words that the user agreed to.</param>
     /// <param name="until">The end of the grant. The contact keeps any copy that was read before.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -153,11 +153,11 @@ public sealed partial class VaultClient
     public Task WithdrawAsync(GrantId grant, CancellationToken cancellation = default) => _sharing.WithdrawAsync(grant, cancellation);
 
     /// <summary>
-    /// The attributes that contacts share with the user, as of the last <see cref="RefreshAsync"/>. Reads a long list in parts.
+    /// The items that contacts share with the user, as of the last <see cref="RefreshAsync"/>. Reads a long list in parts.
     /// </summary>
     public Task<IReadOnlyList<SharedItem>> SharedWithMeAsync(CancellationToken cancellation = default) => _reading.ListAsync(cancellation);
 
-    /// <summary>Reads an attribute that a contact shares. The vault logs this, and the contact sees it in their history.</summary>
+    /// <summary>Reads an item that a contact shares. The vault logs this, and the contact sees it in their history.</summary>
     /// <param name="item">The grant.</param>
     /// <param name="destination">Gets the content, once all of it has arrived and was checked.</param>
     /// <param name="progress">Gets the progress.</param>
@@ -170,9 +170,9 @@ public sealed partial class VaultClient
         CancellationToken cancellation = default
     ) => _reading.GetAsync(item, destination, progress, cancellation);
 
-    /// <summary>Asks a contact for an attribute, and proposes the words of the consent.</summary>
+    /// <summary>Asks a contact for an item, and proposes the words of the consent.</summary>
     /// <param name="owner">The contact.</param>
-    /// <param name="kind">The kind of attribute that the user wants, such as "passport".</param>
+    /// <param name="kind">The kind of item that the user wants, such as "passport".</param>
     /// <param name="consent">The words.</param>
     /// <param name="cancellation">Cancels.</param>
     public Task AskAsync(VaultContact owner, string kind, VaultConsent consent, CancellationToken cancellation = default) =>

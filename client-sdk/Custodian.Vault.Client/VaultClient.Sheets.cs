@@ -7,7 +7,9 @@ namespace Custodian.Vault;
 // The holder of a recovery sheet reads the owner's vault.
 public sealed partial class VaultClient
 {
-    /// <summary>Whether a recovery sheet has opened the account. Then the client only lists, reads and exports the account's own things.</summary>
+    /// <summary>
+    /// Whether a recovery sheet has opened the account. Then the client only lists, reads and exports the account's own items.
+    /// </summary>
     public bool IsOpenedWithSheet => _options.Pass is not null;
 
     /// <summary>

@@ -6,11 +6,11 @@ namespace Custodian.Vault;
 // What the user keeps in the vault.
 public sealed partial class VaultClient
 {
-    /// <summary>The room that the account has. Null if the vault is too old to tell it. Does not ask the vault.</summary>
-    public VaultQuota? Quota => Room.Of(_session);
+    /// <summary>The space that the account has. Null if the vault is too old to tell it. Does not ask the vault.</summary>
+    public VaultQuota? Quota => QuotaCheck.Of(_session);
 
     /// <summary>
-    /// The newest version of each attribute, in the order of their names. Does not ask the vault. It knows no folders and no trash: for
+    /// The newest version of each item, in the order of their names. Does not ask the vault. It knows no folders and no trash: for
     /// those, see <see cref="VaultFolders"/>.
     /// </summary>
     public IReadOnlyList<VaultItem> List() => [.. _session.State.List()];
@@ -18,7 +18,7 @@ public sealed partial class VaultClient
     /// <summary>The versions that have a newer one. They count for the quota. Does not ask the vault.</summary>
     public IReadOnlyList<VaultItem> ListOldVersions() => [.. _session.State.ListOld()];
 
-    /// <summary>Stores a new attribute.</summary>
+    /// <summary>Stores a new item.</summary>
     /// <param name="data">The content, read to its end.</param>
     /// <param name="card">The description of the content.</param>
     /// <param name="progress">Gets the progress.</param>
@@ -32,10 +32,10 @@ public sealed partial class VaultClient
         VaultCard card,
         IProgress<VaultProgress>? progress = null,
         CancellationToken cancellation = default
-    ) => _storing.PutAsync(attribute: null, data, card, progress, cancellation);
+    ) => _storing.PutAsync(itemId: null, data, card, progress, cancellation);
 
-    /// <summary>Stores a new version of an attribute. Grants stay with the version that they were given for.</summary>
-    /// <param name="id">The attribute.</param>
+    /// <summary>Stores a new version of an item. Grants stay with the version that they were given for.</summary>
+    /// <param name="id">The item.</param>
     /// <param name="data">The content, read to its end.</param>
     /// <param name="card">The new description of the content.</param>
     /// <param name="progress">Gets the progress.</param>
@@ -67,14 +67,14 @@ public sealed partial class VaultClient
     /// <returns>The items that were stored.</returns>
     /// <exception cref="VaultException">
     /// Some were not stored, and the message names them. With <see cref="VaultFailure.TooLarge"/>, the vault has no room. The others are
-    /// stored all the same.
+    /// stored anyway.
     /// </exception>
     public async Task<IReadOnlyList<VaultItem>> ResumeAsync(
         IProgress<VaultProgress>? progress = null,
         CancellationToken cancellation = default
     ) => await ResumeUploadsAsync(ListWaitingUploads().Where(upload => !upload.IsOutdated), progress, cancellation).ConfigureAwait(false);
 
-    /// <summary>Finishes the uploads that the user chose. Each becomes the newest version of its attribute, also an outdated one.</summary>
+    /// <summary>Finishes the uploads that the user chose. Each becomes the newest version of its item, also an outdated one.</summary>
     /// <param name="uploads">From <see cref="ListWaitingUploads"/>. One that has become outdated since then stays on the device.</param>
     /// <param name="progress">Gets the progress.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -94,8 +94,8 @@ public sealed partial class VaultClient
         return _resuming.Drop(upload);
     }
 
-    /// <summary>Reads the newest version of an attribute.</summary>
-    /// <param name="id">The attribute.</param>
+    /// <summary>Reads the newest version of an item.</summary>
+    /// <param name="id">The item.</param>
     /// <param name="destination">Gets the content, once all of it has arrived and was checked.</param>
     /// <param name="progress">Gets the progress.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -108,8 +108,8 @@ public sealed partial class VaultClient
         CancellationToken cancellation = default
     ) => GetVersionAsync(id, _session.State.NewestVersion(id), destination, progress, cancellation);
 
-    /// <summary>Reads one version of an attribute.</summary>
-    /// <param name="id">The attribute.</param>
+    /// <summary>Reads one version of an item.</summary>
+    /// <param name="id">The item.</param>
     /// <param name="version">The version, from 1.</param>
     /// <param name="destination">See <see cref="GetAsync"/>.</param>
     /// <param name="progress">See <see cref="GetAsync"/>.</param>
@@ -128,21 +128,23 @@ public sealed partial class VaultClient
         return item;
     }
 
-    /// <summary>Deletes all versions of an attribute, and ends their grants.</summary>
+    /// <summary>Deletes all versions of an item, and ends their grants.</summary>
     /// <exception cref="VaultException">
     /// With <see cref="VaultFailure.Outdated"/>, another device has stored a version that this one did not know of. Nothing was deleted.
     /// </exception>
     public Task RemoveAsync(AttributeId id, CancellationToken cancellation = default) => _removal.RemoveAsync(id, cancellation);
 
-    /// <summary>Deletes old versions of an attribute, and ends their grants. The other versions keep their numbers.</summary>
-    /// <param name="id">The attribute.</param>
+    /// <summary>Deletes old versions of an item, and ends their grants. The other versions keep their numbers.</summary>
+    /// <param name="id">The item.</param>
     /// <param name="versions">The versions, from <see cref="ListOldVersions"/>.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="ArgumentException">One of them is the newest. Only <see cref="RemoveAsync"/> deletes that.</exception>
     public Task RemoveOldVersionsAsync(AttributeId id, IEnumerable<uint> versions, CancellationToken cancellation = default) =>
         _removal.RemoveOldAsync(id, versions, cancellation);
 
-    /// <summary>Writes contents in their folders, consents, receipts and history into a folder that anybody can read without this program.</summary>
+    /// <summary>
+    /// Writes contents in their folders, consents, receipts and history into a folder that anybody can read without this program.
+    /// </summary>
     /// <param name="folder">A new or empty folder. Its files are not encrypted. Each is written whole or not at all.</param>
     /// <param name="progress">Gets the progress of each content.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -163,14 +165,16 @@ public sealed partial class VaultClient
         new ExportFlow(_session, _storing, _sharing, _reading, _history, Receipts).WritePlainAsync(folder, progress, cancellation);
 
     /// <summary>
-    /// Stores the attributes of an export, with their versions, folders and names. It leaves out what the account has already, so after a
+    /// Stores the items of an export, with their versions, folders and names. It leaves out what the account has already, so after a
     /// failure, call it again. Grants, contacts and the history are not imported.
     /// </summary>
     /// <param name="path">A folder or a zip, from <see cref="ExportAsync"/> or from the web app.</param>
     /// <param name="progress">Gets the progress of each content.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="IOException">A file cannot be read.</exception>
-    /// <exception cref="VaultException">With <see cref="VaultCause.ExportRefused"/>, the export is damaged or unsafe, and nothing was stored.</exception>
+    /// <exception cref="VaultException">
+    /// With <see cref="VaultCause.ExportRefused"/>, the export is damaged or unsafe, and nothing was stored.
+    /// </exception>
     public Task<VaultImport> ImportAsync(
         string path,
         IProgress<VaultProgress>? progress = null,

@@ -4,7 +4,7 @@ namespace Custodian.Vault;
 
 /// <summary>
 /// A person's vault: documents and personal data, encrypted on the device. The vault's operator can read nothing. The owner can let one
-/// contact read one attribute, by a signed consent. Thread-safe. Dispose it.
+/// contact read one item, by a signed consent. Thread-safe. Dispose it.
 /// </summary>
 /// <remarks>
 /// <para> One key opens the account: the root, at least 32 random bytes. The person keeps it with their custodians. A new device
@@ -62,16 +62,16 @@ public sealed partial class VaultClient : IDisposable
     /// The time when a reset sets the account aside, or has done so; null if nobody asked for a reset. Show it to the user: somebody else
     /// may have their login. Any change of the account ends the reset, and so does <see cref="UndoResetAsync"/>.
     /// </summary>
-    public DateTimeOffset? ResetTime => _session.Received.State.ResetMs is > 0 and var ms ? Moment.Of(ms) : null;
+    public DateTimeOffset? ResetTime => _session.Received.State.ResetMs is > 0 and var ms ? VaultTime.Of(ms) : null;
 
     /// <summary>
-    /// Whether the vault was restored from a backup, and lets nobody read the user's shares until the next change of the account. The
-    /// backup may have shares that the user has withdrawn since. Show the user <see cref="Shares"/> before that change.
+    /// Whether the vault was restored from a backup, and lets nobody read what the user shares until the next change of the account. The
+    /// backup may have grants that the user has withdrawn since. Show the user <see cref="Shares"/> before that change.
     /// </summary>
     public bool IsPaused => _session.Received.State.Paused;
 
     /// <summary>
-    /// The things that this device knew and the vault has lost. Null if nothing is missing, and without
+    /// What this device knew and the vault has lost. Null if nothing is missing, and without
     /// <see cref="VaultOptions.DiscardStore"/>. Show it to the user: they may still have the originals. Only this client knows it.
     /// </summary>
     public VaultLoss? Lost => _session.Lost;
@@ -96,7 +96,7 @@ public sealed partial class VaultClient : IDisposable
     )
     {
         ArgumentNullException.ThrowIfNull(options);
-        return new VaultClient(options, await Opening.OpenAsync(root, options, cancellation).ConfigureAwait(false));
+        return new VaultClient(options, await AccountOpening.OpenAsync(root, options, cancellation).ConfigureAwait(false));
     }
 
     /// <summary>Reads the changes of other devices, and the grants and asks of contacts.</summary>
@@ -126,7 +126,7 @@ public sealed partial class VaultClient : IDisposable
     {
         ArgumentNullException.ThrowIfNull(options);
         using var calls = new Transport.VaultCalls(options);
-        return Moment.Of((await calls.ResetAsync(cancellation).ConfigureAwait(false)).ResetMs);
+        return VaultTime.Of((await calls.ResetAsync(cancellation).ConfigureAwait(false)).ResetMs);
     }
 
     /// <summary>
@@ -139,7 +139,7 @@ public sealed partial class VaultClient : IDisposable
     public static Task<bool> IsReplacedAsync(ReadOnlyMemory<byte> root, VaultOptions options, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(options);
-        return Opening.IsReplacedAsync(root, options, cancellation);
+        return AccountOpening.IsReplacedAsync(root, options, cancellation);
     }
 
     /// <summary>
@@ -162,7 +162,10 @@ public sealed partial class VaultClient : IDisposable
     )
     {
         ArgumentNullException.ThrowIfNull(options);
-        return new VaultClient(options, await Opening.UndoResetAsync(root, isRecovered, options, cancellation).ConfigureAwait(false));
+        return new VaultClient(
+            options,
+            await AccountOpening.UndoResetAsync(root, isRecovered, options, cancellation).ConfigureAwait(false)
+        );
     }
 
     /// <summary>Forgets the keys and closes the connection.</summary>

@@ -15,7 +15,7 @@ public enum VaultFailure
 
     /// <summary>
     /// The vault's answer contradicts the owner's signatures, or data that this device saw before. For example, it has older data, another
-    /// attribute's key, a foreign manifest. Do not trust it, and tell its operator. If the operator restored a backup, see
+    /// item's key, a foreign manifest. Do not trust it, and tell its operator. If the operator restored a backup, see
     /// <see cref="VaultOptions.DiscardStore"/>.
     /// </summary>
     Untrustworthy,
@@ -35,13 +35,13 @@ public enum VaultFailure
     /// </summary>
     AccountGone,
 
-    /// <summary>The account has no such attribute, version, grant or contact.</summary>
+    /// <summary>The account has no such item, version, grant or contact.</summary>
     NotFound,
 
     /// <summary>The grant was withdrawn, has expired or has not begun.</summary>
     GrantEnded,
 
-    /// <summary>The account or the attribute would be larger than the vault allows.</summary>
+    /// <summary>The account or the item would be larger than the vault allows.</summary>
     TooLarge,
 
     /// <summary>Other devices changed the account each time that this one tried.</summary>

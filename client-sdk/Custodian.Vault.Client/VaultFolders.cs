@@ -8,7 +8,7 @@ namespace Custodian.Vault;
 /// edits. Thread-safe. It holds no key, and works until its <see cref="VaultClient"/> is disposed.
 /// </summary>
 /// <remarks>
-/// The lists follow the client: an attribute that it has just stored lies at the top. The client's own lists know nothing of this class,
+/// The lists follow the client: an item that it has just stored lies at the top. The client's own lists know nothing of this class,
 /// and include what is in the trash.
 /// </remarks>
 public sealed class VaultFolders
@@ -34,19 +34,19 @@ public sealed class VaultFolders
         return folders;
     }
 
-    /// <summary>Reads the edits of other devices. For the attributes that they have stored, refresh the client.</summary>
+    /// <summary>Reads the edits of other devices. For the items that they have stored, refresh the client.</summary>
     public Task RefreshAsync(CancellationToken cancellation = default) => ReadAsync(cancellation);
 
     /// <summary>The path of every folder, each after the one above it. Does not ask the vault.</summary>
-    public IReadOnlyList<string> ListFolders() => [.. new Layout(_known.Index, _session.State.List()).Folders];
+    public IReadOnlyList<string> ListFolders() => [.. new FolderLayout(_known.Index, _session.State.List()).Folders];
 
     /// <summary>
-    /// The newest version of each attribute outside the trash, in the order of folders and names. Each card has the name that the owner
+    /// The newest version of each item outside the trash, in the order of folders and names. Each card has the name that the owner
     /// sees, so use it for the next version. Does not ask the vault.
     /// </summary>
     public IReadOnlyList<VaultItem> List() => [.. Filed(_known, _session.State).Where(item => item.Trashed is null)];
 
-    /// <summary>The same for the attributes in the trash.</summary>
+    /// <summary>The same for the items in the trash.</summary>
     public IReadOnlyList<VaultItem> ListTrash() => [.. Filed(_known, _session.State).Where(item => item.Trashed is not null)];
 
     /// <summary>
@@ -68,10 +68,10 @@ public sealed class VaultFolders
         throw new VaultException(VaultFailure.Contended, $"other devices changed the folders {MaxRounds} times in a row; try again");
     }
 
-    /// <summary>Deletes attributes for good, with all their versions. It passes over one that has left the trash, or has another version.</summary>
+    /// <summary>Deletes items for good, with all their versions. It skips one that has left the trash, or has another version.</summary>
     /// <param name="seen">Those of <see cref="ListTrash"/> that the user has seen and chosen.</param>
     /// <param name="cancellation">Cancels.</param>
-    /// <returns>The attributes that it has deleted.</returns>
+    /// <returns>The items that it has deleted.</returns>
     public async Task<IReadOnlyList<VaultItem>> EmptyTrashAsync(IEnumerable<VaultItem> seen, CancellationToken cancellation = default)
     {
         HashSet<(AttributeId, uint)> chosen = [.. seen.Select(item => (item.Id, item.Version))];
@@ -96,17 +96,17 @@ public sealed class VaultFolders
         return meant;
     }
 
-    /// <summary>The newest versions of all attributes of a state, also of those in the trash.</summary>
+    /// <summary>The newest versions of all items of a state, also of those in the trash.</summary>
     internal IEnumerable<VaultItem> Filed(DeviceState state) => Filed(_known, state);
 
-    /// <summary>Whether the index could take these edits, if the account had these attributes.</summary>
+    /// <summary>Whether the index could take these edits, if the account had these items.</summary>
     internal bool HasRoomFor(FolderEdit[] edits, IEnumerable<VaultItem> newest)
     {
         // Padding and the frame of the JWE take less than this, and base64 makes four bytes of three.
         const int Frame = 8192;
         try
         {
-            var layout = new Layout(_known.Index, newest);
+            var layout = new FolderLayout(_known.Index, newest);
             Array.ForEach(edits, edit => edit.Apply(layout, _session.NowMs));
             return layout.ToIndex(counter: 0).ToJson().Length + Frame <= IndexUpdate.MaxIndexBytes / 4 * 3;
         }
@@ -120,19 +120,19 @@ public sealed class VaultFolders
     private static IEnumerable<VaultItem> Filed(KnownIndex known, DeviceState state)
     {
         VaultItem[] newest = [.. state.List()];
-        var layout = new Layout(known.Index, newest);
+        var layout = new FolderLayout(known.Index, newest);
         return newest
             .Select(item => Describe(item, layout.Places[item.Id]))
             .OrderBy(item => item.Folder, StringComparer.CurrentCulture)
             .ThenBy(item => item.Card.Name, StringComparer.CurrentCulture);
     }
 
-    private static VaultItem Describe(VaultItem item, Place place) =>
+    private static VaultItem Describe(VaultItem item, ItemLocation place) =>
         item with
         {
             Card = item.Card with { Name = place.Name },
             Folder = place.Folder,
-            Trashed = place.Trashed is { } ms ? Moment.Of(ms) : null,
+            Trashed = place.Trashed is { } ms ? VaultTime.Of(ms) : null,
         };
 
     /// <returns>False if another device was faster.</returns>
@@ -140,7 +140,7 @@ public sealed class VaultFolders
     {
         KnownIndex known = await CatchUpAsync(cancellation).ConfigureAwait(false);
         (DeviceState state, long nowMs) = (_session.State, _session.NowMs);
-        var layout = new Layout(known.Index, state.List());
+        var layout = new FolderLayout(known.Index, state.List());
         HashSet<AttributeId> kept = [.. layout.Places.Values.Where(place => place.IsKept).Select(place => place.Id)];
         Array.ForEach(edits, edit => edit.Apply(layout, nowMs));
         FolderIndex index = layout.ToIndex(state.Index.Counter);
@@ -152,7 +152,7 @@ public sealed class VaultFolders
             return true;
         }
 
-        // A crash after this leaves an attribute without grants in its folder. The other order would leave a readable one in the trash.
+        // A crash after this leaves an item without grants in its folder. The other order would leave a readable one in the trash.
         await EndGrantsAsync([.. index.Trash.Select(thrown => thrown.Id).Where(kept.Contains)], cancellation).ConfigureAwait(false);
         return await TryWriteAsync(index, known.Hash, cancellation).ConfigureAwait(false);
     }
@@ -195,7 +195,7 @@ public sealed class VaultFolders
         known = Open(answer.Index.ToStringUtf8(), hash);
         if (known.State == FoldersState.Damaged || known.Index.Counter > _session.State.Index.Counter)
         {
-            // Another device may have replaced the keys, or stored attributes that the index names.
+            // Another device may have replaced the keys, or stored items that the index names.
             await _session.SynchroniseAsync(cancellation).ConfigureAwait(false);
             known = Open(answer.Index.ToStringUtf8(), hash);
         }
@@ -212,18 +212,14 @@ public sealed class VaultFolders
         return new KnownIndex(state, index, hash);
     }
 
-    private Task EndGrantsAsync(HashSet<AttributeId> attributes, CancellationToken cancellation)
+    private Task EndGrantsAsync(HashSet<AttributeId> items, CancellationToken cancellation)
     {
         return Grants().Length == 0
             ? Task.CompletedTask
             : _session.ChangeAsync(draft => Array.ForEach(Grants(), draft.Withdraw), cancellation);
 
         ObjectHash[] Grants() =>
-            [
-                .. _session
-                    .State.Index.Grants.Values.Where(held => attributes.Contains(held.Grant.Attribute))
-                    .Select(held => held.Item.Grant),
-            ];
+            [.. _session.State.Index.Grants.Values.Where(held => items.Contains(held.Grant.Attribute)).Select(held => held.Item.Grant)];
     }
 
     /// <returns>False if another device was faster, with an index or with new keys.</returns>

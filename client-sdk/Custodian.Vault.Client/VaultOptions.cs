@@ -49,8 +49,8 @@ public sealed record VaultOptions
     /// <summary>
     /// Whether <see cref="VaultClient.OpenAsync"/> discards the text in <see cref="Store"/>, and believes the vault as a new device does.
     /// Set it for one start, if the vault's operator says that it was restored from a backup, or if another device of the user deleted the
-    /// account. Grants that this device saw withdrawn are withdrawn again. If there was none, others can read the user's shares again only
-    /// after the next change of the account. Show the user <see cref="VaultClient.Shares"/> before that change. Default false.
+    /// account. Grants that this device saw withdrawn are withdrawn again. If there was none, others can read what the user shares again
+    /// only after the next change of the account. Show the user <see cref="VaultClient.Shares"/> before that change. Default false.
     /// </summary>
     public bool DiscardStore { get; init; }
 
@@ -68,19 +68,20 @@ public sealed record VaultOptions
     public bool AllowUnconfirmedContacts { get; init; }
 
     /// <summary>
-    /// Whether the app's operator keeps the root, as with <see cref="ServiceCustody"/>, and so could sign for the user. Answers to a business
-    /// then say <c>holder: "platform"</c>. Default false: they say so only if the root's first line names a service.
+    /// Whether the app's operator keeps the root, as with <see cref="ServiceCustody"/>, and so could sign for the user. Answers to a
+    /// business then say <c>holder: "platform"</c>. Default false: they say so only if the root's first line names a service.
     /// </summary>
     public bool IsKeyHeldByPlatform { get; init; }
 
     /// <summary>
-    /// Whether <see cref="VaultClient.OpenRequestAsync"/> takes a request from <c>localhost</c> with a port, and reads its contact file over
-    /// plain http. Set it only for trials: any program on the device could ask. Default false.
+    /// Whether <see cref="VaultClient.OpenRequestAsync"/> takes a request from <c>localhost</c> with a port, and reads its contact file
+    /// over plain http. Set it only for trials: any program on the device could ask. Default false.
     /// </summary>
     public bool AllowLocalRequests { get; init; }
 
     /// <summary>
-    /// Makes the way to the website that a request names. The client disposes each handler. Default null: the system's roots and proxy.
+    /// Makes the HTTP handler for the website that a request names. The client disposes each handler. Default null: the system's roots and
+    /// proxy.
     /// </summary>
     public Func<HttpMessageHandler>? NewWebHandler { get; init; }
 

@@ -12,7 +12,7 @@ internal static class ExitCode
     /// <summary>The command line or the configuration is wrong. There is one message for each mistake.</summary>
     internal const int Usage = 2;
 
-    /// <summary>The named thing does not exist.</summary>
+    /// <summary>What the command names does not exist.</summary>
     internal const int NotFound = 3;
 
     /// <summary>The node does not answer, or is not ready.</summary>

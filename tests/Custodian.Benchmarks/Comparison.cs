@@ -2,11 +2,11 @@ using System.Text.Json.Nodes;
 
 namespace Custodian.Benchmarks;
 
-/// <summary>Measures two things alternately in the same unit. Lower is better. Noise on the machine affects both.</summary>
+/// <summary>Measures two candidates alternately in the same unit. Lower is better. Noise on the machine affects both.</summary>
 /// <param name="Name">The name in the table and in bench.json.</param>
 /// <param name="Unit">The unit of both.</param>
 /// <param name="Ours">The measured part of Custodian.</param>
-/// <param name="Against">The thing that it is compared with.</param>
+/// <param name="Against">What it is compared with.</param>
 /// <param name="Reach">The goal for the ratio of ours to the other; null for no goal.</param>
 internal sealed record Comparison(string Name, string Unit, string Ours, string Against, double? Reach = null) : Row
 {

@@ -4,12 +4,14 @@ using Google.Protobuf;
 
 namespace Custodian.Benchmarks;
 
-/// <summary>Compares the calls of a business with 100,000 stored answers with those of one that has 1,000, each at a vault of its own.</summary>
+/// <summary>
+/// Compares the calls of a business with 100,000 stored answers with those of one that has 1,000, each at a vault of its own.
+/// </summary>
 internal static class ReceivedBenchmark
 {
     private const int Few = 1_000;
     private const int Many = 100_000;
-    private const int News = 3;
+    private const int Unread = 3;
     private const int WarmUps = 3;
     private const int Rounds = 9;
     private const int CallsEach = 200;
@@ -19,7 +21,7 @@ internal static class ReceivedBenchmark
 
     private static async Task<IEnumerable<Row>> RunAsync()
     {
-        Comparison received = NewRow("news: a call", "µs", $"{News} new answers") with { CallsPerRound = CallsEach };
+        Comparison received = NewRow("news: a call", "µs", $"{Unread} new answers") with { CallsPerRound = CallsEach };
         Comparison allocated = NewRow("news: allocated by the vault", "kB", "such a call");
         Comparison resident = NewRow("news: memory of the vault", "MB", "resident");
         Comparison opened = NewRow("news: open the account", "µs", "without grants") with { CallsPerRound = CallsEach };
@@ -67,7 +69,7 @@ internal static class ReceivedBenchmark
         {
             WitnessedVault vault = await WitnessedVault.CreateAsync(realm, nodesKeys: null);
             var account = new VaultAccount(VaultId.Parse(WitnessedVault.Name), realm.Issuer.Name, User);
-            ReceivedCursor place = SeededAnswers.Seed(vault.DatabaseFile, account, answers, News);
+            ReceivedCursor place = SeededAnswers.Seed(vault.DatabaseFile, account, answers, Unread);
             string counters = Directory.CreateDirectory(realm.NewFile("counters")).FullName;
             await vault.StartAsync(
                 new Dictionary<string, string>
@@ -86,7 +88,7 @@ internal static class ReceivedBenchmark
 
         internal async Task ReceiveAsync()
         {
-            if ((await calls.ReceivedAsync(cursor, ReceivedCursor.LongestWait, CancellationToken.None)).Groups.Count != News)
+            if ((await calls.ReceivedAsync(cursor, ReceivedCursor.LongestWait, CancellationToken.None)).Groups.Count != Unread)
             {
                 throw new InvalidOperationException("other answers came than the new ones");
             }

@@ -1,6 +1,6 @@
 namespace Custodian.Benchmarks;
 
-/// <summary>Repeated measurements of one thing.</summary>
+/// <summary>Repeated measurements of one quantity.</summary>
 internal sealed class Sample
 {
     private readonly List<double> _values = [];

@@ -4,8 +4,8 @@ using Microsoft.Data.Sqlite;
 namespace Custodian.Benchmarks;
 
 /// <summary>
-/// Writes the rows that answers of many customers leave in a vault's database: an account, a grant and its event for each. Objects are zeros
-/// of their usual lengths, because the vault does not read them for a business. The log gets no entries.
+/// Writes the rows that answers of many customers leave in a vault's database: an account, a grant and its event for each. Objects are
+/// zeros of their usual lengths, because the vault does not read them for a business. The log gets no entries.
 /// </summary>
 internal static class SeededAnswers
 {
@@ -25,9 +25,9 @@ internal static class SeededAnswers
     /// <param name="database">The database of a vault without grants, which does not serve.</param>
     /// <param name="business">The reader of all grants.</param>
     /// <param name="answers">How many answers to write.</param>
-    /// <param name="news">How many of them are new to the business.</param>
+    /// <param name="unread">How many of them are new to the business.</param>
     /// <returns>The business's place before those, without an epoch.</returns>
-    internal static ReceivedCursor Seed(string database, VaultAccount business, int answers, int news)
+    internal static ReceivedCursor Seed(string database, VaultAccount business, int answers, int unread)
     {
         using SqliteConnection connection = Database.Open(database);
         using SqliteCommand command = connection.CreateCommand();
@@ -35,12 +35,12 @@ internal static class SeededAnswers
         var account = AccountId.Derive(SetId.Parse(business.Vault.Value), business.Issuer, business.Subject);
         command.Parameters.AddWithValue("$reader", HMACSHA256.HashData((byte[])command.ExecuteScalar()!, account.ToArray()));
         command.Parameters.AddWithValue("$answers", answers);
-        command.Parameters.AddWithValue("$known", answers - news);
+        command.Parameters.AddWithValue("$known", answers - unread);
         command.CommandText = Rows;
         command.ExecuteNonQuery();
 
         command.CommandText = "SELECT hash FROM grant_events WHERE number = $known";
         ObjectHash.TryRead((byte[])command.ExecuteScalar()!, out ObjectHash known);
-        return ReceivedCursor.Behind(epoch: 0, answers - news, GrantEventId.Of(GrantEventKind.Granted, known, timeMs: 1));
+        return ReceivedCursor.Behind(epoch: 0, answers - unread, GrantEventId.Of(GrantEventKind.Granted, known, timeMs: 1));
     }
 }

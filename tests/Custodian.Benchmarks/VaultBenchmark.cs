@@ -52,7 +52,7 @@ internal static class VaultBenchmark
 
     private static async Task EncryptAsync(string file, string target)
     {
-        using var key = AttributeKey.Draw();
+        using var key = ItemKey.Draw();
         await using FileStream data = Open(file, FileMode.Open, FileAccess.Read);
         await using FileStream ciphertext = Open(target, FileMode.CreateNew, FileAccess.Write);
         byte[] random = RandomNumberGenerator.GetBytes(Content.RandomSize);
@@ -76,7 +76,7 @@ internal static class VaultBenchmark
                 item => new Card($"Document {item.Attribute}", "application/pdf", "document.pdf", 1_000_000, 1_700_000_000_000)
             ),
         };
-        byte[] key = RandomNumberGenerator.GetBytes(AttributeKey.Size);
+        byte[] key = RandomNumberGenerator.GetBytes(ItemKey.Size);
         string stored = state.Seal(key);
         for (int round = 0; round < Rounds; round++)
         {

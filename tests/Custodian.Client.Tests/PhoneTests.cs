@@ -10,7 +10,7 @@ namespace Custodian.Client.Tests;
 /// <summary>The SDK at stand-ins for .NET on iOS and Android. They behave as the sources of dotnet/runtime say.</summary>
 public sealed class PhoneTests
 {
-    /// <summary>Each of these can bring a private key without its public point to the platform.</summary>
+    /// <summary>Each of these can bring a private key without its public point to the runtime.</summary>
     private static readonly string[] Imports =
     [
         "ECParameters::D",

@@ -273,7 +273,7 @@ public sealed class KeyAuthorityTests : IDisposable
     {
         using var module = Pkcs11Module.Acquire(SoftHsmDirectory.ModulePath);
         using var session = module.OpenSession(TokenChoice.Find(module, SoftHsmToken.Label), readWrite: true);
-        Assert.NotEqual(SessionStanding.User, session.Standing());
+        Assert.NotEqual(SessionState.User, session.Standing());
         PlantedKeys.PlantWithoutPin(session);
     }
 }

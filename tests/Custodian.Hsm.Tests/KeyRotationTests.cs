@@ -58,7 +58,7 @@ public sealed class KeyRotationTests : IDisposable
     }
 
     [Fact]
-    public async Task Retire_AuditVersion_OpensAllTheSameAndItsNumberIsNeverMadeAgain()
+    public async Task Retire_AuditVersion_OpensAnywayAndItsNumberIsNeverMadeAgain()
     {
         await token.CreateKeysAsync();
         var made = await TokenKeys.RotateAsync(token.Options(), KeyPurpose.Audit, 0, CancellationToken.None);

@@ -78,7 +78,7 @@ public sealed class SoftHsmKeyVersionTests(OpenSoftHsm fixture) : KeyVersionCont
     /// key.
     /// </summary>
     [Fact]
-    public async Task ResidualRisk_NewestWrapKeyMadeAnewWithItsId_IsTakenUpAndUnwrapsReadably()
+    public async Task ResidualRisk_NewestWrapKeyMadeAgainWithItsId_IsTakenUpAndUnwrapsReadably()
     {
         using var session = TokenVersions.OpenSoftHsm();
         var made = TokenVersions.Make(session, KeyPurpose.Wrap, 750, OptionalProtections.All);

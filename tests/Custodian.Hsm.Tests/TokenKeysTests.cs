@@ -111,7 +111,7 @@ public sealed class TokenKeysTests(SoftHsmWithKeys token) : IClassFixture<SoftHs
     [Theory]
     [InlineData("custodian/seal/1", "2 keys custodian/seal/1 with the same CKA_ID (none)")]
     [InlineData("custodian/wrap/1", "2 keys custodian/wrap/1 with the same CKA_ID (none)")]
-    public async Task Open_SecondKeyOfALabelWithoutAnId_IsRefusedForNewThingsAndBothOpen(string label, string expected)
+    public async Task Open_SecondKeyOfALabelWithoutAnId_IsRefusedForNewBlobsAndBothOpen(string label, string expected)
     {
         using var other = new SoftHsmToken();
         other.Edit(session =>

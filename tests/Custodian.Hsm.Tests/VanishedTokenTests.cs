@@ -12,7 +12,7 @@ public sealed class VanishedTokenTests : IDisposable
     public void Dispose() => token.Dispose();
 
     [Fact]
-    public async Task Probe_TokenGone_FailsUntilOpenedAnew()
+    public async Task Probe_TokenGone_FailsUntilReopened()
     {
         await token.CreateKeysAsync();
         var hsm = await LocalHsm.OpenAsync(token.Options(), CancellationToken.None);

@@ -29,7 +29,7 @@ internal static class CustodyCommand
           custody sheet make sheet.html                          print a way back, in case you forget the secret
         """;
 
-    // An enrolment that is interrupted takes back what it has stored; after this the process ends all the same.
+    // An enrolment that is interrupted takes back what it has stored; after this the process ends anyway.
     private static readonly TimeSpan TimeToUndo = TimeSpan.FromSeconds(15);
 
     internal static RootCommand Build(CommandEnvironment environment)

@@ -54,7 +54,7 @@ internal sealed class PrivateFile : IDisposable
         try
         {
             string full = Path.GetFullPath(path);
-            OutputPlace.Require(full, overwrite);
+            OverwriteRule.Require(full, overwrite);
             return new PrivateFile(full, overwrite, forEverybody ? Everybody : OwnerOnly);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
@@ -104,7 +104,7 @@ internal sealed class PrivateFile : IDisposable
                 _content.Flush(flushToDisk: true);
             }
 
-            link = OutputPlace.WarningOfLink(_path);
+            link = OverwriteRule.WarningOfLink(_path);
             if (former is not null)
             {
                 KeepFormer(former);

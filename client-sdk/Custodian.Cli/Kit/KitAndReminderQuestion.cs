@@ -3,7 +3,7 @@ using Custodian.Cli.Secrets;
 namespace Custodian.Cli.Kit;
 
 /// <summary>Offers the recovery kit and the reminder after an enrolment, while the person still has the device.</summary>
-internal sealed class KitAndReminderQuestion(CommandEnvironment environment, Reporter reporter, KeptFiles files)
+internal sealed class KitAndReminderQuestion(CommandEnvironment environment, Reporter reporter, KitAndReminderFiles files)
 {
     private const string Kit = "kit.html";
     private const string Reminder = "custody-check.ics";

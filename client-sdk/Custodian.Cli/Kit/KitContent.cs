@@ -30,7 +30,7 @@ internal sealed partial record KitContent(string? Source, SetCopy Copy)
         using MemoryStream packed = new();
         using (GZipStream gzip = new(packed, CompressionLevel.SmallestSize))
         {
-            JsonSerializer.Serialize(gzip, this, StateForm.Default.KitContent);
+            JsonSerializer.Serialize(gzip, this, StateJsonContext.Default.KitContent);
         }
 
         string text = Convert.ToBase64String(packed.ToArray());
@@ -77,7 +77,7 @@ internal sealed partial record KitContent(string? Source, SetCopy Copy)
             using GZipStream gzip = new(new MemoryStream(Convert.FromBase64String(text)), CompressionMode.Decompress);
             byte[] json = new byte[SetSource.MaxBytes];
             int length = gzip.ReadAtLeast(json, json.Length, throwOnEndOfStream: false);
-            return JsonSerializer.Deserialize(json.AsSpan(0, length), StateForm.Default.KitContent) ?? throw Damaged();
+            return JsonSerializer.Deserialize(json.AsSpan(0, length), StateJsonContext.Default.KitContent) ?? throw Damaged();
         }
         catch (Exception error) when (error is FormatException or InvalidDataException or JsonException)
         {

@@ -65,7 +65,7 @@ internal static class KitPage
 
     private static string Recover(RecoveryKit kit)
     {
-        string which = kit.StartedOver is { } number ? $" --started-over {Number(number)}" : "";
+        string which = kit.FreshStart is { } number ? $" --started-over {Number(number)}" : "";
         string folder = kit.Issuer is null ? " FOLDER has your token files: the app or company tells where you get them." : "";
         return $"""
             <li>Get your key back, with your secret. If the key has a passphrase of its own, you need that, too.{folder}

@@ -12,7 +12,7 @@ namespace Custodian.Cli.Kit;
 /// <param name="Issuer">Where the person logs in; null if the custodians came without a login server.</param>
 /// <param name="User">The name that the person logs in with; null if nobody is logged in.</param>
 /// <param name="WayToLogIn">How the person logs in without this device; null if that was never said.</param>
-/// <param name="StartedOver">The number for <c>--started-over</c>; null for the first key.</param>
+/// <param name="FreshStart">The number for <c>--started-over</c>; null for the first key.</param>
 /// <param name="Vault">The vault that the key opens; null if this device has none.</param>
 internal sealed record RecoveryKit(
     KitContent Content,
@@ -21,7 +21,7 @@ internal sealed record RecoveryKit(
     string? Issuer,
     string? User,
     string? WayToLogIn,
-    int? StartedOver,
+    int? FreshStart,
     VaultPlace? Vault,
     DateOnly Made
 )
@@ -39,7 +39,7 @@ internal sealed record RecoveryKit(
             login?.Issuer,
             user?.Name,
             account?.WayToLogIn,
-            account?.StartedOver,
+            account?.FreshStart,
             vault,
             today
         );

@@ -38,7 +38,7 @@ internal sealed class Reporter(CommandEnvironment environment, bool json, bool q
     }
 
     /// <summary>Begins a wait. If it is long, says once what the command waits for. Dispose the result when the wait is over.</summary>
-    /// <param name="what">The thing, such as "the vault". A command that waits for it several times names it once.</param>
+    /// <param name="what">What it waits for, such as "the vault". A command that waits for it several times names it once.</param>
     internal IDisposable Wait(string what) =>
         environment.Time.CreateTimer(_ => SayWaiting(what), null, ProgressLines.Silence, Timeout.InfiniteTimeSpan);
 

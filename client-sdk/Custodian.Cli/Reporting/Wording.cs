@@ -57,9 +57,9 @@ internal static class Wording
     /// </summary>
     internal static string Line(string text) => ForeignText.Line(text);
 
-    /// <summary>A number of things: <c>1 attempt</c>, <c>2 attempts</c>.</summary>
-    internal static string Count(long number, string thing) =>
-        string.Create(CultureInfo.InvariantCulture, $"{number} {thing}{(number == 1 ? "" : "s")}");
+    /// <summary>A number with its noun: <c>1 attempt</c>, <c>2 attempts</c>.</summary>
+    internal static string Count(long number, string noun) =>
+        string.Create(CultureInfo.InvariantCulture, $"{number} {noun}{(number == 1 ? "" : "s")}");
 
     /// <summary>A waiting time, rounded up, in its two largest units: <c>1 h 30 min</c>.</summary>
     internal static string Duration(TimeSpan time)

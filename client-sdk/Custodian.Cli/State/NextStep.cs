@@ -19,7 +19,7 @@ internal static class NextStep
         (CustodianSet set, CustodianLogin? login) = setup.Current.Parse();
         StateFolder folder = StateFolder.Required(environment);
         OpenIdUser? user = SavedLogin.User(folder, login);
-        bool isEnrolled = SavedAccount.Last(folder, set.Id, login) is { HasOwnerKey: true } or { StartedOver: not null };
+        bool isEnrolled = SavedAccount.Last(folder, set.Id, login) is { HasOwnerKey: true } or { FreshStart: not null };
         if (login is not null && user is null && !isEnrolled)
         {
             return $"your custodians are those of {set.Id}\nnext: custody login\n";

@@ -67,7 +67,7 @@ internal sealed class StateFolder
         }
     }
 
-    /// <summary>The things that are lost for good if the folder is removed, in words; empty if there are none.</summary>
+    /// <summary>What is lost for good if the folder is removed, in words; empty if there are none.</summary>
     internal string OnlyCopies()
     {
         int keys = Count("accounts", $"*{SavedAccount.KeySuffix}");

@@ -154,14 +154,14 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
 
     public bool HasContent(ObjectHash hash) => contents.ContainsKey(hash);
 
-    public HeldVersion? FindVersion(AttributeId attribute, uint version) =>
-        Index.Versions.TryGetValue((attribute, version), out PutItem? item) ? new HeldVersion(item.Manifest, item.Content) : null;
+    public HeldVersion? FindVersion(AttributeId itemId, uint version) =>
+        Index.Versions.TryGetValue((itemId, version), out PutItem? item) ? new HeldVersion(item.Manifest, item.Content) : null;
 
-    public uint NewestVersion(AttributeId attribute) =>
-        Index.Versions.Keys.Where(key => key.Attribute == attribute).Select(key => key.Version).DefaultIfEmpty().Max();
+    public uint NewestVersion(AttributeId itemId) =>
+        Index.Versions.Keys.Where(key => key.Attribute == itemId).Select(key => key.Version).DefaultIfEmpty().Max();
 
     public bool HasGrant(ObjectHash grant) => Index.Grants.ContainsKey(grant);
 
-    public IEnumerable<ObjectHash> GrantsOf(AttributeId attribute, uint version) =>
-        Index.Grants.Where(held => (held.Value.Grant.Attribute, held.Value.Grant.Version) == (attribute, version)).Select(held => held.Key);
+    public IEnumerable<ObjectHash> GrantsOf(AttributeId itemId, uint version) =>
+        Index.Grants.Where(held => (held.Value.Grant.Attribute, held.Value.Grant.Version) == (itemId, version)).Select(held => held.Key);
 }

@@ -19,7 +19,7 @@ internal sealed class MemoryLog(VaultId vault, TimeProvider time)
     internal NoteKey Key => NoteKey.OfPoint($"{vault}/log", [4, .. _key.Q.X!, .. _key.Q.Y!])!;
 
     /// <summary>Notes an event in the chain of one account.</summary>
-    internal void Add(VaultAccount account, VaultEvent kind, ObjectHash signed, AttributeId? attribute, uint version, VaultAccount? other)
+    internal void Add(VaultAccount account, VaultEvent kind, ObjectHash signed, AttributeId? itemId, uint version, VaultAccount? other)
     {
         int previous = _entries.FindLastIndex(entry => entry.Account == account.Subject);
         var entry = new VaultLogEntry(
@@ -28,7 +28,7 @@ internal sealed class MemoryLog(VaultId vault, TimeProvider time)
             kind,
             RowOf(account),
             other is null ? default : RowOf(other),
-            attribute,
+            itemId,
             version,
             signed.ToArray(),
             default,

@@ -70,13 +70,13 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
     }
 
     /// <summary>Logs the use of a pass, unless the same one was logged within the last hour.</summary>
-    internal void NotePassUse(VaultAccount owner, ObjectHash pass, AttributeId? attribute, uint version)
+    internal void NotePassUse(VaultAccount owner, ObjectHash pass, AttributeId? itemId, uint version)
     {
-        var use = (owner, pass, attribute, version);
+        var use = (owner, pass, itemId, version);
         if (!_passUses.TryGetValue(use, out DateTimeOffset last) || time.GetUtcNow() - last > TimeSpan.FromHours(1))
         {
             _passUses[use] = time.GetUtcNow();
-            _log.Add(owner, VaultEvent.Read, pass, attribute, version, other: null);
+            _log.Add(owner, VaultEvent.Read, pass, itemId, version, other: null);
         }
     }
 
@@ -141,9 +141,9 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
 
     internal (ReadStart Start, byte[] Content) Read(VaultAccount caller, ReadRequest request)
     {
-        AttributeId.TryRead(request.Attribute.Span, out AttributeId attribute);
-        (MemoryAccount owner, ObjectHash? key) = request.Read.Length == 0 ? (Account(caller), null) : Allow(caller, request, attribute);
-        if (!owner.Index.Versions.TryGetValue((attribute, request.Version), out PutItem? item))
+        AttributeId.TryRead(request.Attribute.Span, out AttributeId itemId);
+        (MemoryAccount owner, ObjectHash? key) = request.Read.Length == 0 ? (Account(caller), null) : Allow(caller, request, itemId);
+        if (!owner.Index.Versions.TryGetValue((itemId, request.Version), out PutItem? item))
         {
             throw RefusedCall.Because(RefusalReason.RecordNotFound);
         }
@@ -184,7 +184,7 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
     {
         if (pass is { } key)
         {
-            NotePassUse(caller, key, attribute: null, version: 0);
+            NotePassUse(caller, key, itemId: null, version: 0);
         }
 
         if (Account(caller).Folders is not { } index)
@@ -257,13 +257,13 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
     private MemoryStream Upload(ObjectHash hash) =>
         _uploads.TryGetValue(hash, out MemoryStream? upload) ? upload : _uploads[hash] = new MemoryStream();
 
-    private (MemoryAccount Owner, ObjectHash? Key) Allow(VaultAccount caller, ReadRequest request, AttributeId attribute)
+    private (MemoryAccount Owner, ObjectHash? Key) Allow(VaultAccount caller, ReadRequest request, AttributeId itemId)
     {
         var read = GrantedRead.Verify(request.Read, Account(caller).Signing!);
         if (
             Grants.Find(read.Grant) is not { State.DeletedMs: 0 } shared
             || shared.Grant.Reader != caller
-            || shared.Grant.Attribute != attribute
+            || shared.Grant.Attribute != itemId
         )
         {
             throw RefusedCall.Because(RefusalReason.NotGranted);
@@ -281,8 +281,8 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
         if (_reads.Add(read.Read))
         {
             ObjectHash signed = ObjectHash.Of(request.Read);
-            _log.Add(shared.Grant.Owner, VaultEvent.Read, signed, attribute, request.Version, caller);
-            _log.Add(caller, VaultEvent.Read, signed, attribute, request.Version, shared.Grant.Owner);
+            _log.Add(shared.Grant.Owner, VaultEvent.Read, signed, itemId, request.Version, caller);
+            _log.Add(caller, VaultEvent.Read, signed, itemId, request.Version, shared.Grant.Owner);
         }
 
         return (Account(shared.Grant.Owner), shared.Item.Key);
@@ -314,7 +314,7 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
 
         if (change.Keys is not null)
         {
-            _log.Add(account.Account, VaultEvent.KeysChanged, hash, attribute: null, version: 0, other: null);
+            _log.Add(account.Account, VaultEvent.KeysChanged, hash, itemId: null, version: 0, other: null);
         }
     }
 

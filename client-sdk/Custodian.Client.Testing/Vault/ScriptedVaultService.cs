@@ -217,7 +217,7 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
         IEnumerable<OpenResponse> all = vault.Open(caller, (long)request.Since, request.WithoutGrants);
         if (pass is { } key)
         {
-            vault.NotePassUse(caller, key, attribute: null, version: 0);
+            vault.NotePassUse(caller, key, itemId: null, version: 0);
         }
 
         return all.Where(message => pass is null || message.State is not null || message.Change is not null);
@@ -227,9 +227,9 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
     {
         var found =
             pass is null || request.Read.Length == 0 ? vault.Read(caller, request) : throw RefusedCall.Because(RefusalReason.ScopeMissing);
-        if (pass is { } key && AttributeId.TryRead(request.Attribute.Span, out AttributeId attribute))
+        if (pass is { } key && AttributeId.TryRead(request.Attribute.Span, out AttributeId itemId))
         {
-            vault.NotePassUse(caller, key, attribute, request.Version);
+            vault.NotePassUse(caller, key, itemId, request.Version);
         }
 
         return found;

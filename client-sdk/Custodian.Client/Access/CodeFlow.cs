@@ -55,7 +55,7 @@ internal sealed class CodeFlow(CustodianLogin login, DiscoveryDocumentResponse p
         return tokens.IdentityToken ?? throw Misconfigured("it gave no ID token");
     }
 
-    /// <summary>A failure that only the operator of the provider can mend.</summary>
+    /// <summary>A failure that only the operator of the provider can fix.</summary>
     internal static LoginException Misconfigured(string why) =>
         new($"the login server is not set up for this login: {why}", isEnded: false) { IsMisconfigured = true };
 

@@ -9,7 +9,7 @@ public sealed class LoginException : Exception
     /// <summary>Whether the user must log in again. If false, the same call may succeed soon.</summary>
     public bool IsEnded { get; }
 
-    /// <summary>Whether the provider is not set up for this login. Neither the user nor another try can mend that.</summary>
+    /// <summary>Whether the provider is not set up for this login. Neither the user nor another try can fix that.</summary>
     public bool IsMisconfigured { get; internal init; }
 
     /// <summary>

@@ -55,8 +55,8 @@ public sealed class OpenIdTokens : IAsyncDisposable
     /// (RFC 8252 sections 7.1 and 7.2).
     /// </summary>
     /// <param name="redirect">
-    /// The app's address, such as <c>example.acme.app:/login</c> or an https link. The provider has it among the client's redirect addresses,
-    /// and gets it exactly as it was written.
+    /// The app's address, such as <c>example.acme.app:/login</c> or an https link. The provider has it among the client's redirect
+    /// addresses, and gets it exactly as it was written.
     /// </param>
     /// <param name="browse">Opens the provider's address in the system's login sheet. Returns the whole address at which it ended.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -114,10 +114,10 @@ public sealed class OpenIdTokens : IAsyncDisposable
 
     /// <summary>A new token for a node: the function for <see cref="CustodianClientOptions.Token"/>.</summary>
     /// <param name="node">A node of the login, or a vault that <see cref="CustodianLogin.With"/> has added.</param>
-    /// <param name="cancellation">Stops waiting. A request that was sent to the provider is finished all the same.</param>
+    /// <param name="cancellation">Stops waiting. A request that was sent to the provider is finished anyway.</param>
     /// <exception cref="LoginException">
-    /// Nobody is logged in, the provider has ended the login, or it does not answer. Only the servers know when a bound login has ended: see
-    /// <see cref="NodeRefusal.IsLoginEnded"/>.
+    /// Nobody is logged in, the provider has ended the login, or it does not answer. Only the servers know when a bound login has ended:
+    /// see <see cref="NodeRefusal.IsLoginEnded"/>.
     /// </exception>
     public ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation = default) => _tokens.GetAsync(node, cancellation);
 

@@ -143,7 +143,7 @@ internal sealed class AccountQuery : IDisposable
             {
                 _views[node] = view with
                 {
-                    Live = [.. view.Live.Select(s => s.Judged(own.Most(s.Record), _operation.Core.OwnTries.Knows))],
+                    Live = [.. view.Live.Select(s => s.Judged(own.Most(s.Record), _operation.Core.DeviceAttempts.Knows))],
                 };
                 return NodeOutcome.Answered;
             }

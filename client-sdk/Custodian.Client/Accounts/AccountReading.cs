@@ -10,7 +10,7 @@ internal static class AccountReading
         new()
         {
             Record = view.Choice.Chosen is { } chosen ? RecordSummary.Of(chosen.Header) : null,
-            Absence = view.Choice.Chosen is null ? Absence.Explain(operation.Set, view) : null,
+            Absence = view.Choice.Chosen is null ? MissingRecordReason.Explain(operation.Set, view) : null,
             AttemptsLeft = view.Choice.Chosen?.AttemptsLeft ?? 0,
             Delay = view.Choice.Chosen?.Wait,
             Attempts = Attempts(view),
@@ -37,7 +37,7 @@ internal static class AccountReading
     internal static HeldRecord ChosenOrThrow(Operation operation, AccountView view)
     {
         ThrowIfTokensDisagree(operation, view.Outcomes);
-        return view.Choice.Chosen ?? throw Absence.Explain(operation.Set, view);
+        return view.Choice.Chosen ?? throw MissingRecordReason.Explain(operation.Set, view);
     }
 
     /// <exception cref="TokenRejectedException">The tokens name different users: whose record is meant cannot be known.</exception>

@@ -137,7 +137,7 @@ internal sealed record AccountView
         < record.Header.Threshold;
 
     /// <summary>
-    /// Nodes that take new records and lack one: they answered, and show neither it nor a newer one in effect. They were set up anew, were
+    /// Nodes that take new records and lack one: they answered, and show neither it nor a newer one in effect. They were set up again, were
     /// down when it was made, or joined the set since.
     /// </summary>
     internal ImmutableArray<NodeId> Lacking(CustodianSet set, Header record) =>

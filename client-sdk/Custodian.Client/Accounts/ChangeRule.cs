@@ -23,7 +23,7 @@ internal static class ChangeRule
     }
 
     private static CustodyException Explain(int needed, int answered, IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
-        answered + nodes.Values.Count(Absence.IsTokenTrouble) >= needed
+        answered + nodes.Values.Count(MissingRecordReason.IsTokenTrouble) >= needed
             ? new TokenRejectedException("too few nodes take the access tokens", nodes)
             : new TooFewNodesException(needed, answered, nodes);
 }

@@ -24,7 +24,7 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
     {
         try
         {
-            (Situation now, KeyProof proof) = await PermitAsync(utf8, cancellation).ConfigureAwait(false);
+            (RetirementFacts now, NewSecretTrial proof) = await PermitAsync(utf8, cancellation).ConfigureAwait(false);
             EnrollResult changed = await Enrolment(now).RunAsync(key, utf8, cancellation).ConfigureAwait(false);
             changed.ForeignAttempts = proof.ForeignAttempts;
             return changed;
@@ -35,12 +35,14 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
         }
     }
 
-    /// <summary>Returns a situation in which the rule lets the change begin. Throws if the new secret does not lead to one, either.</summary>
-    private async Task<(Situation Now, KeyProof Proof)> PermitAsync(SecretBytes utf8, CancellationToken cancellation)
+    /// <summary>
+    /// Returns a situation in which the rule lets the change begin. Throws if the new secret does not lead to one, either.
+    /// </summary>
+    private async Task<(RetirementFacts Now, NewSecretTrial Proof)> PermitAsync(SecretBytes utf8, CancellationToken cancellation)
     {
         using AccountQuery query = AccountQuery.Start(operation);
         AccountView shown = await query.JudgeAsync(cancellation).ConfigureAwait(false);
-        Situation now = Read(await InEffectAsync(shown, cancellation).ConfigureAwait(false), recovered.Tries);
+        RetirementFacts now = Read(await InEffectAsync(shown, cancellation).ConfigureAwait(false), recovered.Tries);
         CustodianClientOptions options = operation.Core.Options;
         if (options.IsUnasked && RenewalRule.Decide(operation.Set, now, options.TimeProvider.GetUtcNow()).When != RenewalTime.Now)
         {
@@ -49,14 +51,14 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
 
         if (RetirementRule.Decide(now) is not { IsRefused: true } verdict)
         {
-            return (now, KeyProof.None);
+            return (now, NewSecretTrial.None);
         }
 
         // A change that cannot succeed anyway must not use up attempts.
         Enrolment(now).ThrowIfTooFewNodes();
-        KeyProof proof = verdict.Kept.All(r => MayBeProven(now, r))
-            ? await KeyProof.RunAsync(operation, query, verdict.Kept, utf8, IsSameKey, cancellation).ConfigureAwait(false)
-            : KeyProof.None;
+        NewSecretTrial proof = verdict.Kept.All(r => MayBeProven(now, r))
+            ? await NewSecretTrial.RunAsync(operation, query, verdict.Kept, utf8, IsSameKey, cancellation).ConfigureAwait(false)
+            : NewSecretTrial.None;
 
         // A Confirm may have put a record into effect.
         AccountView view = proof.Tries.Any(t => t.Result == TryResult.SameKey)
@@ -85,10 +87,10 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
     private EnrollmentRefusedException Refused(AccountView view) =>
         new(operation.Core.Options.NodesNeeded(operation.Set), stored: 0, retryAfter: null, view.Outcomes);
 
-    private EnrolmentFlow Enrolment(Situation now) => new(operation, now.View, owners, recovered.Header, now);
+    private EnrolmentFlow Enrolment(RetirementFacts now) => new(operation, now.View, owners, recovered.Header, now);
 
     /// <exception cref="CustodyException">The recovered record is not held any more.</exception>
-    private Situation Read(AccountView view, ImmutableArray<RecordTry> tries)
+    private RetirementFacts Read(AccountView view, ImmutableArray<RecordTry> tries)
     {
         _ = AccountReading.ChosenOrThrow(operation, view);
         if (!view.ToTry.Any(r => r.Header.IsSameAs(recovered.Header)))
@@ -96,7 +98,7 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
             throw new OwnerKeyRejectedException(view.Outcomes);
         }
 
-        Situation now = new(key.Goal, view, recovered.Header) { Tries = tries };
+        RetirementFacts now = new(key.Goal, view, recovered.Header) { Tries = tries };
         return now with { GivenUp = [.. now.Others.Where(r => IsGivenUp(view, r)).Select(r => r.Header.RecordId)] };
     }
 
@@ -111,7 +113,7 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
     /// Whether the new secret is tried at a record. Never at one that a few liars could have made up: they would learn whether a guess at
     /// the secret was right.
     /// </summary>
-    private bool MayBeProven(Situation now, HeldRecord record) =>
+    private bool MayBeProven(RetirementFacts now, HeldRecord record) =>
         record.CanBeTried
         && now.View.IsCredible(record)
         && (RetirementRule.HasAttemptsToSpare(record) || operation.Core.Options.TryOlderRecords)
@@ -120,7 +122,7 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
 
     private bool IsSameKey(EnvelopePayload payload) => presentKey.FixedTimeEquals(payload.Secret) || key.Is(payload.Secret);
 
-    private CustodyException Explain(Situation now, ImmutableArray<HeldRecord> kept)
+    private CustodyException Explain(RetirementFacts now, ImmutableArray<HeldRecord> kept)
     {
         ImmutableArray<LeftoverRecord> leftovers = Leftovers.Kept(now);
         CustodyException? untried = (leftovers.Any(l => l.IsNewer) ? recovered.NewerRecordError : null)

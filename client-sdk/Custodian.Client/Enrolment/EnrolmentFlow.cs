@@ -20,7 +20,7 @@ internal sealed class EnrolmentFlow
     private readonly AccountView _view;
     private readonly OwnerKeyRing _owners;
     private readonly Header? _opened;
-    private readonly Situation? _change;
+    private readonly RetirementFacts? _change;
     private readonly OutcomeTable _outcomes = new();
     private readonly ImmutableArray<NodeId> _nodes;
     private readonly CustodianClientOptions _options;
@@ -31,7 +31,7 @@ internal sealed class EnrolmentFlow
     /// <param name="owners">The keys that let the new record replace others.</param>
     /// <param name="opened">The replaced record, if a secret has opened it: the new one keeps what is stricter than the options.</param>
     /// <param name="change">The situation in which the rule lets a change begin; null for a first enrolment.</param>
-    internal EnrolmentFlow(Operation operation, AccountView view, OwnerKeyRing owners, Header? opened, Situation? change)
+    internal EnrolmentFlow(Operation operation, AccountView view, OwnerKeyRing owners, Header? opened, RetirementFacts? change)
     {
         (_operation, _view, _owners, _opened, _change) = (operation, view, owners, opened, change);
         _options = operation.Core.Options;
@@ -254,7 +254,7 @@ internal sealed class EnrolmentFlow
         }
 
         var outcomes = _outcomes.Snapshot();
-        bool tokens = outcomes.Values.Count(Absence.IsTokenTrouble) >= Needed - done;
+        bool tokens = outcomes.Values.Count(MissingRecordReason.IsTokenTrouble) >= Needed - done;
         throw tokens
             ? new TokenRejectedException("too few nodes take the access tokens", outcomes)
             : new EnrollmentRefusedException(Needed, done, PendingHold.WaitFor(Needed - done, outcomes.Values), outcomes)

@@ -28,7 +28,7 @@ internal sealed class KeyMaterial : IDisposable
     internal ImmutableArray<RecordId> GivenUp { get; set; } = [];
 
     /// <summary>The kind of change that the options ask for.</summary>
-    internal Goal Goal => Options.KeepFormerRecord ? Goal.ChangeKeepingFormer : Goal.Change;
+    internal RetirementGoal Goal => Options.KeepFormerRecord ? RetirementGoal.ChangeKeepingFormer : RetirementGoal.Change;
 
     internal ReadOnlySpan<byte> Key => _key.Span;
 

@@ -37,8 +37,8 @@ internal sealed class OwnerKeyRing : IDisposable
 
     /// <summary>
     /// The record whose owner lets a new one take its place at a node, and that owner's key: the replaced record before older ones. Null if
-    /// the node holds ACTIVE or SUPERSEDED records, and none with a known key. If it holds none, the replaced record's owner signs all the
-    /// same. Otherwise, after a move to other nodes, no client could tell that the new record replaces the one at the former nodes.
+    /// the node holds ACTIVE or SUPERSEDED records, and none with a known key. If it holds none, the replaced record's owner signs anyway.
+    /// Otherwise, after a move to other nodes, no client could tell that the new record replaces the one at the former nodes.
     /// </summary>
     internal (Header Replaced, SigningKey Key)? For(NodeView node)
     {

@@ -10,7 +10,9 @@ namespace Custodian.Client.Enrolment;
 /// </summary>
 internal sealed class Removal(Operation operation, AccountView view, OwnerKeyRing owners)
 {
-    private readonly Verdict _verdict = RetirementRule.Decide(new Situation(Goal.Deletion, view, owners.Replaced!) { Owns = owners.Has });
+    private readonly Verdict _verdict = RetirementRule.Decide(
+        new RetirementFacts(RetirementGoal.Deletion, view, owners.Replaced!) { Owns = owners.Has }
+    );
 
     /// <summary>Whether a real record would stay held, because the known owner keys do not reach it.</summary>
     internal bool LeavesARecord => _verdict.Kept.Any(view.IsCredible);

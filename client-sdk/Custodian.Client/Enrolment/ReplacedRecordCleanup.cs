@@ -18,7 +18,7 @@ internal sealed class ReplacedRecordCleanup(Operation operation, AccountView vie
     /// <param name="active">Where it is in effect.</param>
     internal async Task<ImmutableArray<NodeId>> RunAsync(
         NewRecord record,
-        Situation? change,
+        RetirementFacts? change,
         ImmutableArray<NodeId> stored,
         ImmutableArray<NodeId> active
     )
@@ -44,7 +44,7 @@ internal sealed class ReplacedRecordCleanup(Operation operation, AccountView vie
                 .RunAsync(operation, verdict?.At(node) ?? [], call => Signer(record, call), operation.Core.Closing)
                 .ConfigureAwait(false);
             bool holdsOld = MayHoldOld(node, sent.Done);
-            bool isMeant = active.Contains(node) || change?.Goal == Goal.ChangeKeepingFormer;
+            bool isMeant = active.Contains(node) || change?.Goal == RetirementGoal.ChangeKeepingFormer;
             NodeOutcome outcome =
                 holdsOld && !isMeant && sent.Outcome.Condition == NodeCondition.Answered ? WhyLeft(node, stored) : sent.Outcome;
             if (outcome.Condition != NodeCondition.Answered)

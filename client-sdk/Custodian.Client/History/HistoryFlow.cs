@@ -28,7 +28,7 @@ internal sealed class HistoryFlow(Operation operation)
         CustodianLogKeys keys = operation.Core.Options.LogKeys ?? CustodianLogKeys.None;
         int witnesses = operation.Set.Nodes.Count(node => !node.Retired);
         var peers = new PeerCosignatureCheck(keys, witnesses, operation.Core.Options.TimeProvider.GetUtcNow());
-        return evidence.Read(keys, peers, _outcomes.Snapshot(), needsKeys: false, operation.Core.OwnTries.Knows);
+        return evidence.Read(keys, peers, _outcomes.Snapshot(), needsKeys: false, operation.Core.DeviceAttempts.Knows);
     }
 
     /// <summary>One node's log, which is not checked yet; null if the node gave none.</summary>

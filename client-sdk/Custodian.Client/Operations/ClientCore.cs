@@ -20,7 +20,7 @@ internal sealed class ClientCore : IAsyncDisposable, IDisposable
         Set = set;
         Options = options.Checked();
         Log = Options.LoggerFactory.CreateLogger<CustodianClient>();
-        OwnTries = new OwnTries(Options.AttemptStore, Log);
+        DeviceAttempts = new DeviceAttempts(Options.AttemptStore, Log);
         foreach (SetMistake warning in set.Warnings)
         {
             ClientLog.LikeNames(Log, set.Id.Value, warning.ToString());
@@ -33,7 +33,7 @@ internal sealed class ClientCore : IAsyncDisposable, IDisposable
     internal ClientCore(ClientCore connected, CustodianSet set, CustodianClientOptions options)
     {
         connected.ThrowIfDisposed();
-        (Set, Options, Log, OwnTries) = (set, options, connected.Log, connected.OwnTries);
+        (Set, Options, Log, DeviceAttempts) = (set, options, connected.Log, connected.DeviceAttempts);
         (_connections, _ownsConnections) = (connected._connections, false);
     }
 
@@ -45,7 +45,7 @@ internal sealed class ClientCore : IAsyncDisposable, IDisposable
 
     internal AttemptLedger Ledger { get; } = new();
 
-    internal OwnTries OwnTries { get; }
+    internal DeviceAttempts DeviceAttempts { get; }
 
     /// <summary>
     /// Ends the calls that do not end with the caller's cancellation, when the client is disposed. They then count as unanswered: see <see

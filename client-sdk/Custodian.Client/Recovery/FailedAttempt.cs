@@ -16,7 +16,7 @@ internal sealed record FailedAttempt
     internal required bool IsCharged { get; init; }
 
     /// <summary>How many participants may hold the record, of those that have answered anything.</summary>
-    internal required int Holders { get; init; }
+    internal required int NodesWithRecord { get; init; }
 
     /// <summary>How each participant fared.</summary>
     internal required ImmutableDictionary<NodeId, NodeOutcome> Outcomes { get; init; }
@@ -28,7 +28,7 @@ internal sealed record FailedAttempt
     internal bool IsComplete => Good >= Header.Threshold;
 
     /// <summary>Whether answers were lost that could have made the secret fit, if a node lied.</summary>
-    internal bool IsInDoubt => IsComplete && Good < Math.Min(Majority.ToBlameTheSecret(Header.Threshold), Holders);
+    internal bool IsInDoubt => IsComplete && Good < Math.Min(Majority.ToBlameTheSecret(Header.Threshold), NodesWithRecord);
 
     /// <summary>The t-th highest count over the participants.</summary>
     internal int AttemptsLeft => Ranking.Highest(Remaining.Values, Header.Threshold);
@@ -62,7 +62,7 @@ internal sealed record FailedAttempt
         {
             Good = attempt.Good,
             IsCharged = attempt.Answers.Any(a => a.Sequence is not null),
-            Holders = attempt.Header.Participants.Count(p => MayHold(attempt, now, p.Node)),
+            NodesWithRecord = attempt.Header.Participants.Count(p => MayHold(attempt, now, p.Node)),
             Outcomes = attempt.Header.Participants.ToImmutableDictionary(p => p.Node, p => attempt.Outcomes[p.Node]),
             Remaining = attempt.Header.Participants.ToImmutableDictionary(p => p.Node, p => RemainingAt(attempt, p.Node)),
         };

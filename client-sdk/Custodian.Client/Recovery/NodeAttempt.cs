@@ -73,7 +73,7 @@ internal sealed class NodeAttempt : IDisposable
 
     private async Task<Reply<EvaluateResponse>> CountedAsync(EvaluateRequest request, CancellationToken cancellation)
     {
-        _operation.Core.OwnTries.Remember(request.Blinded.Span);
+        _operation.Core.DeviceAttempts.Remember(request.Blinded.Span);
         AttemptLedger own = _operation.Core.Ledger;
         using AttemptLedger.Reading reading = own.Watch(Node);
         own.Add(_header.RecordId, Node);
@@ -91,7 +91,7 @@ internal sealed class NodeAttempt : IDisposable
         }
     }
 
-    /// <summary>Reads an answer. If it is unreadable, the node has charged the attempt all the same, so it still gets a Confirm.</summary>
+    /// <summary>Reads an answer. If it is unreadable, the node has charged the attempt anyway, so it still gets a Confirm.</summary>
     private NodeAnswer TryCheck(EvaluateResponse response)
     {
         try

@@ -41,7 +41,7 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
     {
         var foreign = ForeignAttemptCount.Of(operation.Core, main.Attempt);
         var foreignAtOthers = others.Select(o => ForeignAttemptCount.Of(operation.Core, o.Attempt)).ToImmutableArray();
-        Situation now = new(Goal.Recovery, _view, main.Header) { Tries = flow.Tries(main.HoldsKeyOf) };
+        RetirementFacts now = new(RetirementGoal.Recovery, _view, main.Header) { Tries = flow.Tries(main.HoldsKeyOf) };
         ImmutableArray<LeftoverRecord> leftovers = Leftovers.Kept(now.ActiveAsShown());
 
         // The settlements dispose the attempts, so they start last.

@@ -24,7 +24,7 @@ internal sealed class RecoveryFailure(
     {
         if (seen.Choice.Chosen is null)
         {
-            return Absence.Explain(operation.Set, seen);
+            return MissingRecordReason.Explain(operation.Set, seen);
         }
 
         ImmutableArray<Obstacle> obstacles = Obstacles();
@@ -95,7 +95,7 @@ internal sealed class RecoveryFailure(
         return new Obstacle(
             failed.Record,
             failed.Delay is not null || failed.IsExhausted ? Locked(failed.Delay, failed.AttemptsLeft, outcomes)
-                : failed.Outcomes.Values.Count(Absence.IsTokenTrouble) >= threshold - failed.Good
+                : failed.Outcomes.Values.Count(MissingRecordReason.IsTokenTrouble) >= threshold - failed.Good
                     ? new TokenRejectedException("too few nodes take the access tokens", outcomes)
                 : new TooFewNodesException(threshold, failed.Good, outcomes, failed.IsCharged)
         );
@@ -104,7 +104,7 @@ internal sealed class RecoveryFailure(
     private Obstacle TooLarge(HeldRecord record) => new(record, new TooLittleMemoryException(record.Header.Kdf.MemoryKib, seen.Outcomes));
 
     private Obstacle InDoubt(FailedAttempt failed) =>
-        new(failed.Record, new TooFewNodesException(failed.Holders, failed.Good, OutcomesOf(failed)));
+        new(failed.Record, new TooFewNodesException(failed.NodesWithRecord, failed.Good, OutcomesOf(failed)));
 
     private LockedException Locked(TimeSpan? delay, int attemptsLeft, IReadOnlyDictionary<NodeId, NodeOutcome> outcomes) =>
         new(delay, operation.Core.Options.TimeProvider.GetUtcNow() + delay, attemptsLeft, outcomes)

@@ -167,7 +167,7 @@ internal sealed class SettlementFlow
     /// <summary>A crash before this leaves what was replaced; the next recovery or change removes it.</summary>
     private async Task<SettlementReport> RetireAsync(AccountView view, ImmutableArray<RecordTry> tries)
     {
-        Situation now = new(Goal.Recovery, view, Header)
+        RetirementFacts now = new(RetirementGoal.Recovery, view, Header)
         {
             Tries = tries,
             Active = [.. _confirmed.Where(c => c.Value == WireState.Active).Select(c => c.Key)],

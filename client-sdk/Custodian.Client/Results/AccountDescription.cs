@@ -45,7 +45,7 @@ public sealed record AccountDescription
     /// <summary>Nodes that answered and lack the record: see <see cref="RecoverResult.MissingAt"/>. Empty without a record.</summary>
     public ImmutableArray<NodeId> MissingAt { get; init; } = [];
 
-    /// <summary>Nodes at which the record has no attempt left. A renewal cures that.</summary>
+    /// <summary>Nodes at which the record has no attempt left. A renewal gives the attempts back.</summary>
     public ImmutableArray<NodeId> ExhaustedAt { get; init; } = [];
 
     /// <summary>The nodes for which a renewal is due. It is empty while a present node is silent.</summary>

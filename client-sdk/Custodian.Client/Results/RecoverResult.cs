@@ -42,7 +42,7 @@ public sealed class RecoverResult : IDisposable
 
     /// <summary>
     /// Other private keys that the same secret opens, newest first. Nearly always empty. A change of the key that failed, or was cut off,
-    /// may have taken effect all the same: then the nodes keep the former key too, and <see cref="PrivateKey"/> is the newer one.
+    /// may have taken effect anyway: then the nodes keep the former key too, and <see cref="PrivateKey"/> is the newer one.
     /// <para>
     /// Keep them all until you know which one is in use. Then pass that one to <c>ReplaceAsync</c> of <see cref="CustodianClient"/>, with
     /// this result: it removes the others. Until then the nodes remove none, and <c>ChangeSecretAsync</c> and <c>RenewAsync</c> throw
@@ -85,7 +85,7 @@ public sealed class RecoverResult : IDisposable
 
     /// <summary>
     /// Whether the nodes keep an older record that the secret did not open, and that may hold another key. Nearly always false. A change of
-    /// key and secret that was reported as failed may have taken effect all the same. If <see cref="PrivateKey"/> opens nothing, recover
+    /// key and secret that was reported as failed may have taken effect anyway. If <see cref="PrivateKey"/> opens nothing, recover
     /// with the former secret. The record is among the <see cref="Leftovers"/>.
     /// </summary>
     public bool HasFormerRecord { get; init; }
@@ -109,7 +109,7 @@ public sealed class RecoverResult : IDisposable
     public required IReadOnlyDictionary<NodeId, int> ForeignAttempts { get; init; }
 
     /// <summary>
-    /// Nodes that answered and lack the record: they were set up anew, were down when it was made, or joined the set since. The more there
+    /// Nodes that answered and lack the record: they were set up again, were down when it was made, or joined the set since. The more there
     /// are, the fewer others may fail. <see cref="CustodianClient.RenewAsync"/> gives them a share again.
     /// </summary>
     public required ImmutableArray<NodeId> MissingAt { get; init; }

@@ -15,7 +15,7 @@ internal static class Leftovers
             return account;
         }
 
-        Situation now = new Situation(Goal.Recovery, view, chosen.Header).ActiveAsShown();
+        RetirementFacts now = new RetirementFacts(RetirementGoal.Recovery, view, chosen.Header).ActiveAsShown();
         Renewal renewal = RenewalRule.Decide(operation.Set, now, operation.Core.Options.TimeProvider.GetUtcNow());
         return account with
         {
@@ -26,15 +26,19 @@ internal static class Leftovers
     }
 
     /// <summary>The records that the rule keeps, newest first.</summary>
-    internal static ImmutableArray<LeftoverRecord> Kept(Situation now) => List(now, RetirementRule.Decide(now).Kept, []);
+    internal static ImmutableArray<LeftoverRecord> Kept(RetirementFacts now) => List(now, RetirementRule.Decide(now).Kept, []);
 
     /// <summary>The records that could still be held after these calls, newest first.</summary>
-    internal static ImmutableArray<LeftoverRecord> After(Situation now, ImmutableArray<DestructiveCall> done) =>
+    internal static ImmutableArray<LeftoverRecord> After(RetirementFacts now, ImmutableArray<DestructiveCall> done) =>
         List(now, now.Others.Where(r => Outlives(now, r, done)), done);
 
-    private static ImmutableArray<LeftoverRecord> List(Situation now, IEnumerable<HeldRecord> records, ImmutableArray<DestructiveCall> done)
+    private static ImmutableArray<LeftoverRecord> List(
+        RetirementFacts now,
+        IEnumerable<HeldRecord> records,
+        ImmutableArray<DestructiveCall> done
+    )
     {
-        ImmutableArray<DestructiveCall> removal = RetirementRule.Decide(now.NamingTheKey() with { Goal = Goal.Removal }).Calls;
+        ImmutableArray<DestructiveCall> removal = RetirementRule.Decide(now.NamingTheKey() with { Goal = RetirementGoal.Removal }).Calls;
         return
         [
             .. from record in records
@@ -52,10 +56,10 @@ internal static class Leftovers
         ];
     }
 
-    private static bool Outlives(Situation now, HeldRecord record, ImmutableArray<DestructiveCall> calls) =>
+    private static bool Outlives(RetirementFacts now, HeldRecord record, ImmutableArray<DestructiveCall> calls) =>
         now.View.CouldBeHeld(record with { Reports = [.. record.Reports.Where(s => !calls.Any(c => c.Destroys(s)))] });
 
-    private static LeftoverReason Reason(Situation now, HeldRecord record) =>
+    private static LeftoverReason Reason(RetirementFacts now, HeldRecord record) =>
         now.IsKnownAs(TryResult.SameKey, record.Header) ? LeftoverReason.SameKey
         : now.IsKnownAs(TryResult.OtherKey, record.Header) ? LeftoverReason.OtherKey
         : now.IsKnownAs(TryResult.Unreadable, record.Header) ? LeftoverReason.Unreadable
@@ -63,7 +67,7 @@ internal static class Leftovers
         : WasSpared(now, record) ? LeftoverReason.FewAttempts
         : LeftoverReason.NotTried;
 
-    private static bool WasSpared(Situation now, HeldRecord record) =>
+    private static bool WasSpared(RetirementFacts now, HeldRecord record) =>
         !now.Tries.IsEmpty
         && record.Header.Generation < now.Present.Generation
         && record.AttemptsLeft > 0

@@ -23,7 +23,7 @@ internal static class RenewalRule
     /// <summary>A liar must not cause a renewal, and its mails, at each unlock.</summary>
     private static readonly TimeSpan s_ageForOneWord = TimeSpan.FromDays(30);
 
-    internal static Renewal Decide(CustodianSet set, Situation now, DateTimeOffset time)
+    internal static Renewal Decide(CustodianSet set, RetirementFacts now, DateTimeOffset time)
     {
         (AccountView view, Header present) = (now.View, now.Present);
         NodeId[] participants = [.. present.Participants.Select(p => p.Node)];

@@ -6,7 +6,12 @@ namespace Custodian.Client.Retirement;
 internal static class RetirementFlow
 {
     /// <exception cref="OperationCanceledException">Cancelled; what was retired stays so.</exception>
-    internal static async Task<RetireResult> RunAsync(Operation operation, Situation now, SigningKey owner, CancellationToken cancellation)
+    internal static async Task<RetireResult> RunAsync(
+        Operation operation,
+        RetirementFacts now,
+        SigningKey owner,
+        CancellationToken cancellation
+    )
     {
         Verdict verdict = RetirementRule.Decide(now);
         ImmutableArray<NodeId> nodes = [.. verdict.Calls.Select(c => c.Node).Distinct()];

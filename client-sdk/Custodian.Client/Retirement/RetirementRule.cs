@@ -10,17 +10,19 @@ namespace Custodian.Client.Retirement;
 /// </summary>
 internal static class RetirementRule
 {
-    /// <summary>Decides. A change asks twice: before its first Deposit whether it may begin, and after its Activates what to send.</summary>
-    internal static Verdict Decide(Situation now)
+    /// <summary>
+    /// Decides. A change asks twice: before its first Deposit whether it may begin, and after its Activates what to send.
+    /// </summary>
+    internal static Verdict Decide(RetirementFacts now)
     {
-        if (now.Goal == Goal.Deletion)
+        if (now.Goal == RetirementGoal.Deletion)
         {
             ImmutableArray<DestructiveCall> deletes = [.. now.View.Nodes.SelectMany(node => Deletes(now, node))];
             return new Verdict([.. now.Others.Where(r => Remaining(r, deletes).Length >= r.Header.Threshold)], IsRefused: false, deletes);
         }
 
         ImmutableArray<HeldRecord> kept = [.. now.Others.Where(r => MayHoldAnOnlyCopy(now, r))];
-        bool destroysAllOthers = now.Goal is Goal.Change or Goal.ChangeKeepingFormer;
+        bool destroysAllOthers = now.Goal is RetirementGoal.Change or RetirementGoal.ChangeKeepingFormer;
         if (destroysAllOthers && !kept.IsEmpty)
         {
             return new Verdict(kept, IsRefused: true, Calls: []);
@@ -40,25 +42,26 @@ internal static class RetirementRule
     internal static ImmutableArray<NodeId> Remaining(HeldRecord record, ImmutableArray<DestructiveCall> calls) =>
         [.. record.Reports.Where(s => !calls.Any(c => c.Destroys(s))).Select(s => s.Node)];
 
-    private static bool MayHoldAnOnlyCopy(Situation now, HeldRecord record) => now.View.CouldBeHeld(record) && !IsDispensable(now, record);
+    private static bool MayHoldAnOnlyCopy(RetirementFacts now, HeldRecord record) =>
+        now.View.CouldBeHeld(record) && !IsDispensable(now, record);
 
-    private static bool IsDispensable(Situation now, HeldRecord record) =>
+    private static bool IsDispensable(RetirementFacts now, HeldRecord record) =>
         now.IsKnownAs(TryResult.SameKey, record.Header) || now.GivenUp.Contains(record.Header.RecordId);
 
     /// <summary>The records that no recovery retires. The set file may be out of date, or may call a node gone by mistake.</summary>
-    private static IEnumerable<HeldRecord> Spared(Situation now) =>
+    private static IEnumerable<HeldRecord> Spared(RetirementFacts now) =>
         from record in now.Others
         let namesUnknownNode = now.View.UnknownIn(record.Header).Any()
         let mayBeNeeded = now.View.CouldBeHeldWithGone(record) && !IsDispensable(now, record)
         where namesUnknownNode || mayBeNeeded
         select record;
 
-    private static IEnumerable<DestructiveCall> Calls(Situation now) =>
+    private static IEnumerable<DestructiveCall> Calls(RetirementFacts now) =>
         now.Goal switch
         {
-            Goal.Recovery when now.Present.Participants.Any(p => MayLackPresentRecord(now, p.Node)) => [],
-            Goal.Recovery => Retires(now, h => h.RecordId != now.Present.RecordId && !Spared(now).Any(r => Needs(now, r, h))),
-            Goal.Removal => Retires(now, h => h.RecordId != now.Present.RecordId && now.GivenUp.Contains(h.RecordId)),
+            RetirementGoal.Recovery when now.Present.Participants.Any(p => MayLackPresentRecord(now, p.Node)) => [],
+            RetirementGoal.Recovery => Retires(now, h => h.RecordId != now.Present.RecordId && !Spared(now).Any(r => Needs(now, r, h))),
+            RetirementGoal.Removal => Retires(now, h => h.RecordId != now.Present.RecordId && now.GivenUp.Contains(h.RecordId)),
             _ => Retires(now, h => !IsFormerToKeep(now, h)).Concat(LeftOut(now).SelectMany(node => DeletesOfChange(now, node))),
         };
 
@@ -66,14 +69,14 @@ internal static class RetirementRule
     /// Whether a record must stay for the sake of a kept one: it is that one, or newer. Its signature may be the only link between the two
     /// ends of a chain of changes. Without it, clients would choose the kept record, and use up its attempts with the present secret.
     /// </summary>
-    private static bool Needs(Situation now, HeldRecord kept, Header record) =>
+    private static bool Needs(RetirementFacts now, HeldRecord kept, Header record) =>
         kept.Header.IsSameAs(record) || (now.View.IsCredible(kept) && kept.Header.Generation < record.Generation);
 
     /// <summary>
     /// Whether a node may have only an older record. A change that dies among its Deposits leaves such nodes. The older record then
     /// recovers with any t nodes, and the present one does not.
     /// </summary>
-    private static bool MayLackPresentRecord(Situation now, NodeId node)
+    private static bool MayLackPresentRecord(RetirementFacts now, NodeId node)
     {
         if (now.Active.Contains(node))
         {
@@ -91,7 +94,7 @@ internal static class RetirementRule
     }
 
     /// <summary>Records that were ACTIVE or SUPERSEDED are SUPERSEDED now, where the record that stays is ACTIVE.</summary>
-    private static IEnumerable<DestructiveCall> Retires(Situation now, Func<Header, bool> goes) =>
+    private static IEnumerable<DestructiveCall> Retires(RetirementFacts now, Func<Header, bool> goes) =>
         from node in now.View.Nodes
         where now.Active.Contains(node.Node)
         from report in node.Live
@@ -99,13 +102,13 @@ internal static class RetirementRule
         select new DestructiveCall(node.Node, report.Header);
 
     /// <summary>The nodes that cannot have the new record. Anywhere else, a Delete of the ACTIVE record could take it along.</summary>
-    private static IEnumerable<NodeId> LeftOut(Situation now) =>
+    private static IEnumerable<NodeId> LeftOut(RetirementFacts now) =>
         now.View.Outcomes.Keys.Except(now.Active).Except(now.Stored).Where(node => !now.View.IsStray(node)).Order();
 
-    private static bool IsFormerToKeep(Situation now, Header record) =>
-        now.Goal == Goal.ChangeKeepingFormer && record.RecordId == now.Present.RecordId;
+    private static bool IsFormerToKeep(RetirementFacts now, Header record) =>
+        now.Goal == RetirementGoal.ChangeKeepingFormer && record.RecordId == now.Present.RecordId;
 
-    private static IEnumerable<DestructiveCall> DeletesOfChange(Situation now, NodeId node)
+    private static IEnumerable<DestructiveCall> DeletesOfChange(RetirementFacts now, NodeId node)
     {
         if (now.View.At(node) is not { } shown)
         {
@@ -118,14 +121,16 @@ internal static class RetirementRule
     }
 
     /// <summary>The ACTIVE record comes first: one call is then enough.</summary>
-    private static IEnumerable<DestructiveCall> Deletes(Situation now, NodeView node) =>
+    private static IEnumerable<DestructiveCall> Deletes(RetirementFacts now, NodeView node) =>
         from report in node.Live
         where now.Owns(report.Header)
         orderby report.State != WireState.Active
         select new DestructiveCall(report.Node, report.Header, report.State);
 
-    /// <summary>For a node that did not show its records. Not if the silent nodes are enough to hold a record that nobody has seen.</summary>
-    private static IEnumerable<DestructiveCall> BlindDelete(Situation now, NodeId node) =>
+    /// <summary>
+    /// For a node that did not show its records. Not if the silent nodes are enough to hold a record that nobody has seen.
+    /// </summary>
+    private static IEnumerable<DestructiveCall> BlindDelete(RetirementFacts now, NodeId node) =>
         now.Present.TryGetIndex(node, out _) && !now.View.CouldHideWholeRecord
             ? [new DestructiveCall(node, now.Present, WireState.Active)]
             : [];

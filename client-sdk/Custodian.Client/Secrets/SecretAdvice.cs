@@ -37,7 +37,7 @@ public static class SecretAdvice
             remarks.Add($"what you gave has a blank at the {end}: try it without");
         }
 
-        if (WrongKeys.Find(text) is { } keys)
+        if (KeyboardMistakes.Find(text) is { } keys)
         {
             remarks.Add($"what you gave {keys}");
         }

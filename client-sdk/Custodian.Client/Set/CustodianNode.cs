@@ -22,8 +22,7 @@ public sealed record CustodianNode
 
     /// <summary>
     /// SHA-256 of the SubjectPublicKeyInfo of the node's certificate, in base64, one or more to allow for a change of keys. Default none.
-    /// With pins and no <see cref="Authorities"/>, the pin alone makes the certificate trusted; its name and dates are checked all the
-    /// same.
+    /// With pins and no <see cref="Authorities"/>, the pin alone makes the certificate trusted; its name and dates are checked anyway.
     /// </summary>
     public ImmutableArray<string> Pins { get; init; } = [];
 

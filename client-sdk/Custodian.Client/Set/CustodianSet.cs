@@ -29,8 +29,8 @@ public sealed class CustodianSet
         Gone = [.. Listed.Where((_, at) => draft.Nodes[at].IsGone)];
         Nodes = [.. Listed.Where((_, at) => !draft.Nodes[at].IsGone)];
         Participants = [.. Nodes.Where(n => !n.Retired)];
-        Warnings = LikeNames.Check(draft);
-        NameVariants = LikeNames.FindVariants(draft.Nodes);
+        Warnings = LookAlikeNames.Check(draft);
+        NameVariants = LookAlikeNames.FindVariants(draft.Nodes);
         _byId = Nodes.ToImmutableDictionary(n => n.Id);
     }
 
@@ -85,11 +85,11 @@ public sealed class CustodianSet
     /// <summary>Every node of the file in its order, gone ones included.</summary>
     internal ImmutableArray<CustodianNode> Listed { get; }
 
-    /// <summary>The set's own name, also if this is the set of users who start over.</summary>
-    internal SetId OwnId => Id.StartOverOf ?? Id;
+    /// <summary>The set's own name, also if this is the set of a fresh start.</summary>
+    internal SetId OwnId => Id.FreshStartOf ?? Id;
 
     /// <summary>
-    /// The id of a login's main account at this set. A node's webhook names the user by its text, also after the user has started over.
+    /// The id of a login's main account at this set. A node's webhook names the user by its text, also after a fresh start.
     /// </summary>
     /// <param name="issuer">The <c>iss</c> of the user's tokens, letter for letter.</param>
     /// <param name="subject">Their <c>sub</c>, or the claim that <see cref="CustodianClientOptions.SubjectClaim"/> names.</param>
@@ -231,8 +231,8 @@ public sealed class CustodianSet
 
     internal bool IsGone(NodeId id) => Gone.Any(node => node.Id == id);
 
-    /// <summary>The set under the name at which its users start over; null if it has none.</summary>
-    internal CustodianSet? StartOver(int number) => Id.StartOver(number) is { } name ? Named(name) : null;
+    /// <summary>The set under the name of a fresh start; null if it has none.</summary>
+    internal CustodianSet? FreshStart(int number) => Id.FreshStart(number) is { } name ? Named(name) : null;
 
     /// <summary>The same nodes and rules under another name.</summary>
     internal CustodianSet Named(SetId name) => new(this, name);

@@ -39,7 +39,7 @@ internal static class CodeText
         }
         catch (ArgumentException)
         {
-            // The platform refuses to normalise half of a character.
+            // The runtime refuses to normalise half of a character.
             return SheetCodeFault.Character;
         }
         finally

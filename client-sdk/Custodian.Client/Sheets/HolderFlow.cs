@@ -86,7 +86,7 @@ internal sealed class HolderFlow(Operation login, SheetKeys keys)
             : good >= t ? new TooFewNodesException(good + 1, good, outcomes)
             : IsEnough(outcome => outcome.Refusal?.Reason == RefusalReason.RecordDestroyed) ? new SheetDeletedException(outcomes)
             : IsEnough(outcome => outcome.Refusal?.Reason == RefusalReason.WrongState) ? new SheetStoppedException(outcomes)
-            : sheet.OpensByLogin && IsEnough(Absence.IsTokenTrouble)
+            : sheet.OpensByLogin && IsEnough(MissingRecordReason.IsTokenTrouble)
                 ? new TokenRejectedException("too few nodes take the access tokens", outcomes)
             : HolderView.ExplainShortage(t, good, outcomes);
     }

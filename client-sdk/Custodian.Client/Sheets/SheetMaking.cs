@@ -169,7 +169,8 @@ internal sealed class SheetMaking : IDisposable
         {
             throw failures.Any(f => f.Refusal?.Reason == RefusalReason.WrongState)
                 ? new SheetRefusedException(SheetRefusal.NumberTaken, outcomes)
-            : failures.All(Absence.IsTokenTrouble) ? new TokenRejectedException("too few nodes take the access tokens", outcomes)
+            : failures.All(MissingRecordReason.IsTokenTrouble)
+                ? new TokenRejectedException("too few nodes take the access tokens", outcomes)
             : new TooFewNodesException(outcomes.Count, outcomes.Count - failures.Length, outcomes);
         }
     }

@@ -19,7 +19,9 @@ public sealed class SheetStanding
     /// <summary>When it was made, by the clock of that device.</summary>
     public DateTimeOffset Created => UnixTime.FromMs(Header.CreatedUnixMs);
 
-    /// <summary>Open or waiting if threshold nodes say so. Stopped if too few others are left. Never deleted.</summary>
+    /// <summary>
+    /// Open or waiting if threshold nodes say so. Stopped if too few nodes are left that have not stopped it. Never deleted.
+    /// </summary>
     public SheetState State { get; internal init; }
 
     /// <summary>The earliest time at which enough nodes have opened it; null unless it is waiting.</summary>
@@ -35,7 +37,8 @@ public sealed class SheetStanding
     public bool CanOpen => Willing.Length >= Header.Threshold;
 
     /// <summary>
-    /// Its nodes at which no wait runs, or that are silent. Another claim starts the wait there, so that they are spare ones.
+    /// Its nodes at which no wait runs, or that are silent. Another claim starts the wait there, so that they can stand in for nodes that
+    /// fail.
     /// </summary>
     public ImmutableArray<NodeId> Unclaimed { get; internal init; } = [];
 

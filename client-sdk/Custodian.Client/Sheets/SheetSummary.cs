@@ -3,8 +3,8 @@ using Custodian.Client.Sheets;
 namespace Custodian.Client;
 
 /// <summary>
-/// A recovery sheet as its owner sees it (sheets.md section 7). One node's word is enough for a claim or an opening. Times are by the
-/// nodes' clocks.
+/// A recovery sheet as its owner sees it (sheets.md section 7). A report from one node is enough for a claim or an opening. Times are by
+/// the nodes' clocks.
 /// </summary>
 public sealed class SheetSummary
 {

@@ -5,10 +5,10 @@ using System.Text;
 namespace Custodian.Client.Stretching;
 
 /// <summary>
-/// Unicode normalisation form KC by the platform. Tests first whether it works: in .NET's invariant globalization mode, the platform
+/// Unicode normalisation form KC by .NET. Tests first whether it works: in .NET's invariant globalization mode, the runtime
 /// returns every text unchanged and reports success.
 /// </summary>
-/// <param name="transform">The platform's normalisation, or another in its place.</param>
+/// <param name="transform">The runtime's normalisation, or another in its place.</param>
 internal sealed class Nfkc(Nfkc.Transform transform)
 {
     /// <summary>
@@ -18,7 +18,7 @@ internal sealed class Nfkc(Nfkc.Transform transform)
 
     private readonly Lazy<bool> _works = new(() => Probe(transform), LazyThreadSafetyMode.PublicationOnly);
 
-    /// <summary>The platform's normalisation.</summary>
+    /// <summary>The runtime's normalisation.</summary>
     internal static Nfkc Platform { get; } =
         new(static (source, destination, out written) => source.TryNormalize(destination, out written, NormalizationForm.FormKC));
 

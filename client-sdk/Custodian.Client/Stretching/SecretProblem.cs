@@ -20,7 +20,7 @@ public enum SecretProblem
 
     /// <summary>
     /// It is not ASCII, and this process cannot bring it into the one form that all devices agree on (NFKC): .NET runs in invariant
-    /// globalization mode, or the platform has no such tables.
+    /// globalization mode, or the runtime has no such tables.
     /// </summary>
     NormalisationUnavailable,
 
@@ -41,6 +41,8 @@ public enum SecretProblem
     /// <summary>It is one of the 1,000 commonest passwords. Refused as <see cref="HiddenCharacter"/> is.</summary>
     Common,
 
-    /// <summary>It is the public text that <see cref="ServiceCustody"/> uses in place of a secret. Always refused for new records.</summary>
+    /// <summary>
+    /// It is the public text that <see cref="ServiceCustody"/> uses in place of a secret. Always refused for new records.
+    /// </summary>
     Public,
 }

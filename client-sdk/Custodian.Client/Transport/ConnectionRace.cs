@@ -73,7 +73,7 @@ internal static class ConnectionRace
         );
 
     /// <summary>
-    /// Throws a refusal (certificate, proxy) before a timeout or a closed port: it says what to mend.
+    /// Throws a refusal (certificate, proxy) before a timeout or a closed port: it says what to fix.
     /// </summary>
     [DoesNotReturn]
     private static void ThrowMostTelling(List<Exception> failures, CancellationToken cancellation)

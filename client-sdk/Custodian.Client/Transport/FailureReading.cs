@@ -67,16 +67,16 @@ internal static class FailureReading
             ),
             RpcException rpc when IsUnreadable(rpc) => NodeOutcome.Faulty("its answer cannot be read"),
             RpcException rpc when ReadRefusal(rpc) is { } refusal => NodeOutcome.Refused(refusal),
-            RpcException rpc when Intermediary.IsDowngraded(rpc) => new NodeOutcome(
+            RpcException rpc when ProxyFailure.IsDowngraded(rpc) => new NodeOutcome(
                 NodeCondition.Unreachable,
-                $"not reached: {Intermediary.Downgrade}"
+                $"not reached: {ProxyFailure.Downgrade}"
             ),
             RpcException rpc when IsConnectionFailure(rpc) || rpc.StatusCode == StatusCode.Unavailable => new NodeOutcome(
                 NodeCondition.Unreachable,
-                $"not reached: {Intermediary.Explain(rpc) ?? Innermost(rpc)}"
+                $"not reached: {ProxyFailure.Explain(rpc) ?? Innermost(rpc)}"
             ),
             RpcException rpc => NodeOutcome.Faulty(
-                Intermediary.Explain(rpc) ?? $"it answered with status {rpc.StatusCode} and no reason"
+                ProxyFailure.Explain(rpc) ?? $"it answered with status {rpc.StatusCode} and no reason"
             ) with
             {
                 IsUnknownCall = rpc.StatusCode == StatusCode.Unimplemented,
@@ -191,7 +191,7 @@ internal static class FailureReading
 
             // Failures inside a handshake have a cause of their own.
             AuthenticationException => "what answers there does not speak TLS; check address and port",
-            _ when Find<AuthenticationException>(failure) is not null => Intermediary.FailedHandshake(cause.Message),
+            _ when Find<AuthenticationException>(failure) is not null => ProxyFailure.FailedHandshake(cause.Message),
             _ => cause.Message,
         };
     }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Custodian.Client.Transport;
 
-/// <summary>Puts the refusals of a bound login that the user can mend into plain words (login.md, "Refusals"). Pure.</summary>
+/// <summary>Puts the refusals of a bound login that the user can fix into plain words (login.md, "Refusals"). Pure.</summary>
 internal static class LoginRefusal
 {
     /// <summary>The same outcome, with the difference of the clocks if the server refused the device's times.</summary>

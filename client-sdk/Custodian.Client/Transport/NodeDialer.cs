@@ -66,7 +66,7 @@ internal sealed class NodeDialer(CustodianNode node, DeviceNetwork network, Time
 
             return encrypted.NegotiatedApplicationProtocol == SslApplicationProtocol.Http2
                 ? encrypted
-                : throw new IOException(Intermediary.NoHttp2);
+                : throw new IOException(ProxyFailure.NoHttp2);
         }
         catch
         {

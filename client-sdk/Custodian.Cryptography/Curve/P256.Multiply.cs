@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 namespace Custodian.Cryptography;
 
 /// <content>
-/// Multiplication by a secret scalar, and keys of the platform. iOS and Android import a private key only together with its public point.
-/// So the platform cannot multiply there, and <see cref="ScalarMultiplication"/> does it on every system.
+/// Multiplication by a secret scalar, and keys of the runtime. iOS and Android import a private key only together with its public point.
+/// So the runtime cannot multiply there, and <see cref="ScalarMultiplication"/> does it on every system.
 /// </content>
 internal static partial class P256
 {
@@ -46,10 +46,10 @@ internal static partial class P256
     }
 
     /// <summary>
-    /// Imports a private scalar with its public point as a key of the platform. The caller must dispose the key, and then overwrite the
-    /// copies that the platform leaves in memory (<see cref="FreedMemory"/>).
+    /// Imports a private scalar with its public point as a key of the runtime. The caller must dispose the key, and then overwrite the
+    /// copies that the runtime leaves in memory (<see cref="FreedMemory"/>).
     /// </summary>
-    /// <param name="create">The platform's import, such as <see cref="ECDsa.Create(ECParameters)"/>.</param>
+    /// <param name="create">The runtime's import, such as <see cref="ECDsa.Create(ECParameters)"/>.</param>
     /// <exception cref="ArgumentException">The scalar is not in 1..q-1.</exception>
     internal static TKey ImportPrivate<TKey>(ReadOnlySpan<byte> scalar32, Func<ECParameters, TKey> create)
     {
@@ -60,7 +60,7 @@ internal static partial class P256
     }
 
     /// <summary>As <see cref="ImportPrivate"/>, for a key whose public point is known.</summary>
-    /// <exception cref="CryptographicException">The platform finds that the point is not that of the scalar.</exception>
+    /// <exception cref="CryptographicException">The runtime finds that the point is not that of the scalar.</exception>
     internal static TKey ImportPair<TKey>(ReadOnlySpan<byte> scalar32, ReadOnlySpan<byte> point65, Func<ECParameters, TKey> create)
     {
         ThrowUnlessScalar(scalar32);
@@ -75,7 +75,7 @@ internal static partial class P256
         }
     }
 
-    /// <summary>A public point as a key of the platform that verifies; the caller disposes it.</summary>
+    /// <summary>A public point as a key of the runtime that verifies; the caller disposes it.</summary>
     /// <exception cref="ArgumentException">Not 65 bytes that begin with 4.</exception>
     /// <exception cref="CryptographicException">The point is not on the curve.</exception>
     internal static ECDsa ImportPublic(ReadOnlySpan<byte> point65) => ECDsa.Create(PublicParameters(point65));
@@ -96,7 +96,9 @@ internal static partial class P256
         return new ECParameters { Curve = ECCurve.NamedCurves.nistP256, Q = point };
     }
 
-    /// <summary>The caller scrubs the stack. A point off the curve may have a small order, and its multiple would betray the scalar.</summary>
+    /// <summary>
+    /// The caller scrubs the stack. A point off the curve may have a small order, and its multiple would betray the scalar.
+    /// </summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void Multiply(ReadOnlySpan<byte> scalar32, ReadOnlySpan<byte> point65, Span<byte> product65)
     {

@@ -57,7 +57,7 @@ internal sealed class SigningKey : IDisposable
         }
     }
 
-    /// <summary>Drops the private key, which the platform overwrites.</summary>
+    /// <summary>Drops the private key, which the runtime overwrites.</summary>
     public void Dispose()
     {
         lock (_signing)

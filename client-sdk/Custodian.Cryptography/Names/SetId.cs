@@ -6,13 +6,13 @@ namespace Custodian.Protocol;
 [JsonConverter(typeof(IdJsonConverter<SetId>))]
 public readonly record struct SetId : IComparable<SetId>, IParsable<SetId>
 {
-    /// <summary>How often a user can start over.</summary>
-    internal const int MaxStartOvers = 9;
+    /// <summary>How many fresh starts a user can make.</summary>
+    internal const int MaxFreshStarts = 9;
 
     /// <summary>How many recovery sheets a user can have.</summary>
     internal const int MaxSheets = 9;
 
-    private const string StartOverSuffix = ".again-";
+    private const string FreshStartSuffix = ".again-";
     private const string SheetSuffix = ".sheet-";
 
     private readonly string? _value;
@@ -22,11 +22,13 @@ public readonly record struct SetId : IComparable<SetId>, IParsable<SetId>
     /// <summary>The name as text; empty only for <c>default</c>, which no parser returns.</summary>
     public string Value => _value ?? "";
 
-    /// <summary>The set whose users start over under this name; null if the name is of a set itself. Never a suffix on a suffix.</summary>
-    internal SetId? StartOverOf => Before(StartOverSuffix) is { StartOverOf: null } original ? original : null;
+    /// <summary>
+    /// The set whose users make a fresh start under this name; null if the name is of a set itself. Never a suffix on a suffix.
+    /// </summary>
+    internal SetId? FreshStartOf => Before(FreshStartSuffix) is { FreshStartOf: null } original ? original : null;
 
     /// <summary>The set whose users keep a recovery sheet under this name; null for any other name.</summary>
-    internal SetId? SheetOf => Before(SheetSuffix) is { StartOverOf: null, SheetOf: null } original ? original : null;
+    internal SetId? SheetOf => Before(SheetSuffix) is { FreshStartOf: null, SheetOf: null } original ? original : null;
 
     /// <summary>The N of a name <c>.sheet-N</c>; 0 for any other name.</summary>
     internal int SheetNumber => SheetOf is null ? 0 : Value[^1] - '0';
@@ -45,12 +47,12 @@ public readonly record struct SetId : IComparable<SetId>, IParsable<SetId>
         TryParse(text, out SetId name) ? name : throw new FormatException($"a set_id is {DnsLikeName.Form}");
 
     /// <summary>
-    /// The name under which a user of this set starts over; null if there is none, because this is such a name or has more than 55
+    /// The name under which a user of this set makes a fresh start; null if there is none, because this is such a name or has more than 55
     /// characters.
     /// </summary>
-    /// <param name="number">Which time it is, 1..9.</param>
-    internal SetId? StartOver(int number) =>
-        StartOverOf is null && TryParse($"{Value}{StartOverSuffix}{number}", out SetId name) && name.StartOverOf == this ? name : null;
+    /// <param name="number">The number of the fresh start, 1..9.</param>
+    internal SetId? FreshStart(int number) =>
+        FreshStartOf is null && TryParse($"{Value}{FreshStartSuffix}{number}", out SetId name) && name.FreshStartOf == this ? name : null;
 
     /// <summary>The name of a recovery sheet of this set; null if this name has a suffix, or more than 55 characters.</summary>
     /// <param name="number">The sheet's number, 1..9.</param>
@@ -58,7 +60,7 @@ public readonly record struct SetId : IComparable<SetId>, IParsable<SetId>
 
     /// <summary>Whether a node that is configured to serve these sets serves this one.</summary>
     internal bool IsServedWith(IEnumerable<SetId> sets) =>
-        sets.Contains(this) || ((StartOverOf ?? SheetOf) is { } original && sets.Contains(original));
+        sets.Contains(this) || ((FreshStartOf ?? SheetOf) is { } original && sets.Contains(original));
 
     /// <inheritdoc/>
     public int CompareTo(SetId other) => string.CompareOrdinal(Value, other.Value);

@@ -139,7 +139,7 @@ internal sealed class Header
 
     /// <summary>
     /// The message, without unknown fields, or null. Hostile bytes make the runtime throw more than its own exception, such as for a
-    /// length beyond an array; whatever it throws says the same thing about them.
+    /// length beyond an array; whatever it throws says the same about them.
     /// </summary>
     [SuppressMessage("Design", "CA1031:Do not catch general exception types", Justification = "whatever is thrown, the bytes are at fault")]
     private static RecordHeader? Parse(byte[] bytes)

@@ -54,7 +54,7 @@ internal sealed class LoginKey : IDisposable
             );
     }
 
-    /// <summary>Drops the private key, which the platform overwrites.</summary>
+    /// <summary>Drops the private key, which the runtime overwrites.</summary>
     public void Dispose() => _key.Dispose();
 
     /// <summary>Never the key.</summary>

@@ -42,7 +42,7 @@ internal sealed record NodeDraft
     internal ImmutableArray<X509Certificate2> Authorities { get; init; } = [];
 }
 
-/// <summary>One thing that is wrong with a set.</summary>
+/// <summary>One mistake in a set.</summary>
 /// <param name="Field">The field, such as <c>nodes[2].address</c>; empty for the whole set.</param>
 /// <param name="Problem">The rule for the field, or the fault in it.</param>
 internal sealed record SetFault(string Field, string Problem)

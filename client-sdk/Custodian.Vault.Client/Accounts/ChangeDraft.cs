@@ -66,7 +66,7 @@ internal sealed class ChangeDraft : IDisposable
     /// <param name="nowMs">The time in Unix ms.</param>
     internal static ChangeDraft First(DeviceState state, VaultAccount account, int rsaBits, long nowMs)
     {
-        byte[] own = Pinned.Bytes(AttributeKey.Size);
+        byte[] own = Pinned.Bytes(ItemKey.Size);
         RandomNumberGenerator.Fill(own);
         var keyring = new Keyring(1, own, PrivateJwk.GeneratePoint(), [PrivateJwk.GenerateReading(rsaBits)], [], default);
         var draft = new ChangeDraft(state, keyring, account, nowMs);
@@ -83,28 +83,28 @@ internal sealed class ChangeDraft : IDisposable
 
     internal void Put(PutItem item) => _put.Add(item);
 
-    /// <summary>Stores a version of an attribute whose content is uploaded.</summary>
-    internal void Put(AttributeId attribute, uint version, AttributeKey key, string card, ObjectHash content)
+    /// <summary>Stores a version of an item whose content is uploaded.</summary>
+    internal void Put(AttributeId itemId, uint version, ItemKey key, string card, ObjectHash content)
     {
-        var manifest = new Manifest(Account, attribute, version, key.Commitment, content, ObjectHash.Of(card), NowMs);
-        Put(new PutItem(attribute, version, Add(manifest.Sign(_present.Signing)), Add(card), Add(key.WrapForOwner(Keyring.Own)), content));
+        var manifest = new Manifest(Account, itemId, version, key.Commitment, content, ObjectHash.Of(card), NowMs);
+        Put(new PutItem(itemId, version, Add(manifest.Sign(_present.Signing)), Add(card), Add(key.WrapForOwner(Keyring.Own)), content));
     }
 
     /// <summary>Deletes a version, and ends its grants.</summary>
-    internal void Remove(AttributeId attribute, uint version)
+    internal void Remove(AttributeId itemId, uint version)
     {
         foreach (
-            HeldGrant held in _state.Index.Grants.Values.Where(held => (held.Grant.Attribute, held.Grant.Version) == (attribute, version))
+            HeldGrant held in _state.Index.Grants.Values.Where(held => (held.Grant.Attribute, held.Grant.Version) == (itemId, version))
         )
         {
             Withdraw(held.Item.Grant);
         }
 
-        _remove.Add(new RemoveItem(attribute, version));
+        _remove.Add(new RemoveItem(itemId, version));
     }
 
     /// <summary>Signs a grant, and adds it with the objects that belong to it. It has an answer if a request asked for it.</summary>
-    internal void Give(Grant grant, AttributeKey key, PublicJwk reader, byte[] consent, Answer? answer = null)
+    internal void Give(Grant grant, ItemKey key, PublicJwk reader, byte[] consent, Answer? answer = null)
     {
         ObjectHash hash = Add(grant.Sign(_present.Signing));
         var item = new GrantItem(

@@ -45,7 +45,7 @@ internal sealed record DeviceState
     /// <summary>The asks that this device has answered, by their hashes. No other device knows them.</summary>
     internal ImmutableHashSet<ObjectHash> Answered { get; init; } = [];
 
-    internal Replies Replies { get; init; } = new();
+    internal ReplyLog ReplyLog { get; init; } = new();
 
     /// <summary>
     /// The grants that this device saw withdrawn, in a state that it has discarded since. In a restored backup, they may be in force again.
@@ -65,19 +65,19 @@ internal sealed record DeviceState
         new()
         {
             Answered = Answered,
-            Replies = Replies with { LacksAnswers = false },
+            ReplyLog = ReplyLog with { LacksAnswers = false },
             Confirmations = Confirmations,
             Ended = Ended.Union(Given.Where(given => given.Value.Withdrawn is not null).Select(given => given.Key)),
         };
 
-    /// <summary>The newest versions of all attributes, in the order of their names.</summary>
+    /// <summary>The newest versions of all items, in the order of their names.</summary>
     internal IEnumerable<VaultItem> List() =>
         Index
             .Versions.Keys.GroupBy(version => version.Attribute)
             .Select(versions => Describe(versions.MaxBy(version => version.Version)))
             .OrderBy(item => item.Card.Name, StringComparer.CurrentCulture);
 
-    /// <summary>All versions of all attributes, in the order of their names, and then of their numbers.</summary>
+    /// <summary>All versions of all items, in the order of their names, and then of their numbers.</summary>
     internal IReadOnlyList<VaultItem> ListAll() =>
         [
             .. Index
@@ -86,18 +86,18 @@ internal sealed record DeviceState
                 .ThenBy(item => item.Version),
         ];
 
-    /// <summary>The versions that have a newer one, each attribute's from its first on.</summary>
+    /// <summary>The versions that have a newer one, each item's from its first on.</summary>
     internal IEnumerable<VaultItem> ListOld() =>
         Index
             .Versions.Keys.GroupBy(version => version.Attribute)
             .SelectMany(versions => versions.OrderBy(version => version.Version).SkipLast(1))
             .Select(Describe);
 
-    /// <summary>The attribute's highest version; 0 if there is none.</summary>
+    /// <summary>The item's highest version; 0 if there is none.</summary>
     internal uint NewestVersion(AttributeId id) =>
         Index.Versions.Keys.Where(version => version.Attribute == id).Select(version => version.Version).DefaultIfEmpty().Max();
 
-    /// <summary>One version of an attribute, as the owner's lists show it.</summary>
+    /// <summary>One version of an item, as the owner's lists show it.</summary>
     /// <exception cref="VaultException">The account has no such version.</exception>
     internal VaultItem Find(AttributeId id, uint version)
     {
@@ -105,7 +105,7 @@ internal sealed record DeviceState
         return Describe((id, version));
     }
 
-    /// <summary>The hashes of one version of an attribute.</summary>
+    /// <summary>The hashes of one version of an item.</summary>
     /// <exception cref="VaultException">The account has no such version.</exception>
     internal PutItem Held(AttributeId id, uint version) =>
         Index.Versions.TryGetValue((id, version), out PutItem? held)
@@ -113,7 +113,7 @@ internal sealed record DeviceState
             : throw new VaultException(VaultFailure.NotFound, "the vault has no such item or version");
 
     /// <summary>Encrypts the state for the device's own storage, as two lines.</summary>
-    internal string Seal(byte[] key) => $"{SealAccount(key)}\n{Replies.Seal(key)}";
+    internal string Seal(byte[] key) => $"{SealAccount(key)}\n{ReplyLog.Seal(key)}";
 
     private string SealAccount(byte[] key) =>
         Jwe.Seal(
@@ -146,8 +146,8 @@ internal sealed record DeviceState
             return null;
         }
 
-        Replies? replies = lines.Select(line => Replies.Open(line, key)).OfType<Replies>().FirstOrDefault();
-        return state with { Replies = replies ?? new Replies { LacksAnswers = !state.Given.IsEmpty } };
+        ReplyLog? replies = lines.Select(line => ReplyLog.Open(line, key)).OfType<ReplyLog>().FirstOrDefault();
+        return state with { ReplyLog = replies ?? new ReplyLog { LacksAnswers = !state.Given.IsEmpty } };
     }
 
     /// <summary>Whether this root opens the device's storage, also with a key that it carries.</summary>
@@ -208,7 +208,7 @@ internal sealed record DeviceState
             version.Version,
             new VaultCard(card.Name, card.Type, card.File),
             card.Size,
-            Moment.Of(card.Changed)
+            VaultTime.Of(card.Changed)
         );
     }
 

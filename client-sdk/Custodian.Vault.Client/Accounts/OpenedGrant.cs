@@ -8,7 +8,7 @@ namespace Custodian.Vault.Accounts;
 internal sealed record OpenedGrant(VaultShare Share, Answer? Answer)
 {
     /// <summary>Opens a grant. If its consent or answer cannot be read, a list must still show this grant and all others.</summary>
-    internal static OpenedGrant Of(GivenGrant given, VaultContact reader, Replies replies, Keyring keyring)
+    internal static OpenedGrant Of(GivenGrant given, VaultContact reader, ReplyLog replies, Keyring keyring)
     {
         VaultConsent consent = ReadConsent(given, keyring, out string json);
         Answer? answer = replies.Answers.TryGetValue(given.Item.Grant, out string? jwe) ? ReadAnswer(jwe, keyring, json) : null;
@@ -17,9 +17,9 @@ internal sealed record OpenedGrant(VaultShare Share, Answer? Answer)
             given.Grant.Attribute,
             given.Grant.Version,
             reader,
-            Moment.Of(given.Grant.From),
-            Moment.Of(given.Grant.Until),
-            given.Withdrawn is { } ms ? Moment.Of(ms) : null,
+            VaultTime.Of(given.Grant.From),
+            VaultTime.Of(given.Grant.Until),
+            given.Withdrawn is { } ms ? VaultTime.Of(ms) : null,
             consent
         )
         {

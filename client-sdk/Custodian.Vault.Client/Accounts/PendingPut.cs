@@ -4,12 +4,12 @@ namespace Custodian.Vault.Accounts;
 /// An encrypted content that is not in the account yet. Its key and card can be stored in a file beside the ciphertext, encrypted under the
 /// key that wraps the owner's other keys. So the app can continue with the same ciphertext after a restart.
 /// </summary>
-/// <param name="Attribute">The attribute.</param>
-/// <param name="Newest">The attribute's newest version when the user stored this; 0 for a new attribute, and in files of early releases.</param>
+/// <param name="Attribute">The item.</param>
+/// <param name="Newest">The item's newest version when the user stored this; 0 for a new item, and in files of early releases.</param>
 /// <param name="Key">The version's key.</param>
 /// <param name="Card">The card's JWE.</param>
 /// <param name="Content">Hash of the ciphertext.</param>
-internal sealed record PendingPut(AttributeId Attribute, uint Newest, AttributeKey Key, string Card, ObjectHash Content) : IDisposable
+internal sealed record PendingPut(AttributeId Attribute, uint Newest, ItemKey Key, string Card, ObjectHash Content) : IDisposable
 {
     private const string Type = "vault-put+jwe";
     private const int MaxCardLength = 1 << 16;
@@ -20,7 +20,7 @@ internal sealed record PendingPut(AttributeId Attribute, uint Newest, AttributeK
     /// <exception cref="ArgumentException">A text is empty or too long.</exception>
     internal PendingPut With(VaultCard card)
     {
-        Input.Check(card);
+        InputCheck.Check(card);
         return this with { Card = (OpenCard() with { Name = card.Name, Type = card.Type, File = card.File }).Seal(Key) };
     }
 
@@ -89,7 +89,7 @@ internal sealed record PendingPut(AttributeId Attribute, uint Newest, AttributeK
                 return new PendingPut(
                     fields.Attribute(),
                     (uint)(fields.OptionalNumber("newest", 0, uint.MaxValue) ?? 0),
-                    AttributeKey.Read(fields),
+                    ItemKey.Read(fields),
                     fields.Text("card", MaxCardLength),
                     fields.Hash("content")
                 );

@@ -33,7 +33,7 @@ internal static class ReplacedAccount
 
         try
         {
-            await Delivery.TrySendAsync(session, Follow(older, session), cancellation).ConfigureAwait(false);
+            await ChangeDelivery.TrySendAsync(session, Follow(older, session), cancellation).ConfigureAwait(false);
         }
         catch (VaultFormatException wrong)
         {

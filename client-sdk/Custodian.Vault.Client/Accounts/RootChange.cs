@@ -14,7 +14,7 @@ internal static class RootChange
     /// <param name="root">The new root.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <param name="isWalk">
-    /// Whether the session's root has just come from its holder, and counts as stolen. Then the same Change drops any second root, and ends
+    /// Whether the session's root has just come from its level, and counts as stolen. Then the same Change drops any second root, and ends
     /// all grants.
     /// </param>
     internal static Task BeginAsync(VaultSession session, ReadOnlyMemory<byte> root, CancellationToken cancellation, bool isWalk = false) =>
@@ -34,7 +34,7 @@ internal static class RootChange
                         draft.WithdrawAll();
                     }
 
-                    if (!await Delivery.TrySendAsync(session, draft.Sign(key, session.Key), cancellation).ConfigureAwait(false))
+                    if (!await ChangeDelivery.TrySendAsync(session, draft.Sign(key, session.Key), cancellation).ConfigureAwait(false))
                     {
                         throw Overtaken();
                     }
@@ -89,7 +89,9 @@ internal static class RootChange
             "the root is being changed; first recover it, open the vault with the recovered root, and settle on it"
         );
 
-    /// <summary>A further root would not name the former keys, so devices would store things under them. The same call may come again.</summary>
+    /// <summary>
+    /// A further root would not name the former keys, so devices would store items under them. The same call may come again.
+    /// </summary>
     private static void RequireReplacedKeys(VaultSession session, byte[] key)
     {
         bool isRepeated = session.State.IsRootChanging && CryptographicOperations.FixedTimeEquals(key, session.Key);
@@ -99,7 +101,9 @@ internal static class RootChange
         }
     }
 
-    /// <summary>The former holder may have replaced the keys that the new root names. The move would then seem finished.</summary>
+    /// <summary>
+    /// Whoever kept the former root may have replaced the keys that the new root names. The move would then seem finished.
+    /// </summary>
     private static void RequireNamed(RootLines next, Keyring keyring)
     {
         if (next.Replaces is not null && !next.Names(keyring))

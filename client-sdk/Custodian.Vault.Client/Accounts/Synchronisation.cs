@@ -79,7 +79,7 @@ internal static class Synchronisation
             IsRootChanging = last.FormerKeyring is not null,
             Cards = ReadCards(state, answer, keyring.Own),
             Given = given,
-            Replies = state.Replies.With(answer.Answers, given),
+            ReplyLog = state.ReplyLog.With(answer.Answers, given),
         };
     }
 
@@ -120,7 +120,7 @@ internal static class Synchronisation
         ];
         Card[] read = ParallelWork.Select(changed, item =>
         {
-            using AttributeKey dek = OpenKey(item, answer.Find(item.Manifest), answer.Find(item.Key), own, out Manifest manifest);
+            using ItemKey dek = OpenKey(item, answer.Find(item.Manifest), answer.Find(item.Key), own, out Manifest manifest);
             return Card.OpenOwn(answer.Find(item.Card), dek, manifest);
         });
         var cards = state.Cards.ToBuilder();
@@ -133,16 +133,16 @@ internal static class Synchronisation
         return cards.ToImmutable();
     }
 
-    /// <summary>Checks that manifest and key belong to this version, and unwraps the attribute's key.</summary>
+    /// <summary>Checks that manifest and key belong to this version, and unwraps the item's key.</summary>
     /// <exception cref="VaultFormatException">They belong to another version.</exception>
-    internal static AttributeKey OpenKey(PutItem item, string manifestJws, string wrappedKey, byte[] own, out Manifest manifest)
+    internal static ItemKey OpenKey(PutItem item, string manifestJws, string wrappedKey, byte[] own, out Manifest manifest)
     {
         manifest = Manifest.ReadKnown(manifestJws);
         bool isThis =
             ObjectHash.Of(manifestJws) == item.Manifest
             && (manifest.Attribute, manifest.Version, manifest.Content) == (item.Attribute, item.Version, item.Content);
         return isThis
-            ? AttributeKey.UnwrapOwn(wrappedKey, own, manifest)
+            ? ItemKey.UnwrapOwn(wrappedKey, own, manifest)
             : throw new VaultFormatException("manifest", "the one of this attribute and version");
     }
 

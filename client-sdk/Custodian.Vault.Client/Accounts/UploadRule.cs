@@ -4,19 +4,19 @@ namespace Custodian.Vault.Accounts;
 internal static class UploadRule
 {
     /// <summary>Compares the numbers of versions, because the clocks of two devices can disagree.</summary>
-    /// <param name="follows">The attribute's newest version when the user stored the upload. See <see cref="PendingPut.Newest"/>.</param>
+    /// <param name="follows">The item's newest version when the user stored the upload. See <see cref="PendingPut.Newest"/>.</param>
     /// <param name="changed">The time when the user stored the upload, in Unix ms.</param>
     /// <param name="account">The account as it is now.</param>
-    internal static UploadState StateOf(AttributeId attribute, uint follows, long changed, DeviceState account)
+    internal static UploadState StateOf(AttributeId itemId, uint follows, long changed, DeviceState account)
     {
-        uint newest = account.NewestVersion(attribute);
+        uint newest = account.NewestVersion(itemId);
         if (newest == 0)
         {
             return follows == 0 ? UploadState.NewAttribute : UploadState.Removed;
         }
 
         // The files of early releases do not say which version they follow.
-        bool isNext = follows == 0 ? account.Cards[(attribute, newest)].Changed < changed : newest == follows;
+        bool isNext = follows == 0 ? account.Cards[(itemId, newest)].Changed < changed : newest == follows;
         return isNext ? UploadState.NextVersion : UploadState.Superseded;
     }
 }

@@ -4,7 +4,7 @@ namespace Custodian.Vault.Accounts;
 
 /// <summary>
 /// One account at one vault, as this device sees it. Reads the newest state, and changes the account. If another device was faster, makes
-/// the Change again from the newest state. Thread-safe. <see cref="Opening"/> makes sessions, and <see cref="RootChange"/> gives the
+/// the Change again from the newest state. Thread-safe. <see cref="AccountOpening"/> makes sessions, and <see cref="RootChange"/> gives the
 /// account another root.
 /// </summary>
 internal sealed class VaultSession : IDisposable
@@ -58,7 +58,7 @@ internal sealed class VaultSession : IDisposable
     /// <summary>Whether a change of the root or a move must end before anything else changes.</summary>
     internal bool IsReadOnly => State.IsRootChanging || HasFormerKeys;
 
-    internal KeyHolder Holder => Options.IsKeyHeldByPlatform || _opened.Lines.IsOfService ? KeyHolder.Platform : KeyHolder.User;
+    internal StatedLevel Level => Options.IsKeyHeldByPlatform || _opened.Lines.IsOfService ? StatedLevel.Service : StatedLevel.User;
 
     /// <summary>The grants and asks of others, from the vault's last answer.</summary>
     internal OpenAnswer Received { get; private set; } = new();
@@ -224,7 +224,7 @@ internal sealed class VaultSession : IDisposable
             // A carried key gives way to the root only together with all keys in the keyring. So the vault never holds a keyring that
             // opens with the root and has the thief's keys.
             SignedChange change = draft.Sign(draft.ReplacesKeys ? RootKey : Key, _formerKey);
-            if (await Delivery.ApplyAsync(this, change, draft.DeleteAccount, cancellation).ConfigureAwait(false))
+            if (await ChangeDelivery.ApplyAsync(this, change, draft.DeleteAccount, cancellation).ConfigureAwait(false))
             {
                 if (draft.DeleteAccount)
                 {
@@ -280,7 +280,7 @@ internal sealed class VaultSession : IDisposable
 
         if (change.Answers.Count > 0)
         {
-            State = State with { Replies = State.Replies.With(change.Answers, State.Given) };
+            State = State with { ReplyLog = State.ReplyLog.With(change.Answers, State.Given) };
             Save();
         }
     }

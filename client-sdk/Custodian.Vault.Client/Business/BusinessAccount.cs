@@ -79,7 +79,7 @@ internal sealed class BusinessAccount : IDisposable
         {
             // Opening derives its key before it first waits. A root that was zeroed meanwhile must never begin an account.
             ObjectDisposedException.ThrowIf(_isDisposed, typeof(BusinessClient));
-            opening = Opening.OpenAsync(_root, _options, cancellation);
+            opening = AccountOpening.OpenAsync(_root, _options, cancellation);
         }
 
         VaultSession session = await opening.ConfigureAwait(false);

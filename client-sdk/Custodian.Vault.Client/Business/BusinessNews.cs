@@ -1,12 +1,12 @@
 namespace Custodian.Vault;
 
-/// <summary>One page of a business's news. Store its events and its cursor in one transaction.</summary>
+/// <summary>One page of a business's events. Store its events and its cursor in one transaction.</summary>
 /// <param name="Events">The events, oldest first. An event can come again; drop it if you know its id.</param>
 /// <param name="Skipped">The grants that are no true answers, such as those of a client that lies.</param>
-/// <param name="Cursor">Names the place behind this page. It stays valid across restarts of the vault and of the business.</param>
+/// <param name="Cursor">The position after this page. It stays valid across restarts of the vault and of the business.</param>
 /// <param name="HasMore">Whether the vault has further events already.</param>
 /// <param name="BeganAgain">
-/// Whether the vault was restored from a backup, so that the news begins again with this page. Keep what you have: the vault may have lost
+/// Whether the vault was restored from a backup, so that the events begin again with this page. Keep what you have: the vault may have lost
 /// answers and withdrawals that you know.
 /// </param>
 public sealed record BusinessNews(
@@ -36,7 +36,9 @@ public sealed record AnswerArrived(string Id, DateTimeOffset Time, string Refere
 /// <param name="Change">The kind of event.</param>
 public sealed record GrantChanged(string Id, DateTimeOffset Time, string Grant, GrantChange Change) : BusinessEvent(Id, Time);
 
-/// <summary>The kinds of <see cref="GrantChanged"/>. Only a withdrawal is signed by the customer; the others are the vault's word.</summary>
+/// <summary>
+/// The kinds of <see cref="GrantChanged"/>. Only a withdrawal is signed by the customer; the others are the vault's word.
+/// </summary>
 public enum GrantChange
 {
     /// <summary>The customer withdrew the consent.</summary>

@@ -27,14 +27,14 @@ public sealed record ReleasedAnswer(
         return new ReleasedAnswer(
             request.Reference,
             new BusinessCustomer(answer.Owner.Issuer, answer.Owner.Subject, answer.Signing.Thumbprint.ToString()),
-            Moment.Of(answer.ArrivedMs),
+            VaultTime.Of(answer.ArrivedMs),
             VaultConsent.Of(request.Terms),
             [.. answer.Grants.Select(Describe)],
-            answer.Holder == KeyHolder.Platform
+            answer.Level == StatedLevel.Service
         );
 
         ReleasedItem Describe(AnsweredGrant grant) =>
-            new(grant.Answer.Item, request.Items[grant.Answer.Item].Kind, Moment.Of(grant.Grant.Until), grant.Signed);
+            new(grant.Answer.Item, request.Items[grant.Answer.Item].Kind, VaultTime.Of(grant.Grant.Until), grant.Signed);
     }
 }
 
@@ -51,6 +51,6 @@ public sealed record BusinessCustomer(string Issuer, string Subject, string Sign
 /// <param name="SignedGrant">The grant, as the customer signed it.</param>
 public sealed record ReleasedItem(int Index, string Kind, DateTimeOffset Until, string SignedGrant)
 {
-    /// <summary>The grant's SHA-256 in base64url. The news names the grant by this, because a customer can give two grants one id.</summary>
+    /// <summary>The grant's SHA-256 in base64url. Events name the grant by this, because a customer can give two grants one id.</summary>
     public string Grant => ObjectHash.Of(SignedGrant).ToString();
 }

@@ -29,7 +29,7 @@ internal static class RequestSigning
         {
             SignedRequest signed = Draft(session.Account, domain, request, session.NowMs).Sign(keyring.Signing);
             string link = site.App is { } app ? RequestLink.Of(signed, app) : RequestLink.Of(signed);
-            return new BusinessLink(link, Moment.Of(signed.Request.Expires));
+            return new BusinessLink(link, VaultTime.Of(signed.Request.Expires));
         }
         catch (VaultFormatException wrong)
         {

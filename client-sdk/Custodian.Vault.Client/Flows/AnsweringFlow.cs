@@ -36,7 +36,7 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
 
             using Keyring keyring = session.OpenKeyring();
             IReadOnlyList<Contact> unconfirmed = Confirmations.FindUnconfirmed(keyring, session.State.Confirmations);
-            RequestWarnings doubts = AskerStanding.Of(signed.Request.Domain.Name, asker, keyring.Contacts, unconfirmed).Warnings;
+            RequestWarnings doubts = KnownAsker.Of(signed.Request.Domain.Name, asker, keyring.Contacts, unconfirmed).Warnings;
             IReadOnlyList<GivenAnswer> earlier = sharing.ListAnswers(signed);
             return new OpenedRequest(signed, asker, earlier.Count == 0 ? doubts : doubts | RequestWarnings.AnsweredBefore, earlier);
         }
@@ -47,8 +47,8 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
     }
 
     /// <summary>
-    /// Grants all items with one Change. The user's copy of the answer travels with that Change. So after a crash or a lost reply, the vault
-    /// has either nothing, or the grants together with their return code.
+    /// Grants all items with one Change. The user's copy of the answer travels with that Change. So after a crash or a lost reply, the
+    /// vault has either nothing, or the grants together with their return code.
     /// </summary>
     internal async Task<GivenAnswer> AnswerAsync(
         OpenedRequest request,
@@ -81,7 +81,9 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
         }
     }
 
-    /// <summary>Checks the newest state again: while the user read the request, it may have expired, or another device may have acted.</summary>
+    /// <summary>
+    /// Checks the newest state again: while the user read the request, it may have expired, or another device may have acted.
+    /// </summary>
     private async Task DrawAsync(
         ChangeDraft draft,
         OpenedRequest request,
@@ -91,7 +93,7 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
     )
     {
         RequireUsable(request.Signed);
-        var standing = AskerStanding.Of(request.Domain, request.Asker, draft.Keyring.Contacts, draft.Unconfirmed);
+        var standing = KnownAsker.Of(request.Domain, request.Asker, draft.Keyring.Contacts, draft.Unconfirmed);
         if (sharing.ListAnswers(request.Signed).Count > request.EarlierAnswers.Count)
         {
             throw new VaultException(VaultFailure.Outdated, "nothing more is shared: the request was answered after you opened it");
@@ -110,7 +112,7 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
         foreach (Part part in parts)
         {
             IEnumerable<int> all = parts.Select(other => other.Index);
-            Give(draft, part, Answer.Make(request.Signed, part.Index, all, draft.Keyring.Signing.Public, code, session.Holder), keys);
+            Give(draft, part, Answer.Make(request.Signed, part.Index, all, draft.Keyring.Signing.Public, code, session.Level), keys);
         }
     }
 
@@ -204,5 +206,5 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
         );
 
     /// <summary>The item that answers one question, with its key.</summary>
-    private sealed record Part(int Index, VaultItem Item, AttributeKey Key);
+    private sealed record Part(int Index, VaultItem Item, ItemKey Key);
 }

@@ -31,9 +31,9 @@ internal static class Ciphertext
         ArrivingCiphertext ciphertext,
         ObjectHash expected,
         Stream destination,
-        AttributeKey key,
+        ItemKey key,
         VaultId vault,
-        AttributeId attribute,
+        AttributeId itemId,
         IProgress<VaultProgress>? progress,
         CancellationToken cancellation
     )
@@ -42,7 +42,7 @@ internal static class Ciphertext
         try
         {
             await Content
-                .DecryptAsync(whole, destination, key, vault, attribute, VaultProgress.Of(VaultStage.Decrypting, progress), cancellation)
+                .DecryptAsync(whole, destination, key, vault, itemId, VaultProgress.Of(VaultStage.Decrypting, progress), cancellation)
                 .ConfigureAwait(false);
         }
         catch (VaultFormatException wrong)

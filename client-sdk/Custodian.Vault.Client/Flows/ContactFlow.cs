@@ -14,7 +14,7 @@ internal sealed class ContactFlow(VaultSession session)
         }
 
         var contact = new Contact(name, invitation.Account, invitation.Signing, Counter: 0);
-        Input.Check(contact);
+        InputCheck.Check(contact);
         await session
             .ChangeAsync(
                 async draft =>
@@ -42,7 +42,7 @@ internal sealed class ContactFlow(VaultSession session)
                 {
                     Contact known = Find(draft.Keyring, contact);
                     Contact renamed = known with { Name = name };
-                    Input.Check(renamed);
+                    InputCheck.Check(renamed);
                     draft.Keep(renamed, isConfirmed: !draft.Unconfirmed.Contains(known));
                 },
                 cancellation

@@ -6,8 +6,8 @@ namespace Custodian.Vault.Flows;
 internal sealed class DismissalFlow(VaultSession session)
 {
     /// <summary>
-    /// Ends an ask whose grant is given. A failure here must not look as if that grant had failed. After one, or after a crash, the ask stays
-    /// at the vault until this device's next dismissal.
+    /// Ends an ask whose grant is given. A failure here must not look as if that grant had failed. After one, or after a crash, the ask
+    /// stays at the vault until this device's next dismissal.
     /// </summary>
     internal async Task EndAnsweredAsync(VaultAsk ask, CancellationToken cancellation)
     {
@@ -36,7 +36,7 @@ internal sealed class DismissalFlow(VaultSession session)
                 Answered = state
                     .Answered.Intersect(session.Received.Asks.Select(kept => ObjectHash.Of(kept.Ask)))
                     .Add(ObjectHash.Of(ask.Jwe)),
-                Replies = state.Replies.Settle(ask.Jwe, isDeclined, session.Received, session.NowMs),
+                ReplyLog = state.ReplyLog.Settle(ask.Jwe, isDeclined, session.Received, session.NowMs),
             }
         );
 
@@ -46,7 +46,7 @@ internal sealed class DismissalFlow(VaultSession session)
         ImmutableArray<UInt128> ids =
         [
             .. session
-                .Received.Asks.Where(kept => kept.Ask == ask.Jwe || session.State.Replies.FindSettled(kept.Ask) is not null)
+                .Received.Asks.Where(kept => kept.Ask == ask.Jwe || session.State.ReplyLog.FindSettled(kept.Ask) is not null)
                 .Select(kept => Identifier16.TryRead(kept.AskId.Span, out UInt128 id) ? id : default),
         ];
         using Keyring keyring = session.OpenKeyring();

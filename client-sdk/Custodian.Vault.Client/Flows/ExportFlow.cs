@@ -40,7 +40,7 @@ internal sealed class ExportFlow(
             HasLogin ? [Attributes, Consents, Received, Receipts, GivenReceipts, ReceivedReceipts] : [Attributes, Consents],
             folder.Make
         );
-        await WriteAttributesAsync(folder, progress, cancellation).ConfigureAwait(false);
+        await WriteItemsAsync(folder, progress, cancellation).ConfigureAwait(false);
         await WriteConsentsAsync(folder, cancellation).ConfigureAwait(false);
         if (HasLogin)
         {
@@ -111,7 +111,7 @@ internal sealed class ExportFlow(
         }
     }
 
-    private async Task WriteAttributesAsync(ExportFolder folder, IProgress<VaultProgress>? progress, CancellationToken cancellation)
+    private async Task WriteItemsAsync(ExportFolder folder, IProgress<VaultProgress>? progress, CancellationToken cancellation)
     {
         var folders = new VaultFolders(session);
         await TryAsync(_list.Missing, Index, () => ReadIndexAsync(folders, cancellation), cancellation).ConfigureAwait(false);

@@ -3,7 +3,9 @@ using System.Text.Json;
 
 namespace Custodian.Vault.Flows;
 
-/// <summary>The file <c>list.json</c> of an export: everything about the contents that their files do not say, and what is missing.</summary>
+/// <summary>
+/// The file <c>list.json</c> of an export: everything about the contents that their files do not say, and what is missing.
+/// </summary>
 internal sealed class ExportList
 {
     internal const string Name = "list.json";
@@ -11,7 +13,7 @@ internal sealed class ExportList
     /// <summary>The versions that are in the folder, with their files, and with the name from the index if one counts.</summary>
     internal List<(VaultItem Item, string Path, string? Renamed)> Items { get; } = [];
 
-    /// <summary>The things that could not be read.</summary>
+    /// <summary>The items that could not be read.</summary>
     internal List<(string Name, VaultException Reason)> Missing { get; } = [];
 
     /// <summary>The receipts that could not be made.</summary>

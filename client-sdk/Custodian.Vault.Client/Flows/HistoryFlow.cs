@@ -115,7 +115,7 @@ internal sealed class HistoryFlow(VaultSession session, CustodianLogKeys? keys)
         return
         [
             .. entries.Select(entry => new VaultHistoryEvent(
-                Moment.Of(entry.Ms),
+                VaultTime.Of(entry.Ms),
                 entry.Event,
                 entry.Attribute,
                 entry.Attribute is null ? 0 : entry.Version,

@@ -25,14 +25,14 @@ internal sealed class KeyFlow(VaultSession session)
     internal Task WithdrawAllAsync(CancellationToken cancellation) => session.ChangeAsync(draft => draft.WithdrawAll(), cancellation);
 
     /// <summary>
-    /// After a theft: one Change replaces every key of the account, wraps the attributes' keys again and ends all grants. It cannot take
+    /// After a theft: one Change replaces every key of the account, wraps the items' keys again and ends all grants. It cannot take
     /// back anything that the thief has already read.
     /// </summary>
     internal async Task ReplaceAllAsync(int rsaBits, CancellationToken cancellation)
     {
         using PrivateJwk signing = PrivateJwk.GeneratePoint();
         using PrivateJwk reading = PrivateJwk.GenerateReading(rsaBits);
-        byte[] own = Pinned.Bytes(AttributeKey.Size);
+        byte[] own = Pinned.Bytes(ItemKey.Size);
         RandomNumberGenerator.Fill(own);
         try
         {
@@ -48,7 +48,7 @@ internal sealed class KeyFlow(VaultSession session)
     /// Changes the account. Another device may change it at the same time, and then the vault shows newer data than this device knows.
     /// </summary>
     private async Task ChangeAsync(Func<ChangeDraft, Task> draw, CancellationToken cancellation) =>
-        await Newest
+        await StaleStateRetry
             .UseAsync(
                 session,
                 async () =>
@@ -87,7 +87,7 @@ internal sealed class KeyFlow(VaultSession session)
         draft.PublishKeys(counter);
         draft.ForgetKeyrings = true;
         PutItem[] versions = [.. session.State.Index.Versions.Values];
-        string[] wrapped = ParallelWork.Select(versions, item => WrapAnew(item, everything, former, own));
+        string[] wrapped = ParallelWork.Select(versions, item => Rewrap(item, everything, former, own));
         foreach ((PutItem item, string key) in versions.Zip(wrapped))
         {
             draft.Put(item with { Key = draft.Add(key) });
@@ -96,9 +96,9 @@ internal sealed class KeyFlow(VaultSession session)
         draft.WithdrawAll();
     }
 
-    private static string WrapAnew(PutItem item, OpenAnswer everything, byte[] former, byte[] own)
+    private static string Rewrap(PutItem item, OpenAnswer everything, byte[] former, byte[] own)
     {
-        using AttributeKey key = Synchronisation.OpenKey(item, everything.Find(item.Manifest), everything.Find(item.Key), former, out _);
+        using ItemKey key = Synchronisation.OpenKey(item, everything.Find(item.Manifest), everything.Find(item.Key), former, out _);
         return key.WrapForOwner(own);
     }
 

@@ -4,11 +4,11 @@ using Grant = Custodian.Vault.Protocol.Grant;
 
 namespace Custodian.Vault.Flows;
 
-/// <summary>The reader's side of consent: reads the attributes that contacts share, and handles asks.</summary>
+/// <summary>The reader's side of consent: reads the items that contacts share, and handles asks.</summary>
 internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
 {
     /// <summary>
-    /// Lists the things that contacts share with the user. Leaves out a grant that its owner did not sign, or that comes from a stranger.
+    /// Lists the items that contacts share with the user. Leaves out a grant that its owner did not sign, or that comes from a stranger.
     /// </summary>
     internal async Task<IReadOnlyList<SharedItem>> ListAsync(CancellationToken cancellation)
     {
@@ -17,7 +17,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
         return await Task.Run(() => List(grants), cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>Reads an attribute that a contact shares. The vault logs this for both sides before it sends anything.</summary>
+    /// <summary>Reads an item that a contact shares. The vault logs this for both sides before it sends anything.</summary>
     internal async Task<VaultCard> GetAsync(
         SharedItem item,
         Stream destination,
@@ -69,7 +69,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
                     cancellation
                 )
                 .ConfigureAwait(false);
-            (AttributeKey key, Manifest manifest, Card card) = opened!;
+            (ItemKey key, Manifest manifest, Card card) = opened!;
             await Ciphertext
                 .DecryptAsync(
                     ciphertext,
@@ -90,11 +90,11 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
         }
     }
 
-    /// <summary>Asks a contact for an attribute.</summary>
+    /// <summary>Asks a contact for an item.</summary>
     internal async Task AskAsync(VaultContact owner, string kind, VaultConsent consent, CancellationToken cancellation)
     {
-        Input.Check(consent);
-        Input.Check(new VaultCard(kind));
+        InputCheck.Check(consent);
+        InputCheck.Check(new VaultCard(kind));
         using Keyring keyring = session.OpenKeyring();
         Contact contact = ContactFlow.Find(keyring, owner);
         AccountKeys keys = await contacts.KeysAsync(contact, cancellation).ConfigureAwait(false);
@@ -108,7 +108,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
     }
 
     /// <summary>
-    /// Lists the things that contacts ask for. Leaves out an ask that its asker did not sign, or that comes from a stranger.
+    /// Lists the items that contacts ask for. Leaves out an ask that its asker did not sign, or that comes from a stranger.
     /// </summary>
     internal IReadOnlyList<VaultAsk> ListAsks()
     {
@@ -129,7 +129,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
             || Asks().Any(ask => Describe(ask, narrowed) is not null);
     }
 
-    private List<string> Asks() => session.State.Replies.ListAsks(session.Received, session.NowMs);
+    private List<string> Asks() => session.State.ReplyLog.ListAsks(session.Received, session.NowMs);
 
     private static Opened Open(ReadStart start, Grant grant, ObjectHash hash, Keyring keyring)
     {
@@ -144,7 +144,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
                 throw new VaultFormatException("manifest", "the one that the grant names");
             }
 
-            var key = AttributeKey.UnwrapGranted(start.Key.ToStringUtf8(), keyring.Reading, hash, manifest);
+            var key = ItemKey.UnwrapGranted(start.Key.ToStringUtf8(), keyring.Reading, hash, manifest);
             return new Opened(key, manifest, Card.Open(start.Card.ToStringUtf8(), key, manifest));
         }
         catch (VaultFormatException wrong)
@@ -176,8 +176,8 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
                 : new SharedItem(
                     grant.Id,
                     ContactFlow.Describe(contact),
-                    Moment.Of(grant.From),
-                    Moment.Of(grant.Until),
+                    VaultTime.Of(grant.From),
+                    VaultTime.Of(grant.Until),
                     received.Withdrawal.Length > 0,
                     VaultConsent.Of(consent)
                 )
@@ -226,10 +226,10 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
             }
 
             var ask = Ask.Verify(jws, signing);
-            SettledAsk? settled = session.State.Replies.FindSettled(jwe);
+            SettledAsk? settled = session.State.ReplyLog.FindSettled(jwe);
             return ask.Owner != session.Account
                 ? null
-                : new VaultAsk(ContactFlow.Describe(contact), ask.Kind, VaultConsent.Of(ask.Consent), Moment.Of(ask.Time))
+                : new VaultAsk(ContactFlow.Describe(contact), ask.Kind, VaultConsent.Of(ask.Consent), VaultTime.Of(ask.Time))
                 {
                     IsAnswered = settled is not null || session.State.Answered.Contains(ObjectHash.Of(jwe)),
                     IsDeclined = settled is { IsDeclined: true },
@@ -242,5 +242,5 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
         }
     }
 
-    private sealed record Opened(AttributeKey Key, Manifest Manifest, Card Card);
+    private sealed record Opened(ItemKey Key, Manifest Manifest, Card Card);
 }

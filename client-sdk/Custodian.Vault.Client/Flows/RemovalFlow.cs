@@ -1,12 +1,12 @@
 namespace Custodian.Vault.Flows;
 
 /// <summary>
-/// Deletes old versions, attributes, or the whole account. Deletes nothing if another device has stored a version that the user did not know of when they
-/// decided.
+/// Deletes old versions, items, or the whole account. Deletes nothing if another device has stored a version that the user did not know of
+/// when they decided.
 /// </summary>
 internal sealed class RemovalFlow(VaultSession session)
 {
-    /// <summary>Deletes all versions of an attribute, and ends their grants.</summary>
+    /// <summary>Deletes all versions of an item, and ends their grants.</summary>
     internal Task RemoveAsync(AttributeId id, CancellationToken cancellation) =>
         ChangeAsync(
             item => item.Attribute == id,
@@ -18,10 +18,10 @@ internal sealed class RemovalFlow(VaultSession session)
             cancellation
         );
 
-    /// <summary>The same for several attributes, in one Change.</summary>
-    internal Task RemoveAsync(IEnumerable<VaultItem> attributes, CancellationToken cancellation)
+    /// <summary>The same for several items, in one Change.</summary>
+    internal Task RemoveAsync(IEnumerable<VaultItem> chosen, CancellationToken cancellation)
     {
-        HashSet<AttributeId> ids = [.. attributes.Select(item => item.Id)];
+        HashSet<AttributeId> ids = [.. chosen.Select(item => item.Id)];
         return ChangeAsync(
             item => ids.Contains(item.Attribute),
             (draft, items) => Array.ForEach(items, item => draft.Remove(item.Attribute, item.Version)),

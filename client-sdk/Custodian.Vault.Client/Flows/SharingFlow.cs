@@ -11,12 +11,12 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
         CancellationToken cancellation
     )
     {
-        Input.Check(words);
+        InputCheck.Check(words);
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(until.ToUnixTimeMilliseconds(), session.NowMs, nameof(until));
         using Keyring keyring = session.OpenKeyring();
         Contact contact = ContactFlow.Find(keyring, reader);
         AccountKeys keys = await contacts.KeysAsync(contact, cancellation).ConfigureAwait(false);
-        using AttributeKey key = await storing.FindKeyAsync(item, cancellation).ConfigureAwait(false);
+        using ItemKey key = await storing.FindKeyAsync(item, cancellation).ConfigureAwait(false);
         byte[] consent = words.At(session.NowMs).Write(RandomNumberGenerator.GetBytes(Consent.SaltSize));
         var grant = new Grant(
             GrantId.Draw(),
@@ -102,7 +102,7 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
         [
             .. state
                 .Given.Values.Where(given => isWanted(given.Grant))
-                .Select(given => OpenedGrant.Of(given, ContactFlow.Describe(keyring, given.Grant.Reader), state.Replies, keyring)),
+                .Select(given => OpenedGrant.Of(given, ContactFlow.Describe(keyring, given.Grant.Reader), state.ReplyLog, keyring)),
         ];
     }
 }

@@ -7,13 +7,13 @@ namespace Custodian.Vault.Flows;
 internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
 {
     /// <summary>Encrypts once, uploads until all has arrived, and only then changes the account.</summary>
-    /// <param name="attribute">The attribute; null for a new one.</param>
+    /// <param name="itemId">The item; null for a new one.</param>
     /// <param name="data">Read to its end.</param>
     /// <param name="card">The description of the content.</param>
     /// <param name="progress">Gets how many bytes are encrypted, then how many are uploaded.</param>
     /// <param name="cancellation">Cancels.</param>
     internal async Task<VaultItem> PutAsync(
-        AttributeId? attribute,
+        AttributeId? itemId,
         Stream data,
         VaultCard card,
         IProgress<VaultProgress>? progress,
@@ -21,15 +21,15 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
     )
     {
         session.Calls.RequireLogin();
-        Input.Check(card);
+        InputCheck.Check(card);
         if (data.CanSeek)
         {
-            await Room.RequireAsync(session, Math.Max(0, data.Length - data.Position), cancellation).ConfigureAwait(false);
+            await QuotaCheck.RequireAsync(session, Math.Max(0, data.Length - data.Position), cancellation).ConfigureAwait(false);
         }
 
         await using FileStream ciphertext = pending.Create();
         using PendingPut put = await KeepAsync(
-                attribute ?? AttributeId.Draw(),
+                itemId ?? AttributeId.Draw(),
                 data,
                 card,
                 changedMs: null,
@@ -44,13 +44,15 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         }
         catch (VaultException refused) when (refused.Failure == VaultFailure.TooLarge)
         {
-            // The user makes room and stores it anew. From a file that stays, it would be stored a second time.
+            // The user makes room and stores it again. From a file that stays, it would be stored a second time.
             pending.Forget(ciphertext);
             throw;
         }
     }
 
-    /// <summary>Encrypts and uploads a content under a card that keeps its time. The caller makes the Change, and disposes the result.</summary>
+    /// <summary>
+    /// Encrypts and uploads a content under a card that keeps its time. The caller makes the Change, and disposes the result.
+    /// </summary>
     internal async Task<PendingPut> UploadAsync(
         AttributeId id,
         Stream data,
@@ -80,7 +82,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
     internal async Task GetAsync(VaultItem item, Stream destination, IProgress<VaultProgress>? progress, CancellationToken cancellation)
     {
         using ArrivingCiphertext ciphertext = new(Ciphertext.Create);
-        using AttributeKey key = await Newest
+        using ItemKey key = await StaleStateRetry
             .UseAsync(session, () => DownloadAsync(item, ciphertext, progress, cancellation), cancellation)
             .ConfigureAwait(false);
         ObjectHash content = session.State.Held(item.Id, item.Version).Content;
@@ -90,8 +92,8 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
     }
 
     /// <summary>The key of one of the owner's versions; the caller disposes it.</summary>
-    internal Task<AttributeKey> FindKeyAsync(VaultItem item, CancellationToken cancellation) =>
-        Newest.UseAsync(
+    internal Task<ItemKey> FindKeyAsync(VaultItem item, CancellationToken cancellation) =>
+        StaleStateRetry.UseAsync(
             session,
             async () =>
             {
@@ -104,10 +106,10 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
             cancellation
         );
 
-    internal static ReadRequest RequestOf(AttributeId attribute, uint version) =>
-        new() { Attribute = ByteString.CopyFrom(attribute.ToArray()), Version = version };
+    internal static ReadRequest RequestOf(AttributeId itemId, uint version) =>
+        new() { Attribute = ByteString.CopyFrom(itemId.ToArray()), Version = version };
 
-    private async Task<AttributeKey> DownloadAsync(
+    private async Task<ItemKey> DownloadAsync(
         VaultItem item,
         ArrivingCiphertext ciphertext,
         IProgress<VaultProgress>? progress,
@@ -116,7 +118,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
     {
         PutItem held = session.State.Held(item.Id, item.Version);
         using Keyring keyring = session.OpenKeyring();
-        AttributeKey? key = null;
+        ItemKey? key = null;
         ciphertext.Clear();
         try
         {
@@ -183,7 +185,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         CancellationToken cancellation
     )
     {
-        var key = AttributeKey.Draw();
+        var key = ItemKey.Draw();
         try
         {
             EncryptedContent content = await Content
@@ -194,7 +196,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
                     session.Account.Vault,
                     id,
                     RandomNumberGenerator.GetBytes(Content.RandomSize),
-                    Room.Watch(Room.Of(session), VaultProgress.Of(VaultStage.Encrypting, progress)),
+                    QuotaCheck.Watch(QuotaCheck.Of(session), VaultProgress.Of(VaultStage.Encrypting, progress)),
                     cancellation
                 )
                 .ConfigureAwait(false);
@@ -236,7 +238,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
     )
     {
         long size = put.OpenCard().Size;
-        await Room.RequireAsync(session, size, cancellation).ConfigureAwait(false);
+        await QuotaCheck.RequireAsync(session, size, cancellation).ConfigureAwait(false);
         await session
             .Calls.UploadAsync(ciphertext, put.Content, VaultProgress.Of(VaultStage.Uploading, progress), cancellation)
             .ConfigureAwait(false);
@@ -244,9 +246,9 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         {
             return await AddVersionAsync(put, cancellation).ConfigureAwait(false);
         }
-        catch (VaultException full) when (full.Cause == VaultCause.AccountFull && Room.Of(session) is { } quota)
+        catch (VaultException full) when (full.Cause == VaultCause.AccountFull && QuotaCheck.Of(session) is { } quota)
         {
-            throw Room.Explain(quota, size);
+            throw QuotaCheck.Explain(quota, size);
         }
     }
 
@@ -268,7 +270,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         return version;
     }
 
-    private static AttributeKey OpenKey(PutItem held, ReadStart start, byte[] own)
+    private static ItemKey OpenKey(PutItem held, ReadStart start, byte[] own)
     {
         try
         {

@@ -3,15 +3,15 @@ using Custodian.Vault.Folders;
 namespace Custodian.Vault;
 
 /// <summary>
-/// One step for <see cref="VaultFolders.EditAsync"/>. It passes over an attribute or a folder that is gone. A path such as
+/// One step for <see cref="VaultFolders.EditAsync"/>. It skips an item or a folder that is gone. A path such as
 /// <c>Taxes/2026</c> has 1 to 20 names and at most 1000 characters; a wrong one causes an <see cref="ArgumentException"/>.
 /// </summary>
 public sealed class FolderEdit
 {
-    internal FolderEdit(Action<Layout, long> apply) => Apply = apply;
+    internal FolderEdit(Action<FolderLayout, long> apply) => Apply = apply;
 
     /// <summary>Changes a layout, at the vault's time in Unix ms.</summary>
-    internal Action<Layout, long> Apply { get; }
+    internal Action<FolderLayout, long> Apply { get; }
 
     /// <summary>Makes a folder, and those above it.</summary>
     public static FolderEdit MakeFolder(string path)
@@ -20,8 +20,8 @@ public sealed class FolderEdit
         return new((layout, _) => layout.Make(path, nameof(path)));
     }
 
-    /// <summary>Moves attributes, and makes the folders that are missing. An attribute in the trash stays there.</summary>
-    /// <param name="items">The attributes.</param>
+    /// <summary>Moves items, and makes the folders that are missing. An item in the trash stays there.</summary>
+    /// <param name="items">The items.</param>
     /// <param name="to">The path of a folder; empty for the top.</param>
     public static FolderEdit Move(IEnumerable<AttributeId> items, string to)
     {
@@ -29,7 +29,7 @@ public sealed class FolderEdit
         return new((layout, _) => layout.Move(ids, folder));
     }
 
-    /// <summary>Gives an attribute another name, of 1 to 1000 characters. Readers go on seeing the name on its card.</summary>
+    /// <summary>Gives an item another name, of 1 to 1000 characters. Readers go on seeing the name on its card.</summary>
     public static FolderEdit Rename(AttributeId item, string name) =>
         name is { Length: > 0 and <= Card.MaxNameLength } && FolderPath.IsUnicode(name)
             ? new((layout, _) => layout.Rename(item, name))
@@ -45,21 +45,21 @@ public sealed class FolderEdit
         return new((layout, _) => layout.MoveFolder(path, to));
     }
 
-    /// <summary>Puts attributes into the trash, and ends their grants.</summary>
+    /// <summary>Puts items into the trash, and ends their grants.</summary>
     public static FolderEdit Trash(IEnumerable<AttributeId> items)
     {
         AttributeId[] ids = [.. items];
         return new((layout, nowMs) => layout.Trash(ids, nowMs));
     }
 
-    /// <summary>Deletes a folder and those below it. Their attributes go into the trash, and their grants end.</summary>
+    /// <summary>Deletes a folder and those below it. Their items go into the trash, and their grants end.</summary>
     public static FolderEdit TrashFolder(string path)
     {
         FolderPath.Require(path, nameof(path));
         return new((layout, nowMs) => layout.TrashFolder(path, nowMs));
     }
 
-    /// <summary>Takes attributes out of the trash, into the folders where they lay. No grant comes back.</summary>
+    /// <summary>Takes items out of the trash, into the folders where they lay. No grant comes back.</summary>
     public static FolderEdit Restore(IEnumerable<AttributeId> items)
     {
         AttributeId[] ids = [.. items];

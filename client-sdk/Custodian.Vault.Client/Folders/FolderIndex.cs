@@ -3,13 +3,13 @@ using System.Text.Json;
 
 namespace Custodian.Vault.Folders;
 
-/// <summary>A folder, with the attributes that lie directly in it.</summary>
+/// <summary>A folder, with the items that lie directly in it.</summary>
 internal sealed record FolderEntry(string Path, ImmutableArray<AttributeId> Items);
 
-/// <summary>The owner's name for an attribute. It counts while the newest card has the name <paramref name="Card"/>.</summary>
+/// <summary>The owner's name for an item. It counts while the newest card has the name <paramref name="Card"/>.</summary>
 internal sealed record NameEntry(AttributeId Id, string Name, string Card);
 
-/// <summary>An attribute in the trash. It counts while no version is above <paramref name="Version"/>.</summary>
+/// <summary>An item in the trash. It counts while no version is above <paramref name="Version"/>.</summary>
 internal sealed record TrashEntry(AttributeId Id, uint Version, long Time, string? Folder);
 
 /// <summary>The index as a vault keeps it (folders.md, section 1).</summary>
@@ -112,7 +112,7 @@ internal sealed record FolderIndex(
             )),
             fields.List("trash", int.MaxValue, thrown => new TrashEntry(
                 thrown.Attribute("id"),
-                thrown.AttributeVersion(),
+                thrown.ItemVersion(),
                 thrown.Time("time"),
                 ReadPath(thrown, "folder")
             ))

@@ -29,7 +29,7 @@ internal static class FolderPath
     internal static IEnumerable<string> WithParents(string path) =>
         Enumerable.Range(1, path.Length).Where(end => end == path.Length || path[end] == '/').Select(end => path[..end]);
 
-    /// <summary>The same text for paths that differ only in letter case or normal form. The platform cannot normalise U+FFFE.</summary>
+    /// <summary>The same text for paths that differ only in letter case or normal form. The runtime cannot normalise U+FFFE.</summary>
     internal static string Fold(string path) =>
         string.Join('\uFFFE', path.Split('\uFFFE').Select(part => part.Normalize(NormalizationForm.FormC))).ToUpperInvariant();
 

@@ -1,6 +1,6 @@
 namespace Custodian.Vault;
 
-/// <summary>Whether an account's index can be used. Unless it is ready, every attribute lies at the top under the name on its card.</summary>
+/// <summary>Whether an account's index can be used. Unless it is ready, every item lies at the top under the name on its card.</summary>
 public enum FoldersState
 {
     /// <summary>The index was read, or the account has none yet.</summary>

@@ -13,7 +13,8 @@ namespace Custodian.Vault.Imports;
 internal sealed record ExportFile(string Path, long Size, Func<Stream> Open, uint? Checksum = null);
 
 /// <summary>
-/// The files of an export, in a folder or in a zip (export.md, sections 3 and 4). Anybody may have made it. Nothing is unpacked to the disk.
+/// The files of an export, in a folder or in a zip (export.md, sections 3 and 4). Anybody may have made it. Nothing is unpacked to the
+/// disk.
 /// </summary>
 internal sealed class ExportFiles : IDisposable
 {
@@ -71,7 +72,7 @@ internal sealed class ExportFiles : IDisposable
     /// <exception cref="VaultException">It has another size or checksum.</exception>
     internal static async Task CheckAsync(ExportFile file, Stream destination, CancellationToken cancellation)
     {
-        // The platform reads a zip without comparing its checksums.
+        // The runtime reads a zip without comparing its checksums.
         (byte[] buffer, long size, Crc32 checksum) = (new byte[1 << 16], 0, new());
         try
         {

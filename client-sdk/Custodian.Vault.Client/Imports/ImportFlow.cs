@@ -1,6 +1,8 @@
 namespace Custodian.Vault.Imports;
 
-/// <summary>Stores what an export has and the account lacks (export.md, section 5). It checks everything before it stores anything.</summary>
+/// <summary>
+/// Stores what an export has and the account lacks (export.md, section 5). It checks everything before it stores anything.
+/// </summary>
 internal sealed class ImportFlow(VaultSession session)
 {
     private const int MostVersions = 15_000;
@@ -16,7 +18,7 @@ internal sealed class ImportFlow(VaultSession session)
         await _folders.RefreshAsync(cancellation).ConfigureAwait(false);
         session.RequireWritable();
         ImportSource source = await ImportSource
-            .ReadAsync(files, Room.Of(session)?.LargestContent ?? long.MaxValue, cancellation)
+            .ReadAsync(files, QuotaCheck.Of(session)?.LargestContent ?? long.MaxValue, cancellation)
             .ConfigureAwait(false);
         DeviceState state = session.State;
         Step[] steps = Plan(source, state);
@@ -24,7 +26,7 @@ internal sealed class ImportFlow(VaultSession session)
         FolderEdit[] edits = [.. source.Folders.Select(FolderEdit.MakeFolder), .. steps.Select(step => step.Edit)];
         await CheckAsync(versions, edits, cancellation).ConfigureAwait(false);
 
-        // A crash between the two steps leaves attributes at the top. The next import files them, but puts none into the trash.
+        // A crash between the two steps leaves items at the top. The next import files them, but puts none into the trash.
         await new ImportUpload(session, state).StoreAsync(versions, progress, cancellation).ConfigureAwait(false);
         bool isFiled = _folders.State is FoldersState.Ready or FoldersState.Damaged;
         if (isFiled)
@@ -36,13 +38,13 @@ internal sealed class ImportFlow(VaultSession session)
         return new VaultImport(stored, steps.Length - stored, source.Skipped, isFiled);
     }
 
-    private static Step StepOf(FoundAttribute attribute, ImportRule rule, DeviceState state)
+    private static Step StepOf(FoundItem item, ImportRule rule, DeviceState state)
     {
-        (HeldAttribute? into, int known) = rule.Decide([.. attribute.Versions.Select(version => version.Card)]);
+        (HeldItem? into, int known) = rule.Decide([.. item.Versions.Select(version => version.Card)]);
         (AttributeId id, uint newest) = into is null ? (AttributeId.Draw(), 0) : (into.Id, state.NewestVersion(into.Id));
-        ListedItem listed = attribute.Newest;
+        ListedItem listed = item.Newest;
         return new Step(
-            [.. attribute.Versions[known..].Select((version, at) => new NewVersion(id, newest + 1 + (uint)at, version.Card, version.File))],
+            [.. item.Versions[known..].Select((version, at) => new NewVersion(id, newest + 1 + (uint)at, version.Card, version.File))],
             new FolderEdit((layout, _) => layout.Adopt(id, listed.Folder, listed.Renamed, into is null ? listed.Trashed : null)),
             listed.Trashed is not null
         );
@@ -55,9 +57,9 @@ internal sealed class ImportFlow(VaultSession session)
             .Cards.OrderBy(card => card.Key.Version)
             .ToLookup(card => card.Key.Attribute, card => card.Value);
         var rule = new ImportRule(
-            _folders.Filed(state).Select(item => new HeldAttribute(item.Id, [.. cards[item.Id]], item.Trashed is not null))
+            _folders.Filed(state).Select(item => new HeldItem(item.Id, [.. cards[item.Id]], item.Trashed is not null))
         );
-        return [.. source.Attributes.Select(attribute => StepOf(attribute, rule, state)).OrderBy(step => step.IsTrashed)];
+        return [.. source.Items.Select(item => StepOf(item, rule, state)).OrderBy(step => step.IsTrashed)];
     }
 
     private async Task CheckAsync(NewVersion[] versions, FolderEdit[] edits, CancellationToken cancellation)
@@ -80,7 +82,7 @@ internal sealed class ImportFlow(VaultSession session)
     private void RequireRoom(NewVersion[] versions)
     {
         long size = versions.Sum(version => Content.SizeOf(version.File.Size) + ObjectBytes);
-        if (versions.Length > 0 && Room.Of(session) is { } quota && quota.Used + size > quota.Limit)
+        if (versions.Length > 0 && QuotaCheck.Of(session) is { } quota && quota.Used + size > quota.Limit)
         {
             throw VaultException.Full(
                 $"nothing was imported: it needs {ByteCount.Text(size)}, and {ByteCount.Text(quota.Used)} of {ByteCount.Text(quota.Limit)} are used"
@@ -93,7 +95,7 @@ internal sealed class ImportFlow(VaultSession session)
         }
     }
 
-    /// <summary>What the import does for one attribute of the list.</summary>
+    /// <summary>What the import does for one item of the list.</summary>
     /// <param name="Versions">Those that the account lacks, the oldest first.</param>
     /// <param name="Edit">Gives it its place.</param>
     /// <param name="IsTrashed">Whether the export has it in the trash.</param>

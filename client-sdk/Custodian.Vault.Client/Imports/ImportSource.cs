@@ -6,10 +6,10 @@ namespace Custodian.Vault.Imports;
 /// <summary>A version of the list that can be stored, with its file.</summary>
 internal sealed record FoundVersion(Card Card, ExportFile File);
 
-/// <summary>An attribute of the list.</summary>
+/// <summary>An item of the list.</summary>
 /// <param name="Newest">Its newest entry, which says where it lies.</param>
 /// <param name="Versions">The versions that can be stored, the oldest first. There is at least one.</param>
-internal sealed record FoundAttribute(ListedItem Newest, FoundVersion[] Versions);
+internal sealed record FoundItem(ListedItem Newest, FoundVersion[] Versions);
 
 /// <summary>Compares the list of an export with its files (export.md, section 3).</summary>
 internal sealed partial class ImportSource
@@ -31,12 +31,12 @@ internal sealed partial class ImportSource
         (_unused, Folders) = (new(files.All), list.Folders);
         _keysByVersion = files.All.ToLookup(file => VersionInName().Match(file.Value.Path).Groups[1].Value, file => file.Key);
         _skipped = [.. list.Missing.Select(what => new SkippedImport(what, ImportSkip.Missing))];
-        Attributes =
+        Items =
         [
             .. list
                 .Items.GroupBy(item => item.Id, (_, items) => items.OrderBy(item => item.Version).ToArray())
-                .Select(items => new FoundAttribute(items[^1], [.. items.Select(item => Take(item, top, largest)).OfType<FoundVersion>()]))
-                .Where(attribute => attribute.Versions.Length > 0),
+                .Select(items => new FoundItem(items[^1], [.. items.Select(item => Take(item, top, largest)).OfType<FoundVersion>()]))
+                .Where(item => item.Versions.Length > 0),
         ];
         _skipped.AddRange(
             from file in _unused.Values
@@ -46,7 +46,7 @@ internal sealed partial class ImportSource
         );
     }
 
-    internal IReadOnlyList<FoundAttribute> Attributes { get; }
+    internal IReadOnlyList<FoundItem> Items { get; }
 
     internal IReadOnlyList<string> Folders { get; }
 

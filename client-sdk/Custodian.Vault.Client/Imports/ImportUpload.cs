@@ -39,10 +39,10 @@ internal sealed class ImportUpload(VaultSession session, DeviceState planned)
         List<PendingPut> puts = [];
         try
         {
-            foreach ((AttributeId attribute, _, Card card, ExportFile file) in batch)
+            foreach ((AttributeId itemId, _, Card card, ExportFile file) in batch)
             {
                 await using Stream content = file.Open();
-                puts.Add(await _storing.UploadAsync(attribute, content, card, progress, cancellation).ConfigureAwait(false));
+                puts.Add(await _storing.UploadAsync(itemId, content, card, progress, cancellation).ConfigureAwait(false));
                 if (puts[^1].OpenCard() != card)
                 {
                     throw new IOException($"{file.Path} has changed during the import");
@@ -67,7 +67,7 @@ internal sealed class ImportUpload(VaultSession session, DeviceState planned)
         }
     }
 
-    /// <summary>Another device may import the same export, or change an attribute that gets versions here.</summary>
+    /// <summary>Another device may import the same export, or change an item that gets versions here.</summary>
     private void RequireUndisturbed(DeviceState state, NewVersion[] batch)
     {
         HashSet<Card> cards = [.. batch.Select(version => version.Card)];

@@ -1,6 +1,6 @@
 namespace Custodian.Vault.Imports;
 
-/// <summary>A zip on the disk. The platform reads a zip's whole directory into memory, so this stream limits how much it may read.</summary>
+/// <summary>A zip on the disk. The runtime reads a zip's whole directory into memory, so this stream limits how much it may read.</summary>
 internal sealed class MeteredStream(FileStream file) : Stream
 {
     /// <summary>The bytes that may still be read.</summary>

@@ -2,15 +2,15 @@ using Custodian.Client;
 
 namespace Custodian.Vault.NewKeys;
 
-/// <summary>Destroys a key that a former holder still keeps, because a walk was broken off before its last step.</summary>
+/// <summary>Destroys a key that a former level still keeps, because a walk was broken off before its last step.</summary>
 internal static class FormerKeyFlow
 {
     /// <summary>See <see cref="UserServers.DestroyFormerKeyAsync"/>.</summary>
     internal static async Task<bool> RunAsync(UserServers servers, RootHolder kind, NewKeyQuestions ask, CancellationToken cancellation)
     {
         SavedKeys saved = new(ask, servers.Vault, offersEach: true);
-        using RecordHolder holder = new(kind, servers, ask, saved);
-        HolderState state = await holder.LookAsync(lockOut: null, cancellation).ConfigureAwait(false);
+        using RecordLevel level = new(kind, servers, ask, saved);
+        LevelState state = await level.LookAsync(lockOut: null, cancellation).ConfigureAwait(false);
         if (state.ShortageToLeave is { } shortage)
         {
             throw shortage is TokenRejectedException ? shortage : new NewKeyException(NewKeyObstacle.NodesMissing, shortage);
@@ -27,12 +27,12 @@ internal static class FormerKeyFlow
             throw new NewKeyException(NewKeyObstacle.VaultMissing);
         }
 
-        KeptRoot kept = await holder.GiveBackAsync(FitsAsync, cancellation).ConfigureAwait(false);
+        KeptRoot kept = await level.GiveBackAsync(FitsAsync, cancellation).ConfigureAwait(false);
         bool isPresent = await FitsAsync(kept.Root).ConfigureAwait(false);
         await saved.GiveUpAsync(kept.Unopened, cancellation).ConfigureAwait(false);
-        await (isPresent ? holder.DestroyOthersAsync(cancellation) : holder.DestroyAllAsync(cancellation)).ConfigureAwait(false);
+        await (isPresent ? level.DestroyOthersAsync(cancellation) : level.DestroyAllAsync(cancellation)).ConfigureAwait(false);
         return !isPresent;
 
-        Task<bool> FitsAsync(SecretBytes key) => Survey.FitsAsync(servers.Vault, key, cancellation);
+        Task<bool> FitsAsync(SecretBytes key) => WalkSurvey.FitsAsync(servers.Vault, key, cancellation);
     }
 }

@@ -11,7 +11,7 @@ public enum WhichKey
     /// <summary>The same secret opens it beside the present key, and the walk destroys it too.</summary>
     Other,
 
-    /// <summary>It is the new key, and the walk has failed in its last steps. A thief may still replace it at its holder.</summary>
+    /// <summary>It is the new key, and the walk has failed in its last steps. A thief may still replace it where it is kept.</summary>
     New,
 }
 

@@ -15,7 +15,7 @@ public enum LoginsEnded
     Ended,
 }
 
-/// <summary>What is safe after the first step of a walk (new-key.md section 2).</summary>
+/// <summary>What a thief can no longer do after the first step of replacing a key (new-key.md section 2).</summary>
 public sealed class LockOut
 {
     internal LockOut(LoginsEnded? vault, IReadOnlyDictionary<NodeId, NodeOutcome> outcomes, bool isSharingEnded)

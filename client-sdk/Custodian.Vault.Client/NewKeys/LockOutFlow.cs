@@ -81,7 +81,7 @@ internal static class LockOutFlow
         }
         catch (VaultException)
         {
-            // The device's root may be outdated. That must not keep the walk from going on with the holder's root.
+            // The device's root may be outdated. That must not keep the walk from going on with the level's root.
             return (failure, isPaused);
         }
     }

@@ -13,7 +13,7 @@ public enum NewKeyObstacle
     CustodiansKeepKey,
 
     /// <summary>
-    /// The service's record does not open. Pass a spare key as <see cref="NewKeyOptions.Root"/>, and name another holder.
+    /// The service's record does not open. Pass a spare key as <see cref="NewKeyOptions.Root"/>, and name another level.
     /// </summary>
     ServiceLocked,
 
@@ -23,7 +23,7 @@ public enum NewKeyObstacle
     /// <summary>The walk needs a vault, and finds none.</summary>
     VaultMissing,
 
-    /// <summary>The root is the new one, or did not come from its holder, or the custodians keep a second one.</summary>
+    /// <summary>The root is the new one, or did not come back from where it is kept, or the custodians keep a second one.</summary>
     CannotUndo,
 
     /// <summary>The user has not saved a key that may still be needed, or has not given up other records or recovery sheets.</summary>
@@ -37,7 +37,7 @@ public enum NewKeyObstacle
 }
 
 /// <summary>
-/// A walk cannot go on. Nothing is lost. Other failures of nodes and vault are a <see cref="CustodyException"/> or a
+/// The replacement of a key cannot continue. Nothing is lost. Other failures of nodes and vault are a <see cref="CustodyException"/> or a
 /// <see cref="VaultException"/>, as always.
 /// </summary>
 public sealed class NewKeyException : Exception
@@ -48,7 +48,7 @@ public sealed class NewKeyException : Exception
     /// <summary>What is in the way.</summary>
     public NewKeyObstacle Obstacle { get; }
 
-    /// <summary>How each node fared, if nodes are in the way; else empty.</summary>
+    /// <summary>The outcome at each node, if nodes caused the failure; else empty.</summary>
     public IReadOnlyDictionary<NodeId, NodeOutcome> Nodes { get; internal init; }
 
     private static string Explain(NewKeyObstacle obstacle) =>

@@ -3,32 +3,36 @@ using Custodian.Client;
 
 namespace Custodian.Vault;
 
-/// <summary>What a walk is for (new-key.md section 1).</summary>
+/// <summary>The purpose of a walk: the steps that replace a user's key (new-key.md section 1).</summary>
 public enum NewKeyGoal
 {
     /// <summary>Locks a thief out, and replaces the key. Call it again after a failure.</summary>
     Theft,
 
-    /// <summary>Replaces the key, and gives the new one to another holder.</summary>
+    /// <summary>Replaces the key, and moves the user to another level.</summary>
     Move,
 
-    /// <summary>Takes the last steps of a walk that was broken off or lost, while the vault <see cref="VaultClient.HasFormerKeys"/>.</summary>
+    /// <summary>
+    /// Finishes a replacement of the key that was interrupted or lost. Use it while <see cref="VaultClient.HasFormerKeys"/> is true.
+    /// </summary>
     Finish,
 
-    /// <summary>Leaves a vault that has two roots with the former one.</summary>
+    /// <summary>Undoes an unfinished replacement: if two keys open the vault, only the former one opens it afterwards.</summary>
     Undo,
 }
 
-/// <summary>A step of a walk. Section 4 of new-key.md says what a crash in each leaves.</summary>
+/// <summary>One step of replacing a key. Section 4 of new-key.md gives the state after a crash in each step.</summary>
 public enum NewKeyStep
 {
-    /// <summary>Draws the new key. The user chooses a new secret, or saves the new file. Then the former key's sheets are deleted.</summary>
+    /// <summary>
+    /// Makes the new key. The user chooses a new secret, or saves the new file. Then the former key's sheets are deleted.
+    /// </summary>
     Prepare,
 
     /// <summary>Lets both keys open the vault, and ends all grants.</summary>
     AddRoot,
 
-    /// <summary>Gives the new key to its holder, beside the former one.</summary>
+    /// <summary>Stores the new key at its level, beside the former one.</summary>
     Deposit,
 
     /// <summary>Gets the new key back.</summary>
@@ -37,13 +41,13 @@ public enum NewKeyStep
     /// <summary>Calls <see cref="NewKeyOptions.UseNewKey"/>.</summary>
     UseNewKey,
 
-    /// <summary>Leaves the vault with one root, and deletes its passkeys.</summary>
+    /// <summary>Lets only one key open the vault from now on, and deletes the vault's passkeys.</summary>
     Settle,
 
     /// <summary>Replaces every key in the vault.</summary>
     ReplaceKeys,
 
-    /// <summary>Destroys the former key at its holder.</summary>
+    /// <summary>Destroys the former key at its level.</summary>
     DestroyFormer,
 }
 
@@ -59,12 +63,13 @@ public sealed class NewKeyOptions
     /// <summary>Who keeps the present key. Default the custodians.</summary>
     public RootHolder Holder { get; init; }
 
-    /// <summary>Who keeps the new key. Default null: the present holder. Nobody can move to the service.</summary>
+    /// <summary>Who keeps the new key. Default null: the level stays. Nobody can move to the service.</summary>
     public RootHolder? NewHolder { get; init; }
 
     /// <summary>
-    /// The root that this device has, if any. With it, a walk after a theft ends all sharing before it asks for a secret. The holder
-    /// <see cref="RootHolder.Own"/> needs it, and it must then come from the user's file. At the service, it stands in for a locked record.
+    /// The root that this device has, if any. If you give it after a theft, all sharing ends before the user is asked for a secret. The
+    /// level <see cref="RootHolder.Own"/> needs it, and it must then come from the user's file. If the service's record is locked, this
+    /// root is used instead.
     /// </summary>
     public SecretBytes? Root { get; init; }
 
@@ -84,15 +89,18 @@ public sealed class NewKeyOptions
     public bool LeavesVaultOut { get; init; }
 
     /// <summary>
-    /// Gets the new key once it has come back from its holder, while the former one is still there. Keep it on the device, or move other
-    /// data to it. After a crash it is called again. The recovery is null for a file. Dispose neither.
+    /// Gets the new key once it has come back from where it is kept, while the former one is still there. Keep it on the device, or move
+    /// other data to it. After a crash it is called again. The recovery is null for a file. Dispose neither.
     /// </summary>
     public Func<SecretBytes, RecoverResult?, CancellationToken, Task>? UseNewKey { get; init; }
 
-    /// <summary>After a theft: told what is safe by now. It is told again if the present key ends the sharing.</summary>
+    /// <summary>
+    /// Called after a theft, with what the thief can no longer do. It is called again if the sharing could only be ended later, with the
+    /// recovered key.
+    /// </summary>
     public Action<LockOut>? OnLockOut { get; init; }
 
-    /// <summary>Told that a step begins: its index, and all steps of this walk. To stop the walk, throw.</summary>
+    /// <summary>Called when a step begins, with its index and all steps of this walk. To stop the walk, throw.</summary>
     public Action<int, ImmutableArray<NewKeyStep>>? OnStep { get; init; }
 
     /// <summary>A copy for an account, which knows the present key, and hears of each step first.</summary>

@@ -6,17 +6,19 @@ namespace Custodian.Vault;
 /// <summary>A secret of the custodians that a walk asks for.</summary>
 public enum WhichSecret
 {
-    /// <summary>The one that recovers now. After a walk that was broken off, that is the new one if it works.</summary>
+    /// <summary>
+    /// The secret that recovers the key now. If a replacement was interrupted and the new secret already works, it is the new secret.
+    /// </summary>
     Present,
 
-    /// <summary>The one from before the theft, in a walk that goes on with the new one.</summary>
+    /// <summary>The secret from before the theft. It is asked for when an interrupted replacement continues with the new secret.</summary>
     Former,
 
-    /// <summary>The one from now on.</summary>
+    /// <summary>The new secret.</summary>
     New,
 }
 
-/// <summary>What a walk asks the user. To stop the walk, throw.</summary>
+/// <summary>The questions that the SDK asks the user while it replaces their key. To stop the replacement, throw.</summary>
 public sealed class NewKeyQuestions
 {
     /// <summary>Offers a key as a file. Returns whether the user has that file now.</summary>
@@ -41,8 +43,8 @@ public sealed class NewKeyQuestions
     public Func<SecretBytes, CancellationToken, Task<SecretBytes>>? NewFile { get; init; }
 
     /// <summary>
-    /// This record seems to be from a walk that was broken off, but a thief who knows a secret can fake that. Returns whether the user
-    /// chose its secret after the theft, and no device was stolen since. Default no: the walk begins again.
+    /// Asked if a record seems to be from an interrupted replacement. A thief who knows a secret can fake such a record. Returns whether
+    /// the user chose its secret after the theft, and no device was stolen since. Default no: the walk begins again.
     /// </summary>
     public Func<RecordSummary, CancellationToken, Task<bool>>? IsOwnWalk { get; init; }
 

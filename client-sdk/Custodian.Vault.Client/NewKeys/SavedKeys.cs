@@ -11,7 +11,7 @@ namespace Custodian.Vault.NewKeys;
 /// <param name="offersEach">Whether nobody has offered the roots before. They are then offered also if they may go unsaved.</param>
 internal sealed class SavedKeys(NewKeyQuestions ask, VaultOptions? vault, bool offersEach = false)
 {
-    // Their holders dispose them, at the end of the walk.
+    // Their levels dispose them, at the end of the walk.
     private readonly List<SecretBytes> _saved = [];
 
     /// <exception cref="NewKeyException">The user must save it, and has not.</exception>

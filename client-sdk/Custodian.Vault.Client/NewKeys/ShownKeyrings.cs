@@ -4,7 +4,7 @@ using Custodian.Vault.Transport;
 namespace Custodian.Vault.NewKeys;
 
 /// <summary>How a key stands to accounts that the vault shows.</summary>
-internal enum Fit
+internal enum KeyMatch
 {
     /// <summary>There is no such account.</summary>
     None,
@@ -59,7 +59,7 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
         {
             // Also a key that fits no keyring is tried: only this device's own state shows whether the vault hides its account.
             VaultOptions existing = vault with { CreateAccount = false };
-            return (shown, root is null ? null : await Opening.OpenAsync(root, existing, cancellation).ConfigureAwait(false));
+            return (shown, root is null ? null : await AccountOpening.OpenAsync(root, existing, cancellation).ConfigureAwait(false));
         }
         catch (VaultException closed) when (closed.Failure is VaultFailure.WrongRoot or VaultFailure.NotFound)
         {
@@ -81,11 +81,11 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
     /// <summary>The same, also for the accounts that a reset has set aside.</summary>
     internal SecretBytes? SpellingOfAny(SecretBytes key) => SpellingOf(key) ?? (this with { Present = Older }).SpellingOf(key);
 
-    internal Fit PresentFit(SecretBytes key) => FitOf(key, Present);
+    internal KeyMatch PresentFit(SecretBytes key) => FitOf(key, Present);
 
-    internal Fit OlderFit(SecretBytes key) => FitOf(key, Older);
+    internal KeyMatch OlderFit(SecretBytes key) => FitOf(key, Older);
 
-    internal bool OpensAny(SecretBytes key) => FitOf(key, [.. Present, .. Older]) == Fit.Opened;
+    internal bool OpensAny(SecretBytes key) => FitOf(key, [.. Present, .. Older]) == KeyMatch.Opened;
 
     /// <summary>The same without the carried keys. The root of an abandoned walk carries the present one, and nothing needs it.</summary>
     internal bool IsRootOfAny(SecretBytes key)
@@ -101,8 +101,8 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
 
         bool IsCutOff(string[] keyrings)
         {
-            bool mayOpen = key is null ? keyrings.Length > 0 : FitOf(key, keyrings) == Fit.Opened;
-            return mayOpen && (staying is null || FitOf(staying, keyrings) != Fit.Opened);
+            bool mayOpen = key is null ? keyrings.Length > 0 : FitOf(key, keyrings) == KeyMatch.Opened;
+            return mayOpen && (staying is null || FitOf(staying, keyrings) != KeyMatch.Opened);
         }
     }
 
@@ -112,12 +112,12 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
     private static byte[]? FindOpening(CarriedKeys carried, string[] keyrings) =>
         keyrings.SelectMany(keyring => carried.All.Where(key => Keyring.IsUnder(keyring, key))).FirstOrDefault();
 
-    private Fit FitOf(SecretBytes key, string[] keyrings)
+    private KeyMatch FitOf(SecretBytes key, string[] keyrings)
     {
         using var spellings = RootSpellings.Of(key.Span);
-        return keyrings.Length == 0 ? Fit.None
-            : spellings.All.Any(spelling => Opens(spelling, keyrings)) ? Fit.Opened
-            : Fit.Closed;
+        return keyrings.Length == 0 ? KeyMatch.None
+            : spellings.All.Any(spelling => Opens(spelling, keyrings)) ? KeyMatch.Opened
+            : KeyMatch.Closed;
     }
 
     private bool Opens(byte[] root, string[] keyrings)

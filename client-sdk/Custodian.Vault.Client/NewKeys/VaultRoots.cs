@@ -22,11 +22,11 @@ public static class VaultRoots
     private const int Digits = 64;
 
     /// <summary>
-    /// A new root, for the caller to dispose: a first line that names its holder, and 32 random bytes in hexadecimal (keys.md section 2).
+    /// A new root, for the caller to dispose: a first line that names its level, and 32 random bytes in hexadecimal (keys.md section 2).
     /// It is a text, so that its file survives a mail or a printer.
     /// </summary>
     /// <param name="holder">Who will keep it.</param>
-    /// <exception cref="ArgumentOutOfRangeException">There is no such holder.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">There is no such level.</exception>
     public static SecretBytes Make(RootHolder holder)
     {
         ReadOnlySpan<byte> first = holder switch
@@ -44,7 +44,7 @@ public static class VaultRoots
     }
 
     /// <summary>
-    /// The holder for which <see cref="Make"/>, the web app or <c>custody</c> has made a key. Null for any other key: that one may open
+    /// The level for which <see cref="Make"/>, the web app or <c>custody</c> has made a key. Null for any other key: that one may open
     /// more than a vault.
     /// </summary>
     /// <param name="key">Any bytes.</param>
@@ -59,7 +59,7 @@ public static class VaultRoots
     public static bool IsFromWalk(RecoverResult recovered)
     {
         ArgumentNullException.ThrowIfNull(recovered);
-        return RecordMark.Parse(recovered.ContentType) is not null;
+        return ReplacementTag.Parse(recovered.ContentType) is not null;
     }
 
     /// <summary>
@@ -69,7 +69,8 @@ public static class VaultRoots
     public static bool IsWalkUnfinished(RecoverResult recovered) => Unfinished(recovered) is not null;
 
     /// <summary>
-    /// Whether the custodians keep a newer key beside this one. It may then be stolen, so only a walk may settle a vault on it.
+    /// Whether the custodians keep a newer key beside this one. This key may then be stolen. So only
+    /// <see cref="UserServers.ReplaceKeyAsync"/> may make it the vault's only root.
     /// </summary>
     /// <param name="recovered">A recovery from the custodians.</param>
     public static bool IsBeingReplaced(RecoverResult recovered)
@@ -120,9 +121,9 @@ public static class VaultRoots
         return extended;
     }
 
-    private static RecordMark? Unfinished(RecoverResult recovered)
+    private static ReplacementTag? Unfinished(RecoverResult recovered)
     {
         ArgumentNullException.ThrowIfNull(recovered);
-        return RecordMark.Unfinished(recovered.ContentType, recovered.Leftovers);
+        return ReplacementTag.Unfinished(recovered.ContentType, recovered.Leftovers);
     }
 }

@@ -6,7 +6,7 @@ using Custodian.Vault.Sheets;
 namespace Custodian.Vault.NewKeys;
 
 /// <summary>
-/// One try at the walk to a new key. It finds out where things stand, asks its questions, and then takes the steps that
+/// One try at the walk to a new key. It looks at the present state, asks its questions, and then takes the steps that
 /// <see cref="WalkRule"/> names (new-key.md section 4). It keeps no note of its progress.
 /// </summary>
 internal sealed class Walk : IDisposable
@@ -14,15 +14,15 @@ internal sealed class Walk : IDisposable
     private readonly UserServers _servers;
     private readonly NewKeyOptions _options;
     private readonly SavedKeys _saved;
-    private readonly IHolder _from;
-    private readonly IHolder _to;
+    private readonly IKeyLevel _from;
+    private readonly IKeyLevel _to;
 
     private LockOut? _lockOut;
     private VaultSession? _session;
     private bool _wasMade;
     private SheetRemoval? _sheets;
 
-    /// <summary>The root that its holder gave back last.</summary>
+    /// <summary>The root that its level gave back last.</summary>
     private KeptRoot _kept = null!;
 
     /// <summary>The new root, from the step <see cref="NewKeyStep.Prepare"/> on.</summary>
@@ -31,19 +31,19 @@ internal sealed class Walk : IDisposable
     internal Walk(UserServers servers, NewKeyOptions options)
     {
         (_servers, _options, _saved) = (servers, options, new SavedKeys(options.Ask, servers.Vault));
-        _from = HolderOf(options.Holder);
-        _to = NewHolder == options.Holder ? _from : HolderOf(NewHolder);
+        _from = LevelOf(options.Holder);
+        _to = NewLevel == options.Holder ? _from : LevelOf(NewLevel);
     }
 
-    private RootHolder NewHolder => _options.NewHolder ?? _options.Holder;
+    private RootHolder NewLevel => _options.NewHolder ?? _options.Holder;
 
     private VaultSession Vault => _session ?? throw new InvalidOperationException("the rule names this step only for an open vault");
 
-    /// <summary>The sheets of the root that its holder gave back last; null without custodians.</summary>
+    /// <summary>The sheets of the root that its level gave back last; null without custodians.</summary>
     private UserSheetsFlow? Sheets => _servers.Custodians is { } custodians ? new(custodians, _servers.Vault, _kept.Root) : null;
 
-    /// <summary>Every other walk marks the new root.</summary>
-    private bool MarksRecord => _options.Holder == RootHolder.Custodians && _from == _to;
+    /// <summary>Every other walk names the former keys in the new root.</summary>
+    private bool TagsRecord => _options.Holder == RootHolder.Custodians && _from == _to;
 
     internal async Task<NewKeyResult> RunAsync(CancellationToken cancellation)
     {
@@ -55,8 +55,8 @@ internal sealed class Walk : IDisposable
         ImmutableArray<NewKeyStep> steps = await AskAsync(cancellation).ConfigureAwait(false);
         bool wasFromBefore = _session?.IsFromBeforeNewKey == true;
         await TakeAsync(steps, cancellation).ConfigureAwait(false);
-        RecoverResult? recovered = (_to as RecordHolder)?.Recovered;
-        if (_session is not null && recovered is not null && NewHolder == RootHolder.Custodians)
+        RecoverResult? recovered = (_to as RecordLevel)?.Recovered;
+        if (_session is not null && recovered is not null && NewLevel == RootHolder.Custodians)
         {
             bool isAlone = _options.Goal is NewKeyGoal.Theft or NewKeyGoal.Move;
             await OwnerKeySlot.TryStoreAsync(_session, recovered, isAlone, cancellation).ConfigureAwait(false);
@@ -80,7 +80,7 @@ internal sealed class Walk : IDisposable
         _next?.Dispose();
     }
 
-    private Plan PlanOrStop(Findings found, CustodyException? shortage) =>
+    private WalkPlan PlanOrStop(WalkFindings found, CustodyException? shortage) =>
         WalkRule.Decide(found) switch
         {
             { Obstacle: NewKeyObstacle.NodesMissing } when shortage is null => throw _lockOut!.VaultError!,
@@ -91,10 +91,10 @@ internal sealed class Walk : IDisposable
             var plan => plan,
         };
 
-    private IHolder HolderOf(RootHolder holder) =>
-        holder == RootHolder.Own
-            ? new FileHolder(_options.Ask, holder == _options.Holder ? _options.Root : null)
-            : new RecordHolder(holder, _servers, _options.Ask, _saved, holder == RootHolder.Custodians ? _options.Enroll : null);
+    private IKeyLevel LevelOf(RootHolder level) =>
+        level == RootHolder.Own
+            ? new KeyFileLevel(_options.Ask, level == _options.Holder ? _options.Root : null)
+            : new RecordLevel(level, _servers, _options.Ask, _saved, level == RootHolder.Custodians ? _options.Enroll : null);
 
     private void Tell(LockOut lockOut)
     {
@@ -102,11 +102,11 @@ internal sealed class Walk : IDisposable
         _options.OnLockOut?.Invoke(lockOut);
     }
 
-    /// <summary>Finds out where things stand, and asks all questions but that for the new secret or file.</summary>
+    /// <summary>Looks at the present state, and asks all questions but that for the new secret or file.</summary>
     private async Task<ImmutableArray<NewKeyStep>> AskAsync(CancellationToken cancellation)
     {
-        Survey survey = new(_servers, _options, _from, _to);
-        (Findings found, CustodyException? shortage) = await survey.LookAtNodesAsync(_lockOut, cancellation).ConfigureAwait(false);
+        WalkSurvey survey = new(_servers, _options, _from, _to);
+        (WalkFindings found, CustodyException? shortage) = await survey.LookAtNodesAsync(_lockOut, cancellation).ConfigureAwait(false);
         PlanOrStop(found, shortage);
 
         (found, _kept, _session) = await survey.LookAtKeyAsync(found, cancellation).ConfigureAwait(false);
@@ -117,27 +117,27 @@ internal sealed class Walk : IDisposable
         }
 
         bool isOwnWalk =
-            PlanOrStop(found, shortage).Questions.Contains(Question.OwnWalk)
+            PlanOrStop(found, shortage).Questions.Contains(WalkQuestion.OwnWalk)
             && _options.Ask.IsOwnWalk is { } ask
             && await ask(_kept.Recovery!.Record, cancellation).ConfigureAwait(false);
-        Plan plan = PlanOrStop(found with { Key = found.Key! with { IsOwnWalk = isOwnWalk } }, shortage);
-        RecordMark? mark = isOwnWalk ? _kept.Unfinished : null;
-        _wasMade = mark?.WasMade ?? found.Key.IsMade;
+        WalkPlan plan = PlanOrStop(found with { Key = found.Key! with { IsOwnWalk = isOwnWalk } }, shortage);
+        ReplacementTag? tag = isOwnWalk ? _kept.Unfinished : null;
+        _wasMade = tag?.WasMade ?? found.Key.IsMade;
         if (plan.Steps.Contains(NewKeyStep.Prepare))
         {
             await AskAboutSheetsAsync(cancellation).ConfigureAwait(false);
         }
 
-        if (plan.Questions.Contains(Question.GiveUpOthers))
+        if (plan.Questions.Contains(WalkQuestion.GiveUpOthers))
         {
             await _saved
-                .GiveUpAsync([.. _kept.Unopened.Where(other => other.Record.Id != mark?.Former)], cancellation)
+                .GiveUpAsync([.. _kept.Unopened.Where(other => other.Record.Id != tag?.Former)], cancellation)
                 .ConfigureAwait(false);
         }
 
         if (_options.Goal is NewKeyGoal.Theft or NewKeyGoal.Move)
         {
-            await OfferKeysAsync(mark, plan.Questions.Contains(Question.RequireFormerKey), cancellation).ConfigureAwait(false);
+            await OfferKeysAsync(tag, plan.Questions.Contains(WalkQuestion.RequireFormerKey), cancellation).ConfigureAwait(false);
         }
 
         return plan.Steps;
@@ -159,10 +159,10 @@ internal sealed class Walk : IDisposable
     }
 
     /// <summary>The service's other keys are left to <see cref="SavedKeys.ReleaseAsync"/>: no user has ever seen them.</summary>
-    private async Task OfferKeysAsync(RecordMark? mark, bool isRequired, CancellationToken cancellation)
+    private async Task OfferKeysAsync(ReplacementTag? tag, bool isRequired, CancellationToken cancellation)
     {
         ImmutableArray<RecoveredKey> others = _options.Holder == RootHolder.Custodians ? _kept.Recovery!.OtherKeys : [];
-        foreach (RecoveredKey other in others.Where(other => other.Record.Id != mark?.Former))
+        foreach (RecoveredKey other in others.Where(other => other.Record.Id != tag?.Former))
         {
             await _saved.OfferAsync(new KeyToSave(WhichKey.Other, isRequired: false, other.PrivateKey), cancellation).ConfigureAwait(false);
         }
@@ -173,9 +173,9 @@ internal sealed class Walk : IDisposable
             return;
         }
 
-        KeyToSave former = mark is null
+        KeyToSave former = tag is null
             ? new(WhichKey.Former, isRequired, _kept.Root)
-            : ((RecordHolder)_from).OfferOf(mark.Former, isRequired);
+            : ((RecordLevel)_from).OfferOf(tag.Former, isRequired);
         await _saved.OfferAsync(former, cancellation).ConfigureAwait(false);
     }
 
@@ -199,7 +199,7 @@ internal sealed class Walk : IDisposable
 
     /// <summary>Once only the new root opens the vault, it must not depend on a record that the former owner key can replace.</summary>
     private bool IsNewKeyExposed(ImmutableArray<NewKeyStep> taken) =>
-        _options.Goal == NewKeyGoal.Theft && _from == _to && _to is RecordHolder && taken.Contains(NewKeyStep.UseNewKey);
+        _options.Goal == NewKeyGoal.Theft && _from == _to && _to is RecordLevel && taken.Contains(NewKeyStep.UseNewKey);
 
     private Task TakeAsync(NewKeyStep step, CancellationToken cancellation) =>
         step switch
@@ -208,7 +208,7 @@ internal sealed class Walk : IDisposable
             NewKeyStep.AddRoot => RootChange.BeginAsync(Vault, _next!.Memory, cancellation, isWalk: true),
             NewKeyStep.Deposit => _to.DepositAsync(
                 _next!,
-                MarksRecord ? new RecordMark(_kept.Recovery!.Record.Id, HasVault: _session is not null, _wasMade) : null,
+                TagsRecord ? new ReplacementTag(_kept.Recovery!.Record.Id, HasVault: _session is not null, _wasMade) : null,
                 cancellation
             ),
             NewKeyStep.Recover => RecoverAsync(cancellation),
@@ -221,7 +221,7 @@ internal sealed class Walk : IDisposable
 
     private async Task PrepareAsync(CancellationToken cancellation)
     {
-        using SecretBytes plain = _options.NewKey is { } own ? new SecretBytes(own.Span) : VaultRoots.Make(NewHolder);
+        using SecretBytes plain = _options.NewKey is { } own ? new SecretBytes(own.Span) : VaultRoots.Make(NewLevel);
         using var spellings = RootSpellings.Of(plain.Span);
         if (_session is not null && plain.Length < Keyring.MinRootSize)
         {
@@ -233,8 +233,8 @@ internal sealed class Walk : IDisposable
             throw new ArgumentException("NewKey should differ from the present key");
         }
 
-        bool staysAsItIs = _session is null || (MarksRecord && _options is { NewKey: not null, MayExtendNewKey: false });
-        using Keyring? named = MarksRecord ? null : _session?.OpenKeyring();
+        bool staysAsItIs = _session is null || (TagsRecord && _options is { NewKey: not null, MayExtendNewKey: false });
+        using Keyring? named = TagsRecord ? null : _session?.OpenKeyring();
         _next = staysAsItIs
             ? new SecretBytes(plain.Span)
             : VaultRoots.Extended(plain, _kept.Root, Vault.Key, named?.Signing.Public.Thumbprint);
@@ -244,7 +244,7 @@ internal sealed class Walk : IDisposable
         _sheets = Sheets is { } flow ? await flow.DeleteAllAsync(cancellation).ConfigureAwait(false) : null;
     }
 
-    /// <summary>The session has the new root already, and settles on it. So the holder must have given back that very root.</summary>
+    /// <summary>The session has the new root already, and settles on it. So the level must have given back that very root.</summary>
     private async Task RecoverAsync(CancellationToken cancellation)
     {
         KeptRoot back = await _to.RecoverAsync(cancellation).ConfigureAwait(false);
@@ -255,8 +255,8 @@ internal sealed class Walk : IDisposable
     {
         if (_options.Goal != NewKeyGoal.Finish)
         {
-            bool staysWithHolder = _from == _to;
-            await (staysWithHolder ? _to.DestroyOthersAsync(cancellation) : _from.DestroyAllAsync(cancellation)).ConfigureAwait(false);
+            bool staysAtLevel = _from == _to;
+            await (staysAtLevel ? _to.DestroyOthersAsync(cancellation) : _from.DestroyAllAsync(cancellation)).ConfigureAwait(false);
         }
         else if (_servers.Service is not null)
         {

@@ -4,7 +4,7 @@ using static Custodian.Vault.NewKeyStep;
 namespace Custodian.Vault.NewKeys;
 
 /// <summary>A question for the user (new-key.md section 3).</summary>
-internal enum Question
+internal enum WalkQuestion
 {
     PresentKey,
     OwnWalk,
@@ -14,24 +14,24 @@ internal enum Question
 
 /// <summary>
 /// The questions to ask and the steps to take. If an obstacle stops the walk, both are empty. If the rule still needs the answer to
-/// <see cref="Question.PresentKey"/> or <see cref="Question.OwnWalk"/>, the steps are empty: ask, and decide again.
+/// <see cref="WalkQuestion.PresentKey"/> or <see cref="WalkQuestion.OwnWalk"/>, the steps are empty: ask, and decide again.
 /// </summary>
-internal sealed record Plan(ImmutableArray<Question> Questions, ImmutableArray<NewKeyStep> Steps, NewKeyObstacle? Obstacle = null);
+internal sealed record WalkPlan(ImmutableArray<WalkQuestion> Questions, ImmutableArray<NewKeyStep> Steps, NewKeyObstacle? Obstacle = null);
 
 /// <summary>
 /// What is left of a walk to a new key (new-key.md section 3). Pure. In doubt, the present key counts as stolen: one replacement too many
-/// does no harm. The former key goes last, so its holder always keeps a key that opens the vault.
+/// does no harm. The former key goes last, so its level always keeps a key that opens the vault.
 /// </summary>
 internal static class WalkRule
 {
-    internal static Plan Decide(Findings found)
+    internal static WalkPlan Decide(WalkFindings found)
     {
         NewKeyObstacle? obstacle = found.Goal == NewKeyGoal.Finish ? null : ObstacleAtNodes(found);
         if (found.Key is not { } key)
         {
             // With the key, a walk after a theft can still end the sharing, or take its last steps.
             bool isKeyOfUse = found is { Goal: NewKeyGoal.Theft, CanGetKey: true } && (!found.IsSharingEnded || found.HasSeveralRecords);
-            return obstacle is null || isKeyOfUse ? new([Question.PresentKey], []) : Stop(obstacle);
+            return obstacle is null || isKeyOfUse ? new([WalkQuestion.PresentKey], []) : Stop(obstacle);
         }
 
         if (key.Vault == VaultFinding.Closed)
@@ -39,16 +39,16 @@ internal static class WalkRule
             return Stop(NewKeyObstacle.WrongKey);
         }
 
-        // A thief can mark a record too. So a marked walk goes on only if the user says that it is their own.
-        RecordMark? mark = found is { Goal: NewKeyGoal.Theft, NewHolder: RootHolder.Custodians } ? key.Mark : null;
-        if (mark is not null && key.IsOwnWalk is null)
+        // A thief can tag a record too. So a tagged walk goes on only if the user says that it is their own.
+        ReplacementTag? tag = found is { Goal: NewKeyGoal.Theft, NewLevel: RootHolder.Custodians } ? key.Tag : null;
+        if (tag is not null && key.IsOwnWalk is null)
         {
-            return new([Question.OwnWalk], []);
+            return new([WalkQuestion.OwnWalk], []);
         }
 
-        if (mark is not null && key.IsOwnWalk is true)
+        if (tag is not null && key.IsOwnWalk is true)
         {
-            return GoingOn(key, mark);
+            return Resuming(key, tag);
         }
 
         if (obstacle is not null)
@@ -67,38 +67,43 @@ internal static class WalkRule
     /// <summary>Whether a root may be destroyed (new-key.md section 6).</summary>
     internal static bool MayDestroy(bool isSaved, bool isMade, bool opensVault) => isSaved || (isMade && !opensVault);
 
-    private static NewKeyObstacle? ObstacleAtNodes(Findings found) =>
+    private static NewKeyObstacle? ObstacleAtNodes(WalkFindings found) =>
         found switch
         {
             { IsEveryNodeReady: false } => NewKeyObstacle.NodesMissing,
-            { CustodiansKeepKey: true, Holder: not RootHolder.Custodians, NewHolder: not RootHolder.Own } =>
-                NewKeyObstacle.CustodiansKeepKey,
-            { IsServiceLocked: true, NewHolder: RootHolder.Service } => NewKeyObstacle.ServiceLocked,
+            { CustodiansKeepKey: true, Level: not RootHolder.Custodians, NewLevel: not RootHolder.Own } => NewKeyObstacle.CustodiansKeepKey,
+            { IsServiceLocked: true, NewLevel: RootHolder.Service } => NewKeyObstacle.ServiceLocked,
             _ => null,
         };
 
     /// <summary>A further root would not name the keys that the present one replaces, so these go first.</summary>
-    private static Plan Whole(KeyFindings key) =>
+    private static WalkPlan Whole(KeyFindings key) =>
         new(
-            [.. If(key.HasUnopened, Question.GiveUpOthers), .. AboutFormer(key.IsMade && key.HasVault, key.OlderVault == Fit.Opened)],
+            [
+                .. If(key.HasUnopened, WalkQuestion.GiveUpOthers),
+                .. AboutFormer(key.IsMade && key.HasVault, key.OlderVault == KeyMatch.Opened),
+            ],
             [.. If(key.HasFormerKeys, Settle, ReplaceKeys), Prepare, .. If(key.HasVault, AddRoot), Deposit, Recover, .. LastSteps(key)]
         );
 
     /// <summary>The former key is not at hand, so it may open any older account.</summary>
-    private static Plan GoingOn(KeyFindings key, RecordMark mark) =>
-        mark.HasVault && key.Vault == VaultFinding.None
+    private static WalkPlan Resuming(KeyFindings key, ReplacementTag tag) =>
+        tag.HasVault && key.Vault == VaultFinding.None
             ? Stop(NewKeyObstacle.VaultMissing)
             : new(
-                [.. If(key.HasOthers, Question.GiveUpOthers), .. AboutFormer(mark.WasMade && mark.HasVault, key.OlderVault != Fit.None)],
+                [
+                    .. If(key.HasOthers, WalkQuestion.GiveUpOthers),
+                    .. AboutFormer(tag.WasMade && tag.HasVault, key.OlderVault != KeyMatch.None),
+                ],
                 LastSteps(key)
             );
 
-    private static Plan Undoing(KeyFindings key) =>
+    private static WalkPlan Undoing(KeyFindings key) =>
         key switch
         {
             { HasFormerKeys: true } => Stop(NewKeyObstacle.CannotUndo),
             { Vault: not VaultFinding.TwoRoots } => new([], []),
-            { IsFromHolder: true, HasUnopened: false } => new([], [Settle]),
+            { IsFromLevel: true, HasUnopened: false } => new([], [Settle]),
             _ => Stop(NewKeyObstacle.CannotUndo),
         };
 
@@ -106,10 +111,10 @@ internal static class WalkRule
     private static ImmutableArray<NewKeyStep> LastSteps(KeyFindings key) =>
         [UseNewKey, .. If(key.HasVault, Settle, ReplaceKeys), DestroyFormer];
 
-    private static Question[] AboutFormer(bool isMadeForVault, bool opensVault) =>
-        If(!MayDestroy(isSaved: false, isMadeForVault, opensVault), Question.RequireFormerKey);
+    private static WalkQuestion[] AboutFormer(bool isMadeForVault, bool opensVault) =>
+        If(!MayDestroy(isSaved: false, isMadeForVault, opensVault), WalkQuestion.RequireFormerKey);
 
     private static T[] If<T>(bool holds, params T[] items) => holds ? items : [];
 
-    private static Plan Stop(NewKeyObstacle? obstacle) => new([], [], obstacle);
+    private static WalkPlan Stop(NewKeyObstacle? obstacle) => new([], [], obstacle);
 }

@@ -24,7 +24,9 @@ public enum RequestWarnings
     /// </summary>
     OtherKey = 2,
 
-    /// <summary>The business is among the <see cref="VaultClient.UnconfirmedContacts"/>. The answer confirms it, under its domain.</summary>
+    /// <summary>
+    /// The business is among the <see cref="VaultClient.UnconfirmedContacts"/>. The answer confirms it, under its domain.
+    /// </summary>
     UnconfirmedContact = 4,
 }
 
@@ -37,7 +39,9 @@ public sealed class OpenedRequest
     internal OpenedRequest(SignedRequest signed, Invitation asker, RequestWarnings warnings, IReadOnlyList<GivenAnswer> earlier) =>
         (Signed, Asker, Warnings, EarlierAnswers) = (signed, asker, warnings, earlier);
 
-    /// <summary>The website that vouches for the request, in ASCII. Show all of it, and do not turn <c>xn--</c> into other letters.</summary>
+    /// <summary>
+    /// The website that vouches for the request, in ASCII. Show all of it, and do not turn <c>xn--</c> into other letters.
+    /// </summary>
     public string Domain => Signed.Request.Domain.Name;
 
     /// <summary>The business's own name for this request.</summary>
@@ -54,7 +58,7 @@ public sealed class OpenedRequest
     public TimeSpan ReadFor => TimeSpan.FromMilliseconds(Signed.Request.ReadFor);
 
     /// <summary>The time from which an answer is too late, by <see cref="VaultClient.Now"/>.</summary>
-    public DateTimeOffset Expires => Moment.Of(Signed.Request.Expires);
+    public DateTimeOffset Expires => VaultTime.Of(Signed.Request.Expires);
 
     /// <summary>The warnings that the user must confirm.</summary>
     public RequestWarnings Warnings { get; }

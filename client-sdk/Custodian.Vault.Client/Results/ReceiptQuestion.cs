@@ -1,6 +1,8 @@
 namespace Custodian.Vault;
 
-/// <summary>The item of a business's request that the grant of a <see cref="VaultReceipt"/> answers. The owner's key signed all of it.</summary>
+/// <summary>
+/// The item of a business's request that the grant of a <see cref="VaultReceipt"/> answers. The owner's key signed all of it.
+/// </summary>
 public sealed class ReceiptQuestion
 {
     private readonly Answer _answer;
@@ -17,5 +19,5 @@ public sealed class ReceiptQuestion
     public string Kind => _answer.Request.Request.Items[_answer.Item].Kind;
 
     /// <summary>Whether the owner's app says that a service keeps the owner's key. Then its operator could have signed.</summary>
-    public bool IsKeyHeldByPlatform => _answer.Holder == KeyHolder.Platform;
+    public bool IsKeyHeldByPlatform => _answer.Level == StatedLevel.Service;
 }

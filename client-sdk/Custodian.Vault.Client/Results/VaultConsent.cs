@@ -1,15 +1,15 @@
 namespace Custodian.Vault;
 
 /// <summary>The words of a consent. Owner and reader keep them; the vault cannot read them.</summary>
-/// <param name="Purpose">The purpose for which the reader uses the attribute.</param>
+/// <param name="Purpose">The purpose for which the reader uses the item.</param>
 /// <param name="Controller">The name and address of the reader, who is responsible for this use.</param>
 /// <param name="Text">The whole text as the owner saw it.</param>
 public sealed record VaultConsent(string Purpose, string Controller, string Text)
 {
-    /// <summary>The time until which the reader keeps the attribute. Default null: not stated.</summary>
+    /// <summary>The time until which the reader keeps the item. Default null: not stated.</summary>
     public DateTimeOffset? KeptUntil { get; init; }
 
-    /// <summary>The place where the reader keeps the attribute. Default null: not stated.</summary>
+    /// <summary>The place where the reader keeps the item. Default null: not stated.</summary>
     public string? Place { get; init; }
 
     /// <summary>How the owner can withdraw.</summary>
@@ -24,7 +24,7 @@ public sealed record VaultConsent(string Purpose, string Controller, string Text
     internal static VaultConsent Of(Consent consent) =>
         new(consent.Purpose, consent.Controller, consent.Text)
         {
-            KeptUntil = consent.KeptUntil is { } kept ? Moment.Of(kept) : null,
+            KeptUntil = consent.KeptUntil is { } kept ? VaultTime.Of(kept) : null,
             Place = consent.Place,
             Withdraw = consent.Withdraw,
             Language = consent.Language,

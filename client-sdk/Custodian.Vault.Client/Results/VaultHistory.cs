@@ -5,13 +5,13 @@ namespace Custodian.Vault;
 /// <summary>One event of the user's account, from the vault's log.</summary>
 /// <param name="Time">The time of the event, by the vault's clock.</param>
 /// <param name="Event">The kind of the event.</param>
-/// <param name="Attribute">The attribute that the event is about; null if there is none.</param>
-/// <param name="Version">The attribute's version; 0 without one.</param>
+/// <param name="Attribute">The item that the event is about; null if there is none.</param>
+/// <param name="Version">The item's version; 0 without one.</param>
 /// <param name="Other">The contact on the other side; null if there is none, or if this device does not know it.</param>
 public sealed record VaultHistoryEvent(DateTimeOffset Time, VaultEvent Event, AttributeId? Attribute, uint Version, VaultContact? Other)
 {
     /// <summary>
-    /// Whether this <see cref="VaultEvent.Read"/> was by the holder of a recovery sheet. Without an attribute, the holder has opened the
+    /// Whether this <see cref="VaultEvent.Read"/> was by the holder of a recovery sheet. Without an item, the holder has opened the
     /// vault. Never show it as the user's own reading.
     /// </summary>
     public bool IsBySheet { get; init; }

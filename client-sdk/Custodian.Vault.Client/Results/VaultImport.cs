@@ -6,10 +6,10 @@ public sealed class VaultImport
     internal VaultImport(int stored, int known, IReadOnlyList<SkippedImport> skipped, bool isFiled) =>
         (Stored, Known, Skipped, IsFiled) = (stored, known, skipped, isFiled);
 
-    /// <summary>How many attributes are new, or have got new versions.</summary>
+    /// <summary>How many items are new, or have got new versions.</summary>
     public int Stored { get; }
 
-    /// <summary>How many attributes the account had already.</summary>
+    /// <summary>How many items the account had already.</summary>
     public int Known { get; }
 
     /// <summary>What was not imported. Show it to the user.</summary>

@@ -1,6 +1,6 @@
 namespace Custodian.Vault;
 
-/// <summary>How much room an account has, as the vault said in its last answer. All sizes are in bytes.</summary>
+/// <summary>How much space an account has, as the vault said in its last answer. All sizes are in bytes.</summary>
 /// <param name="Used">The size of all versions, grants and signed changes.</param>
 /// <param name="Limit">The most that the account can use.</param>
 /// <param name="OldVersions">The part of <paramref name="Used"/> that belongs to contents with a newer version.</param>

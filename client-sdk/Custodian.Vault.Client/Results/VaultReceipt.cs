@@ -14,8 +14,8 @@ namespace Custodian.Vault;
 /// <see cref="Confirmation"/> shows that the key belonged to <see cref="Owner"/>, and that is the word of the vault's log.
 /// </para>
 /// <para>
-/// A receipt never proves that no withdrawal followed, or that the reader asked. All its texts come from others: escape them before you show
-/// them.
+/// A receipt never proves that no withdrawal followed, or that the reader asked. All its texts come from others: escape them before you
+/// show them.
 /// </para>
 /// </remarks>
 public sealed class VaultReceipt
@@ -40,23 +40,23 @@ public sealed class VaultReceipt
     /// <summary>The login that was allowed to read. The name is empty.</summary>
     public VaultContact Reader => LoginOf(_read.Grant.Reader);
 
-    /// <summary>The attribute that was shared.</summary>
+    /// <summary>The item that was shared.</summary>
     public AttributeId Attribute => _read.Grant.Attribute;
 
     /// <summary>Its version.</summary>
     public uint Version => _read.Grant.Version;
 
     /// <summary>The beginning of the grant.</summary>
-    public DateTimeOffset From => Moment.Of(_read.Grant.From);
+    public DateTimeOffset From => VaultTime.Of(_read.Grant.From);
 
     /// <summary>The end of the grant. At this moment, the grant no longer counts.</summary>
-    public DateTimeOffset Until => Moment.Of(_read.Grant.Until);
+    public DateTimeOffset Until => VaultTime.Of(_read.Grant.Until);
 
     /// <summary>The words that the owner agreed to.</summary>
     public VaultConsent Consent => VaultConsent.Of(_read.Consent);
 
     /// <summary>The time of the consent, by the owner's device.</summary>
-    public DateTimeOffset Agreed => Moment.Of(_read.Consent.Time);
+    public DateTimeOffset Agreed => VaultTime.Of(_read.Consent.Time);
 
     /// <summary>The question that the grant answers; null if the receipt names none.</summary>
     public ReceiptQuestion? Question => _read.Answer is { } answer ? new ReceiptQuestion(answer) : null;
@@ -68,7 +68,7 @@ public sealed class VaultReceipt
     /// The time of the withdrawal, by the owner's device. Null if the receipt has none, or if a newer key than <see cref="OwnerKey"/>
     /// signed it.
     /// </summary>
-    public DateTimeOffset? Withdrawn => _read.Withdrawal is { } withdrawal ? Moment.Of(withdrawal.Time) : null;
+    public DateTimeOffset? Withdrawn => _read.Withdrawal is { } withdrawal ? VaultTime.Of(withdrawal.Time) : null;
 
     /// <summary>The word of the vault's log; null if its signature was not checked. Then anybody could have made the receipt.</summary>
     public ReceiptConfirmation? Confirmation => _read.IsConfirmed ? new ReceiptConfirmation(_read) : null;
@@ -76,7 +76,9 @@ public sealed class VaultReceipt
     /// <summary>Checks a receipt, and that the vault signed its log. The result has a <see cref="Confirmation"/>.</summary>
     /// <param name="json">The text of <see cref="ToJson"/>.</param>
     /// <param name="keys">The keys of the vault's log. Take them from the vault's operator, never from whoever shows the receipt.</param>
-    /// <exception cref="FormatException">It is no receipt, it was changed, or these are not its vault's keys. The message says which.</exception>
+    /// <exception cref="FormatException">
+    /// It is no receipt, it was changed, or these are not its vault's keys. The message says which.
+    /// </exception>
     public static VaultReceipt Verify([StringSyntax(StringSyntaxAttribute.Json)] string json, CustodianLogKeys keys)
     {
         ArgumentNullException.ThrowIfNull(keys);
@@ -87,7 +89,9 @@ public sealed class VaultReceipt
         );
     }
 
-    /// <summary>Checks that the parts of a receipt fit each other, but not who made it. The result has no <see cref="Confirmation"/>.</summary>
+    /// <summary>
+    /// Checks that the parts of a receipt fit each other, but not who made it. The result has no <see cref="Confirmation"/>.
+    /// </summary>
     /// <param name="json">The text of <see cref="ToJson"/>.</param>
     /// <exception cref="FormatException">It is no receipt, or its parts do not fit. The message names the field.</exception>
     public static VaultReceipt ReadUnconfirmed([StringSyntax(StringSyntaxAttribute.Json)] string json) => Read(json, _ => []);

@@ -1,13 +1,13 @@
 namespace Custodian.Vault;
 
-/// <summary>An attribute as the owner's lists show it. The vault cannot read it.</summary>
+/// <summary>An item as the owner's lists show it. The vault cannot read it.</summary>
 /// <param name="Name">The owner's name for it, such as "Passport": 1 to 1000 characters.</param>
 /// <param name="Type">The content's media type, such as <c>image/jpeg</c>.</param>
 /// <param name="File">The name of the file that it came from, without a folder; null if it came from none.</param>
 public sealed record VaultCard(string Name, string Type = "application/octet-stream", string? File = null);
 
-/// <summary>One version of an attribute in the owner's vault.</summary>
-/// <param name="Id">The attribute.</param>
+/// <summary>One version of an item in the owner's vault.</summary>
+/// <param name="Id">The item.</param>
 /// <param name="Version">Its version, from 1.</param>
 /// <param name="Card">
 /// The description of the content. If the card cannot be read, its name is empty, but the content can still be read and removed.
@@ -16,7 +16,9 @@ public sealed record VaultCard(string Name, string Type = "application/octet-str
 /// <param name="Changed">The time when the version was stored, by <see cref="VaultClient.Now"/>.</param>
 public sealed record VaultItem(AttributeId Id, uint Version, VaultCard Card, long Size, DateTimeOffset Changed)
 {
-    /// <summary>The path of its folder; in the trash, where it lay. Empty at the top. Only the lists of <see cref="VaultFolders"/> set it.</summary>
+    /// <summary>
+    /// The path of its folder; in the trash, where it lay. Empty at the top. Only the lists of <see cref="VaultFolders"/> set it.
+    /// </summary>
     public string Folder { get; init; } = "";
 
     /// <summary>When it went into the trash. Only <see cref="VaultFolders.ListTrash"/> sets it.</summary>
@@ -29,9 +31,9 @@ public sealed record VaultItem(AttributeId Id, uint Version, VaultCard Card, lon
 /// <param name="Subject">The <c>sub</c> of their access tokens.</param>
 public sealed record VaultContact(string Name, string Issuer, string Subject);
 
-/// <summary>A grant of the owner: one contact may read one version of one attribute for a time.</summary>
+/// <summary>A grant of the owner: one contact may read one version of one item for a time.</summary>
 /// <param name="Id">The grant.</param>
-/// <param name="Attribute">The attribute.</param>
+/// <param name="Attribute">The item.</param>
 /// <param name="Version">The version.</param>
 /// <param name="Reader">The contact who may read it. The name is empty if the owner no longer has the contact.</param>
 /// <param name="From">The beginning of the grant.</param>
@@ -85,9 +87,9 @@ public sealed record SharedItem(
     public string SignedConsent { get; init; } = "";
 }
 
-/// <summary>A contact asks the user for an attribute.</summary>
+/// <summary>A contact asks the user for an item.</summary>
 /// <param name="From">The contact who asks.</param>
-/// <param name="Kind">The kind of attribute that they want, such as "passport".</param>
+/// <param name="Kind">The kind of item that they want, such as "passport".</param>
 /// <param name="Consent">The words that they propose.</param>
 /// <param name="Time">The time of the ask, by their clock.</param>
 public sealed record VaultAsk(VaultContact From, string Kind, VaultConsent Consent, DateTimeOffset Time)

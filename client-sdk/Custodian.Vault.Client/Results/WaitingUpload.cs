@@ -3,16 +3,16 @@ namespace Custodian.Vault;
 /// <summary>What a waiting upload means for the account as it is now.</summary>
 public enum UploadState
 {
-    /// <summary>It becomes a new attribute.</summary>
+    /// <summary>It becomes a new item.</summary>
     NewAttribute,
 
-    /// <summary>It follows the newest version of its attribute.</summary>
+    /// <summary>It follows the newest version of its item.</summary>
     NextVersion,
 
     /// <summary>The user has stored another version since. That one is in the account, or waits too.</summary>
     Superseded,
 
-    /// <summary>The user has removed its attribute since.</summary>
+    /// <summary>The user has removed its item since.</summary>
     Removed,
 }
 
@@ -21,16 +21,16 @@ public sealed record WaitingUpload
 {
     private const int IdBytes = 4;
 
-    internal WaitingUpload(ObjectHash content, AttributeId attribute, Card card, UploadState state)
+    internal WaitingUpload(ObjectHash content, AttributeId itemId, Card card, UploadState state)
     {
-        (Content, Attribute, State) = (content, attribute, state);
-        (Card, Size, Changed) = (new VaultCard(card.Name, card.Type, card.File), card.Size, Moment.Of(card.Changed));
+        (Content, Attribute, State) = (content, itemId, state);
+        (Card, Size, Changed) = (new VaultCard(card.Name, card.Type, card.File), card.Size, VaultTime.Of(card.Changed));
     }
 
     /// <summary>Eight hexadecimal digits, by which a person can tell it from another upload of the same name.</summary>
     public string Id => Convert.ToHexStringLower(Content.ToArray().AsSpan(0, IdBytes));
 
-    /// <summary>The attribute that it belongs to.</summary>
+    /// <summary>The item that it belongs to.</summary>
     public AttributeId Attribute { get; }
 
     /// <summary>The description of the content. To store it under another name, resume a copy that has another card.</summary>

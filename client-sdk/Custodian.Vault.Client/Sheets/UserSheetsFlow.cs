@@ -53,7 +53,7 @@ internal sealed class UserSheetsFlow(CustodianClient custodians, VaultOptions? v
 
         bool isCalm = false;
         tidied.VaultError = await PassFlow
-            .TryAsync(async () => isCalm = await MendPassesAsync(plan, tidied, cancellation).ConfigureAwait(false), cancellation)
+            .TryAsync(async () => isCalm = await RepairPassesAsync(plan, tidied, cancellation).ConfigureAwait(false), cancellation)
             .ConfigureAwait(false);
         using SecretBytes? key = isCalm && remnant is not null ? KeyOf(remnant) : null;
         if (key is not null && await custodians.DeleteUnfinishedSheetsAsync(seen, key.Span, cancellation).ConfigureAwait(false) is [_, ..])
@@ -113,7 +113,7 @@ internal sealed class UserSheetsFlow(CustodianClient custodians, VaultOptions? v
     }
 
     /// <returns>False if a walk is going on. Then nothing was changed.</returns>
-    private async Task<bool> MendPassesAsync(PassPlan plan, TidiedSheets tidied, CancellationToken cancellation)
+    private async Task<bool> RepairPassesAsync(PassPlan plan, TidiedSheets tidied, CancellationToken cancellation)
     {
         using VaultSession? session = await _passes.OpenSessionAsync(cancellation).ConfigureAwait(false);
         if (session is null)

@@ -10,7 +10,7 @@ internal sealed class ArrivingCiphertext(Func<FileStream> create) : IDisposable
     /// <summary>How much has arrived, in bytes.</summary>
     internal long Length => _files.Length;
 
-    /// <summary>Begins anew.</summary>
+    /// <summary>Begins again.</summary>
     internal void Clear()
     {
         _files.Clear();

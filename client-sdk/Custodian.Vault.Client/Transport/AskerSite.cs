@@ -5,7 +5,9 @@ namespace Custodian.Vault.Transport;
 /// <summary>Reads the contact file of the website that a request names. A stranger chose that name.</summary>
 internal static class AskerSite
 {
-    /// <summary>Reads the file anew, and from exactly this site: the target of a redirect may be a page on which others can write.</summary>
+    /// <summary>
+    /// Reads the file again, and from exactly this site: the target of a redirect may be a page on which others can write.
+    /// </summary>
     /// <exception cref="VaultException">The site was not reached, or did not give the file.</exception>
     /// <exception cref="RequestRefusedException">It is no contact file.</exception>
     internal static async Task<Invitation> ReadAsync(RequestDomain domain, VaultOptions options, CancellationToken cancellation)

@@ -10,7 +10,7 @@ internal sealed record ReceivedGroup(IReadOnlyList<GrantEvent> Events, ByteStrin
 /// <summary>A vault's answer to Received. Nothing in its events is checked yet.</summary>
 /// <param name="Groups">The groups, oldest first.</param>
 /// <param name="Cursor">Goes on behind all of them.</param>
-/// <param name="Restored">Whether the vault could not go on at the cursor, so that the groups begin anew.</param>
+/// <param name="Restored">Whether the vault could not go on at the cursor, so that the groups begin again.</param>
 /// <param name="More">Whether the vault has further events.</param>
 internal sealed record ReceivedPage(IReadOnlyList<ReceivedGroup> Groups, ByteString Cursor, bool Restored, bool More)
 {

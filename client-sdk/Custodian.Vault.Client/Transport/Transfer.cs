@@ -120,7 +120,7 @@ internal static class Transfer
             }
         }
 
-        // The request must end after a failed write too. Until then, .NET may hold back the news that the connection is broken.
+        // The request must end after a failed write too. Until then, .NET may hold back the error that the connection is broken.
         await TryAsync(requests.CompleteAsync).ConfigureAwait(false);
         return (await upload.ResponseAsync.ConfigureAwait(false)).Received;
     }

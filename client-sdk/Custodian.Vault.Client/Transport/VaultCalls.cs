@@ -97,8 +97,8 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
     internal Task UploadAsync(Stream ciphertext, ObjectHash hash, IProgress<long>? progress, CancellationToken cancellation) =>
         Transfer.UploadAsync(_connection, options, ciphertext, hash, progress, cancellation);
 
-    /// <summary>Reads a version of an attribute into a file, and continues after a broken connection.</summary>
-    /// <param name="request">The attribute and the version to read.</param>
+    /// <summary>Reads a version of an item into a file, and continues after a broken connection.</summary>
+    /// <param name="request">The item and the version to read.</param>
     /// <param name="accept">Checks the start, and returns the length that the ciphertext must have.</param>
     /// <param name="ciphertext">Gets the ciphertext.</param>
     /// <param name="progress">Gets the number of bytes that have arrived.</param>
@@ -116,16 +116,16 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
     }
 
     /// <summary>Reads manifest, card and wrapped key of one of the owner's versions, without its content.</summary>
-    /// <param name="attribute">The attribute.</param>
+    /// <param name="itemId">The item.</param>
     /// <param name="version">Its version.</param>
     /// <param name="size">The length of its ciphertext.</param>
     /// <param name="cancellation">Cancels.</param>
-    internal Task<ReadStart> ReadStartAsync(AttributeId attribute, uint version, long size, CancellationToken cancellation)
+    internal Task<ReadStart> ReadStartAsync(AttributeId itemId, uint version, long size, CancellationToken cancellation)
     {
         var request = new ReadRequest
         {
             VaultId = _vault,
-            Attribute = ByteString.CopyFrom(attribute.ToArray()),
+            Attribute = ByteString.CopyFrom(itemId.ToArray()),
             Version = version,
             Offset = (ulong)size,
         };

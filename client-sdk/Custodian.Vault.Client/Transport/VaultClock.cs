@@ -23,7 +23,7 @@ internal sealed class VaultClock(TimeProvider device)
     {
         if (vaultMs > 0)
         {
-            long ahead = Moment.Of(vaultMs).ToUnixTimeMilliseconds() - DeviceMs;
+            long ahead = VaultTime.Of(vaultMs).ToUnixTimeMilliseconds() - DeviceMs;
             Volatile.Write(ref _aheadMs, Math.Abs(ahead) > Tolerance.TotalMilliseconds ? ahead : 0);
         }
     }

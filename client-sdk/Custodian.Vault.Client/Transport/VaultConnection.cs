@@ -24,7 +24,7 @@ internal sealed record VaultCall(CallInvoker Invoker, Metadata Headers, StallGua
 /// </summary>
 internal sealed class VaultConnection : IDisposable
 {
-    // Enough for the Change after a theft, which names every attribute, in an account with the most attributes.
+    // Enough for the Change after a theft, which names every item, in an account with the most items.
     private const int MaxAnswerSize = 16 << 20;
 
     // .NET widens the window by itself only on a long line. With its first 64 KiB, vault and device wait for each other in turns.

@@ -27,8 +27,8 @@ public sealed class AccountNotices
         AskAsync(servers => servers.SendTestMailAsync(cancellation), cancellation);
 
     /// <summary>
-    /// A new custodian has no address. Show the user the question. Then add its addresses with <see cref="ChangeAsync"/>, or call
-    /// <see cref="DeclineAsync"/>. Null if there is nothing to ask.
+    /// Returns a question for the user if a new custodian has no address. Show it. Then add its addresses with <see cref="ChangeAsync"/>,
+    /// or call <see cref="DeclineAsync"/>. Null if there is nothing to ask.
     /// </summary>
     public async Task<AddressQuestion?> ToConfirmAsync(CancellationToken cancellation = default)
     {
@@ -64,7 +64,7 @@ public sealed class AccountNotices
         }
 
         // A retired node may hold the record of a fresh start.
-        Device device = _account.Device;
+        AccountDevice device = _account.Device;
         return device.ServersAt(device.Start, level == RootHolder.Custodians || _sheets.Length > 0, level == RootHolder.Service);
     }
 }

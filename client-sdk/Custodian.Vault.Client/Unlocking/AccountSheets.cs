@@ -13,11 +13,11 @@ public sealed class AccountSheets
 
     /// <summary>Lists them. It also repairs the passes, and deletes what is left of sheets that were never finished.</summary>
     public Task<TidiedSheets> ListAsync(CancellationToken cancellation = default) =>
-        _account.Turns.TakeAsync(() => TidyAsync(cancellation), cancellation);
+        _account.StepQueue.TakeAsync(() => TidyAsync(cancellation), cancellation);
 
     /// <inheritdoc cref="CustodianClient.SheetHistoryAsync"/>
     public Task<SheetHistory> HistoryAsync(CancellationToken cancellation = default) =>
-        _account.Turns.TakeAsync(() => Servers.SheetCustodians.SheetHistoryAsync(cancellation), cancellation);
+        _account.StepQueue.TakeAsync(() => Servers.SheetCustodians.SheetHistoryAsync(cancellation), cancellation);
 
     /// <inheritdoc cref="UserServers.BeginSheetAsync" path="/*[not(@name='root')]"/>
     public Task<UserSheetDraft> BeginAsync(
@@ -25,7 +25,7 @@ public sealed class AccountSheets
         AddressChange? addresses = null,
         CancellationToken cancellation = default
     ) =>
-        _account.Turns.TakeAsync(
+        _account.StepQueue.TakeAsync(
             () =>
                 _account.VaultError is { } closed ? throw closed : Servers.BeginSheetAsync(_account.Key, options, addresses, cancellation),
             cancellation
@@ -33,15 +33,15 @@ public sealed class AccountSheets
 
     /// <summary>Ends a claim, and refuses further ones. If the result is not complete, call this again.</summary>
     public Task<UserSheetChange> StopAsync(SheetSummary sheet, CancellationToken cancellation = default) =>
-        _account.Turns.TakeAsync(() => Servers.StopSheetAsync(sheet, _account.Key, cancellation), cancellation);
+        _account.StepQueue.TakeAsync(() => Servers.StopSheetAsync(sheet, _account.Key, cancellation), cancellation);
 
     /// <summary>Lets a stopped sheet be claimed again.</summary>
     public Task<UserSheetChange> ResumeAsync(SheetSummary sheet, CancellationToken cancellation = default) =>
-        _account.Turns.TakeAsync(() => Servers.ResumeSheetAsync(sheet, _account.Key, cancellation), cancellation);
+        _account.StepQueue.TakeAsync(() => Servers.ResumeSheetAsync(sheet, _account.Key, cancellation), cancellation);
 
     /// <inheritdoc cref="UserServers.DeleteSheetAsync" path="/*[not(@name='root')]"/>
     public Task<UserSheetChange> DeleteAsync(SheetSummary sheet, CancellationToken cancellation = default) =>
-        _account.Turns.TakeAsync(() => Servers.DeleteSheetAsync(sheet, _account.Key, cancellation), cancellation);
+        _account.StepQueue.TakeAsync(() => Servers.DeleteSheetAsync(sheet, _account.Key, cancellation), cancellation);
 
     internal async Task<TidiedSheets> TidyAsync(CancellationToken cancellation)
     {

@@ -3,7 +3,7 @@ using Custodian.Client;
 
 namespace Custodian.Vault;
 
-/// <summary>Where a user stands before unlocking (keys.md section 4).</summary>
+/// <summary>The state of a user before unlocking (keys.md section 4).</summary>
 public enum AccountStatus
 {
     /// <summary>A server did not say what it holds. Never treat the user as new.</summary>
@@ -48,8 +48,12 @@ public sealed record AccountState(AccountStatus Status, RootHolder? Level = null
     public ImmutableArray<KeptStart> StartsToChoose { get; init; } = [];
 }
 
-/// <summary>A key at the custodians. The first has the number 0. Its date is the claim of the device that stored it.</summary>
+/// <summary>
+/// A key at the custodians. The first has the number 0. Its date comes from the device that stored it, and nobody has checked it.
+/// </summary>
 public sealed record KeptStart(int Number, DateTimeOffset? Created);
 
-/// <summary>This device's number, the keys that the custodians keep, and the numbers under which they keep nothing.</summary>
+/// <summary>
+/// The user's fresh starts: the number that this device uses, the keys that the custodians keep, and the numbers that are free.
+/// </summary>
 public sealed record AccountStarts(int Present, ImmutableArray<KeptStart> Kept, ImmutableArray<int> Free);

@@ -26,7 +26,7 @@ public enum AttentionKind
     /// <summary>A walk to a new key has begun, and is not finished.</summary>
     UnfinishedWalk,
 
-    /// <summary>So many attempts came from other devices. Somebody may be guessing.</summary>
+    /// <summary>Attempts came from other devices. Somebody may be guessing.</summary>
     UnknownAttempts,
 
     /// <summary>The custodians keep a second key, whose secret can replace or delete this one.</summary>
@@ -53,7 +53,7 @@ public enum AttentionKind
     /// <summary>These nodes have no address for warnings, although other servers have one.</summary>
     AddressesMissing,
 
-    /// <summary>Nobody can read the user's shares until the next change of the vault.</summary>
+    /// <summary>Nobody can read what the user shares until the next change of the vault.</summary>
     SharingPaused,
 
     /// <summary>Servers did not answer, so the list may lack entries.</summary>

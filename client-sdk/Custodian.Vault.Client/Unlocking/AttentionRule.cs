@@ -87,7 +87,7 @@ internal static class AttentionRule
             _ => null,
         };
 
-    /// <summary>Only the first thing to do. A renewal needs a record that stands alone, and a walk ends with one.</summary>
+    /// <summary>Only the first step. A renewal needs a record that stands alone, and a walk ends with one.</summary>
     private static Attention? OfCustody(AccountFindings found, AccountDescription kept, bool isWalking)
     {
         bool isLost = kept.Record is null || kept.IsExhausted;

@@ -9,7 +9,7 @@ namespace Custodian.Vault.Unlocking;
 /// <param name="Stolen">Names the keys that the user has reported as stolen: the vault's invitation, or the record's id.</param>
 /// <param name="DeclinedNodes">The custodians to which the user has declined to give their addresses.</param>
 /// <param name="LoginsToEnd">The nodes that were down after a theft, and may still take the thief's login.</param>
-internal sealed record Notes(
+internal sealed record DeviceNotes(
     RootHolder? Level = null,
     int? Start = null,
     string? Stolen = null,
@@ -17,9 +17,9 @@ internal sealed record Notes(
     string[]? LoginsToEnd = null
 );
 
-[JsonSerializable(typeof(Notes))]
+[JsonSerializable(typeof(DeviceNotes))]
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
-internal sealed partial class NotesJson : JsonSerializerContext;
+internal sealed partial class DeviceNotesJson : JsonSerializerContext;
 
 /// <summary>Keeps the notes as one text. A damaged text counts as none, as on a new device.</summary>
 internal sealed class NoteStore(IVaultStore store)
@@ -27,14 +27,14 @@ internal sealed class NoteStore(IVaultStore store)
     private readonly Lock _lock = new();
 
     /// <summary>A device that cannot store its notes must still go on with them.</summary>
-    private volatile Notes? _unsaved;
+    private volatile DeviceNotes? _unsaved;
 
-    internal Notes Read()
+    internal DeviceNotes Read()
     {
         try
         {
-            Notes? notes = _unsaved ?? JsonSerializer.Deserialize(store.Load() ?? "{}", NotesJson.Default.Notes);
-            return notes is { Start: null or (>= 0 and <= SetId.MaxStartOvers) } ? notes : new();
+            DeviceNotes? notes = _unsaved ?? JsonSerializer.Deserialize(store.Load() ?? "{}", DeviceNotesJson.Default.DeviceNotes);
+            return notes is { Start: null or (>= 0 and <= SetId.MaxFreshStarts) } ? notes : new();
         }
         catch (Exception damage) when (damage is JsonException or IOException or UnauthorizedAccessException)
         {
@@ -42,12 +42,12 @@ internal sealed class NoteStore(IVaultStore store)
         }
     }
 
-    internal void Change(Func<Notes, Notes> change)
+    internal void Change(Func<DeviceNotes, DeviceNotes> change)
     {
         using Lock.Scope held = _lock.EnterScope();
         try
         {
-            store.Save(JsonSerializer.Serialize(_unsaved = change(Read()), NotesJson.Default.Notes));
+            store.Save(JsonSerializer.Serialize(_unsaved = change(Read()), DeviceNotesJson.Default.DeviceNotes));
             _unsaved = null;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

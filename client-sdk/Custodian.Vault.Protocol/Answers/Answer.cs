@@ -22,7 +22,7 @@ internal sealed class Answer
         Item = (int)fields.Number("item", 0, asked.Length - 1);
         Signing = fields.Object("signing", PublicJwk.ReadPoint);
         Code = ReturnCode.Read(fields);
-        Holder = ReadHolder(fields);
+        Level = ReadLevel(fields);
         fields.Bytes("random", RandomSize);
         if (!Items.Contains(Item))
         {
@@ -47,7 +47,7 @@ internal sealed class Answer
 
     internal ReturnCode Code { get; }
 
-    internal KeyHolder Holder { get; }
+    internal StatedLevel Level { get; }
 
     private byte[] Salt => SHA256.HashData([.. "custodian/vault/v1 answer"u8, .. Json]);
 
@@ -59,7 +59,7 @@ internal sealed class Answer
         IEnumerable<int> items,
         PublicJwk signing,
         ReturnCode code,
-        KeyHolder holder
+        StatedLevel level
     ) =>
         Read(
             JsonText.Write(json =>
@@ -76,7 +76,7 @@ internal sealed class Answer
                 json.WriteEndArray();
                 json.WriteObject("signing", signing.Write);
                 json.WriteString("code", code.Value);
-                json.WriteString("holder", holder == KeyHolder.User ? "user" : "platform");
+                json.WriteString("holder", level == StatedLevel.User ? "user" : "platform");
                 json.WriteString("random", Base64Text.Encode(RandomNumberGenerator.GetBytes(RandomSize)));
             })
         );
@@ -146,7 +146,9 @@ internal sealed class Answer
     /// <summary>Opens the owner's copy.</summary>
     /// <param name="jwe">The copy.</param>
     /// <param name="keys"><see cref="Keyring.ConsentKeys"/>.</param>
-    /// <param name="consent">The JSON of the grant's consent. No Change names the copy, so only the salt shows that it is the right one.</param>
+    /// <param name="consent">
+    /// The JSON of the grant's consent. No Change names the copy, so only the salt shows that it is the right one.
+    /// </param>
     /// <exception cref="VaultFormatException">It is not the answer of this consent.</exception>
     internal static Answer OpenOwn(string jwe, IEnumerable<byte[]> keys, byte[] consent) =>
         keys.FirstOrDefault(key => Jwe.IsUnder(OwnersType, jwe, key)) is { } own
@@ -161,11 +163,11 @@ internal sealed class Answer
             : throw fields.Wrong("items", "rising indexes, with every item that is not optional");
     }
 
-    private static KeyHolder ReadHolder(JsonFields fields) =>
+    private static StatedLevel ReadLevel(JsonFields fields) =>
         fields.Text("holder", int.MaxValue) switch
         {
-            "user" => KeyHolder.User,
-            "platform" => KeyHolder.Platform,
+            "user" => StatedLevel.User,
+            "platform" => StatedLevel.Service,
             _ => throw fields.Wrong("holder", "user or platform"),
         };
 }

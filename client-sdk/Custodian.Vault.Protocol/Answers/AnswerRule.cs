@@ -84,7 +84,7 @@ internal static class AnswerRule
 
     /// <summary>Whether the grants say the same about their answer, and no item has two.</summary>
     private static bool Agree(AnsweredGrant[] parts) =>
-        parts.All(part => part.Answer.Holder == parts[0].Answer.Holder && part.Answer.Items.SequenceEqual(parts[0].Answer.Items))
+        parts.All(part => part.Answer.Level == parts[0].Answer.Level && part.Answer.Items.SequenceEqual(parts[0].Answer.Items))
         && parts.DistinctBy(part => part.Answer.Item).Count() == parts.Length;
 
     private static void Require(bool holds, string field, string expected)

@@ -17,7 +17,7 @@ internal sealed record WholeAnswer(ImmutableArray<AnsweredGrant> Grants)
 
     internal ReturnCode Code => Grants[0].Answer.Code;
 
-    internal KeyHolder Holder => Grants[0].Answer.Holder;
+    internal StatedLevel Level => Grants[0].Answer.Level;
 
     /// <summary>The time at which the vault took the last grant, in Unix ms of its clock.</summary>
     internal long ArrivedMs => Grants.Max(grant => grant.ArrivedMs);

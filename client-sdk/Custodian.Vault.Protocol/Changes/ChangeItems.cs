@@ -1,11 +1,11 @@
 namespace Custodian.Vault.Protocol;
 
-/// <summary>A version of an attribute to store. If the version exists, its manifest, card and wrapped key are replaced.</summary>
-/// <param name="Attribute">The attribute.</param>
+/// <summary>A version of an item to store. If the version exists, its manifest, card and wrapped key are replaced.</summary>
+/// <param name="Attribute">The item.</param>
 /// <param name="Version">One above the newest, or one that exists.</param>
 /// <param name="Manifest">Hash of the manifest.</param>
 /// <param name="Card">Hash of the card.</param>
-/// <param name="Key">Hash of the attribute's key under <c>own</c>.</param>
+/// <param name="Key">Hash of the item's key under <c>own</c>.</param>
 /// <param name="Content">Hash of the content's ciphertext.</param>
 internal sealed record PutItem(
     AttributeId Attribute,
@@ -26,10 +26,10 @@ internal sealed record PutItem(
     }
 
     internal static PutItem Read(JsonFields item) =>
-        new(item.Attribute(), item.AttributeVersion(), item.Hash("manifest"), item.Hash("card"), item.Hash("key"), item.Hash("content"));
+        new(item.Attribute(), item.ItemVersion(), item.Hash("manifest"), item.Hash("card"), item.Hash("key"), item.Hash("content"));
 }
 
-/// <summary>A version of an attribute to delete.</summary>
+/// <summary>A version of an item to delete.</summary>
 internal sealed record RemoveItem(AttributeId Attribute, uint Version)
 {
     internal void Write(Utf8JsonWriter json)
@@ -38,12 +38,12 @@ internal sealed record RemoveItem(AttributeId Attribute, uint Version)
         json.WriteNumber("version", Version);
     }
 
-    internal static RemoveItem Read(JsonFields item) => new(item.Attribute(), item.AttributeVersion());
+    internal static RemoveItem Read(JsonFields item) => new(item.Attribute(), item.ItemVersion());
 }
 
 /// <summary>A grant to add.</summary>
 /// <param name="Grant">Hash of the grant.</param>
-/// <param name="Key">Hash of the attribute's key for the reader.</param>
+/// <param name="Key">Hash of the item's key for the reader.</param>
 /// <param name="Consent">Hash of the consent for the reader.</param>
 /// <param name="OwnConsent">Hash of the consent under <c>own</c>.</param>
 internal sealed record GrantItem(ObjectHash Grant, ObjectHash Key, ObjectHash Consent, ObjectHash OwnConsent)

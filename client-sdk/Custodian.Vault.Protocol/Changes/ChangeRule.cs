@@ -110,7 +110,7 @@ internal sealed class ChangeRule
         return (withdrawal.Vault, withdrawal.Grant) == (_account.Vault, item.Grant) && _contents.HasGrant(item.Grant);
     }
 
-    private bool AreWithdrawn(AttributeId attribute, uint version) => _contents.GrantsOf(attribute, version).All(_withdrawn.Contains);
+    private bool AreWithdrawn(AttributeId itemId, uint version) => _contents.GrantsOf(itemId, version).All(_withdrawn.Contains);
 
     private static void RequireEach<T>(ImmutableArray<T> items, string field, Func<T, bool> rule, string expected) =>
         Require(items.All(rule), field, expected);

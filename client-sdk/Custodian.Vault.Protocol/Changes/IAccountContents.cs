@@ -1,6 +1,6 @@
 namespace Custodian.Vault.Protocol;
 
-/// <summary>A version of an attribute that an account holds.</summary>
+/// <summary>A version of an item that an account holds.</summary>
 /// <param name="Manifest">Hash of its manifest.</param>
 /// <param name="Content">Hash of its content's ciphertext.</param>
 internal sealed record HeldVersion(ObjectHash Manifest, ObjectHash Content);
@@ -26,15 +26,15 @@ internal interface IAccountContents
     /// <summary>Whether this content was uploaded, or the account has it already.</summary>
     bool HasContent(ObjectHash hash);
 
-    /// <summary>Finds a version of an attribute. Null if the account does not have it.</summary>
-    HeldVersion? FindVersion(AttributeId attribute, uint version);
+    /// <summary>Finds a version of an item. Null if the account does not have it.</summary>
+    HeldVersion? FindVersion(AttributeId itemId, uint version);
 
-    /// <summary>The attribute's highest version; 0 if the account does not have it.</summary>
-    uint NewestVersion(AttributeId attribute);
+    /// <summary>The item's highest version; 0 if the account does not have it.</summary>
+    uint NewestVersion(AttributeId itemId);
 
     /// <summary>Whether the account has this grant, and it was not withdrawn.</summary>
     bool HasGrant(ObjectHash grant);
 
     /// <summary>The grants of this version that are not withdrawn.</summary>
-    IEnumerable<ObjectHash> GrantsOf(AttributeId attribute, uint version);
+    IEnumerable<ObjectHash> GrantsOf(AttributeId itemId, uint version);
 }

@@ -2,12 +2,12 @@ using System.Text;
 
 namespace Custodian.Vault.Protocol;
 
-/// <summary>Somebody asks an owner for an attribute and proposes the consent.</summary>
+/// <summary>Somebody asks an owner for an item and proposes the consent.</summary>
 /// <param name="Asker">
 /// The account that asks. The owner's app looks up this contact, and checks the signature with the contact's key.
 /// </param>
 /// <param name="Owner">The account that is asked.</param>
-/// <param name="Kind">The kind of attribute that the asker wants, such as "passport".</param>
+/// <param name="Kind">The kind of item that the asker wants, such as "passport".</param>
 /// <param name="Consent">The proposed words.</param>
 /// <param name="Time">The time of the ask, in Unix ms of the asker's device.</param>
 internal sealed record Ask(VaultAccount Asker, VaultAccount Owner, string Kind, Consent Consent, long Time)

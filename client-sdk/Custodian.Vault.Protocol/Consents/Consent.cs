@@ -6,10 +6,10 @@ namespace Custodian.Vault.Protocol;
 /// The words that an owner agrees to. Field names follow ISO/IEC TS 27560 where it defines them. Owner and reader keep the consent; the
 /// vault sees only ciphertext.
 /// </summary>
-/// <param name="Purpose">The purpose for which the reader will use the attribute.</param>
+/// <param name="Purpose">The purpose for which the reader will use the item.</param>
 /// <param name="Controller">The name and address of the reader, who is responsible for this use.</param>
-/// <param name="KeptUntil">The time until which the reader keeps the attribute, in Unix ms; null if not stated.</param>
-/// <param name="Place">The place where the reader keeps the attribute; null if not stated.</param>
+/// <param name="KeptUntil">The time until which the reader keeps the item, in Unix ms; null if not stated.</param>
+/// <param name="Place">The place where the reader keeps the item; null if not stated.</param>
 /// <param name="Withdraw">How the owner can withdraw.</param>
 /// <param name="Language">The language of the words, as in BCP 47.</param>
 /// <param name="Text">The whole text as the owner saw it.</param>

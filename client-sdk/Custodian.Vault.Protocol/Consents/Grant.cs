@@ -1,11 +1,11 @@
 namespace Custodian.Vault.Protocol;
 
-/// <summary>The owner lets one other account read one version of one attribute for a time.</summary>
+/// <summary>The owner lets one other account read one version of one item for a time.</summary>
 /// <param name="Id">The grant's name.</param>
 /// <param name="Owner">The owner's account.</param>
 /// <param name="Reader">The reader's account, at the same vault.</param>
-/// <param name="ReaderKey">Thumbprint of the reader's key for which the attribute's key was encrypted.</param>
-/// <param name="Attribute">The attribute.</param>
+/// <param name="ReaderKey">Thumbprint of the reader's key for which the item's key was encrypted.</param>
+/// <param name="Attribute">The item.</param>
 /// <param name="Version">Its version.</param>
 /// <param name="Manifest">Hash of that version's manifest.</param>
 /// <param name="From">The beginning of the grant, in Unix ms.</param>
@@ -73,21 +73,10 @@ internal sealed record Grant(
         VaultId vault = fields.Vault();
         VaultAccount owner = fields.Object("owner", user => VaultAccount.ReadUser(user, vault));
         (VaultAccount reader, ObjectHash key) = fields.Object("reader", user => (VaultAccount.ReadUser(user, vault), user.Hash("key")));
-        AttributeId attribute = fields.Attribute();
-        uint version = fields.AttributeVersion();
+        AttributeId itemId = fields.Attribute();
+        uint version = fields.ItemVersion();
         ObjectHash manifest = fields.Hash("manifest");
         long from = fields.Time("from");
-        return new Grant(
-            id,
-            owner,
-            reader,
-            key,
-            attribute,
-            version,
-            manifest,
-            from,
-            fields.Number("until", from + 1),
-            fields.Hash("consent")
-        );
+        return new Grant(id, owner, reader, key, itemId, version, manifest, from, fields.Number("until", from + 1), fields.Hash("consent"));
     }
 }

@@ -1,6 +1,6 @@
 namespace Custodian.Vault.Protocol;
 
-/// <summary>A reader's signed request to read a granted attribute. The log keeps its hash.</summary>
+/// <summary>A reader's signed request to read a granted item. The log keeps its hash.</summary>
 /// <param name="Vault">The vault.</param>
 /// <param name="Grant">Hash of the grant.</param>
 /// <param name="Read">

@@ -3,8 +3,8 @@ using System.Text;
 namespace Custodian.Vault.Protocol;
 
 /// <summary>
-/// JWE in compact form under a symmetric key: <c>dir</c> with <c>A256GCM</c> (RFC 7516). A new device opens two of them for each attribute,
-/// so this uses the platform's AES-GCM directly. The plaintext is only in pinned memory.
+/// JWE in compact form under a symmetric key: <c>dir</c> with <c>A256GCM</c> (RFC 7516). A new device opens two of them for each item,
+/// so this uses the runtime's AES-GCM directly. The plaintext is only in pinned memory.
 /// </summary>
 [SuppressMessage("Interoperability", "CA1416", Justification = "iOS has AES-GCM from version 13 on, which the SDK requires.")]
 internal static class DirectJwe

@@ -35,7 +35,7 @@ internal sealed record JoseHeader(string Algorithm, ObjectHash? Recipient, Objec
             string algorithm = fields.Text("alg", MaxNameLength);
             if (algorithm == PublicJwk.EcAlgorithm)
             {
-                // The platform refuses a point that is not on the curve.
+                // The runtime refuses a point that is not on the curve.
                 fields.Object("epk", PublicJwk.ReadPoint);
             }
 

@@ -41,7 +41,7 @@ internal static class Jwe
     /// <param name="type">The <c>typ</c>.</param>
     /// <param name="payload">The secret.</param>
     /// <param name="reader">The reading key.</param>
-    /// <param name="grant">The grant that the secret belongs to, if the secret is an attribute's key for a reader; else null.</param>
+    /// <param name="grant">The grant that the secret belongs to, if the secret is an item's key for a reader; else null.</param>
     internal static string SealFor(string type, byte[] payload, PublicJwk reader, ObjectHash? grant = null)
     {
         Dictionary<string, object> headers = Headers(type);

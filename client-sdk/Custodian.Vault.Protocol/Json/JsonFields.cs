@@ -166,7 +166,7 @@ internal sealed class JsonFields
     internal AttributeId Attribute(string name) =>
         AttributeId.TryRead(Bytes(name, AttributeId.Size), out AttributeId id) ? id : throw Wrong(name, "16 bytes in base64url");
 
-    /// <summary>A list of the ids of attributes.</summary>
+    /// <summary>A list of the ids of items.</summary>
     internal ImmutableArray<AttributeId> Attributes(string name)
     {
         const string Expected = "a list of ids, each 16 bytes in base64url";
@@ -180,8 +180,8 @@ internal sealed class JsonFields
                 : throw Wrong(name, Expected);
     }
 
-    /// <summary>An attribute's version, from 1.</summary>
-    internal uint AttributeVersion() => (uint)Number("version", 1, uint.MaxValue);
+    /// <summary>An item's version, from 1.</summary>
+    internal uint ItemVersion() => (uint)Number("version", 1, uint.MaxValue);
 
     internal T Object<T>(string name, Func<JsonFields, T> read) =>
         TryTake(name, out JsonElement value) ? ReadWhole(new JsonFields(value, name, this), read) : throw Wrong(name, "an object");

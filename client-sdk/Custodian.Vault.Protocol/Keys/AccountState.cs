@@ -8,9 +8,8 @@ namespace Custodian.Vault.Protocol;
 /// </summary>
 internal static class AccountState
 {
-    /// <summary>The line of one version of one attribute.</summary>
-    internal static string Line(AttributeId attribute, uint version, ObjectHash manifest) =>
-        $"attribute {attribute} {version} {manifest}\n";
+    /// <summary>The line of one version of one item.</summary>
+    internal static string Line(AttributeId itemId, uint version, ObjectHash manifest) => $"attribute {itemId} {version} {manifest}\n";
 
     /// <summary>The line of one grant. The line stays until the grant is withdrawn, even if the grant has expired.</summary>
     internal static string Line(GrantId grant, ObjectHash hash) => $"grant {grant} {hash}\n";

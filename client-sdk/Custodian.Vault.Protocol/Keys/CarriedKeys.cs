@@ -9,7 +9,7 @@ namespace Custodian.Vault.Protocol;
 internal sealed class CarriedKeys : IDisposable
 {
     private const int Most = 8;
-    private const int KeyDigits = 2 * AttributeKey.Size;
+    private const int KeyDigits = 2 * ItemKey.Size;
     private const int SumDigits = 16;
 
     private static readonly SearchValues<byte> s_digits = SearchValues.Create("0123456789abcdef"u8);
@@ -41,7 +41,7 @@ internal sealed class CarriedKeys : IDisposable
 
         for (ReadOnlySpan<byte> rest = body[..^SumLine]; keys._all.Count < Most && EndsWithKey(rest); rest = rest[..^KeyLine])
         {
-            keys._all.Add(Pinned.Bytes(AttributeKey.Size));
+            keys._all.Add(Pinned.Bytes(ItemKey.Size));
             Convert.FromHexString(rest[^KeyDigits..], keys._all[^1], out _, out _);
         }
 
@@ -80,7 +80,7 @@ internal sealed class CarriedKeys : IDisposable
         text.Length > KeyLine && text[^KeyLine..].StartsWith(KeyLabel) && !text[^KeyDigits..].ContainsAnyExcept(s_digits);
 
     /// <summary>
-    /// A copy of the root with one changed byte must not open the vault. The walk would give the vault to that copy, and the holder's root
+    /// A copy of the root with one changed byte must not open the vault. The walk would give the vault to that copy, and the level's root
     /// would open nothing.
     /// </summary>
     /// <returns>The digits that end the root's body. They cover all other bytes.</returns>

@@ -7,7 +7,7 @@ namespace Custodian.Vault.Protocol;
 /// dispose.
 /// </summary>
 /// <param name="Counter">The counter of the Change that brought it.</param>
-/// <param name="Own">The symmetric key that wraps the owner's attribute keys, 32 bytes.</param>
+/// <param name="Own">The symmetric key that wraps the owner's item keys, 32 bytes.</param>
 /// <param name="Signing">The key that signs for the account.</param>
 /// <param name="Reading">The keys that decrypt objects from others, newest first. Former keys stay, for earlier grants.</param>
 /// <param name="Contacts">The people and businesses that the owner knows.</param>
@@ -51,7 +51,7 @@ internal sealed record Keyring(
     internal static byte[] DeriveKey(ReadOnlySpan<byte> root, VaultId vault)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(root.Length, MinRootSize, nameof(root));
-        byte[] key = Pinned.Bytes(AttributeKey.Size);
+        byte[] key = Pinned.Bytes(ItemKey.Size);
         byte[] info = new LengthPrefixed("custodian/vault/v1 keyring").Lp(vault.Value).ToArray();
         HKDF.DeriveKey(HashAlgorithmName.SHA256, root, key, salt: default, info);
         return key;
@@ -135,5 +135,5 @@ internal sealed record Keyring(
         };
     }
 
-    private static byte[] ReadOwn(JsonFields fields) => fields.Secret("own", AttributeKey.Size, AttributeKey.Size);
+    private static byte[] ReadOwn(JsonFields fields) => fields.Secret("own", ItemKey.Size, ItemKey.Size);
 }

@@ -4,7 +4,7 @@ namespace Custodian.Vault.Protocol;
 /// <remarks>
 /// The RFC forbids leading zeros, and browsers refuse them. .NET wants each number at its full length: that of the modulus for <c>d</c>,
 /// and half of it for the others. Earlier versions of this SDK write and read only that form, and a person may still have one on another
-/// device. So new keys have only numbers that are the same in both forms, both forms are read, and a stored key is never written anew.
+/// device. So new keys have only numbers that are the same in both forms, both forms are read, and a stored key is never written again.
 /// </remarks>
 internal static class RsaNumbers
 {

@@ -3,10 +3,10 @@ namespace Custodian.Vault.Protocol;
 /// <summary>The kinds of events in a vault's log. The values are stored: never renumber.</summary>
 public enum VaultEvent : byte
 {
-    /// <summary>A version of an attribute was stored, or its manifest and key replaced.</summary>
+    /// <summary>A version of an item was stored, or its manifest and key replaced.</summary>
     Put = 1,
 
-    /// <summary>A version of an attribute was deleted.</summary>
+    /// <summary>A version of an item was deleted.</summary>
     Removed = 2,
 
     /// <summary>The owner let another account read a version.</summary>
@@ -16,8 +16,8 @@ public enum VaultEvent : byte
     Withdrawn = 4,
 
     /// <summary>
-    /// A reader read a granted version. One entry is in the owner's chain, another in the reader's. Or the holder of a recovery sheet opened
-    /// the account, or read a version.
+    /// A reader read a granted version. One entry is in the owner's chain, another in the reader's. Or the holder of a recovery sheet
+    /// opened the account, or read a version.
     /// </summary>
     Read = 5,
 

@@ -8,11 +8,11 @@ namespace Custodian.Vault.Protocol;
 /// <param name="Event">The kind of the event.</param>
 /// <param name="AccountRow">The name of the account's row, 32 bytes; zeros if the event is about no account.</param>
 /// <param name="OtherAccountRow">For a grant, a withdrawal or a read: the name of the other side's row, 32 bytes. Else empty.</param>
-/// <param name="Attribute">The attribute, if the event is about one.</param>
-/// <param name="Version">The attribute's version; 0 if the event is about none. For an act of the operator, see <see cref="Act"/>.</param>
+/// <param name="Attribute">The item, if the event is about one.</param>
+/// <param name="Version">The item's version; 0 if the event is about none. For an act of the operator, see <see cref="Act"/>.</param>
 /// <param name="Signed">
-/// Hash of the JWS that the event is about: manifest, grant, withdrawal, the reader's request, a slot or its removal. For other events of an
-/// owner, the hash of the Change. For the use of a pass, the hash of its public key. Empty if the vault itself acted.
+/// Hash of the JWS that the event is about: manifest, grant, withdrawal, the reader's request, a slot or its removal. For other events of
+/// an owner, the hash of the Change. For the use of a pass, the hash of its public key. Empty if the vault itself acted.
 /// </param>
 /// <param name="Login">SHA-256 of the access token without its signature, 32 bytes. Empty if the vault or its operator acted.</param>
 /// <param name="Previous">The number of the account's entry before this one; 0 for the first.</param>
@@ -44,7 +44,7 @@ internal sealed record VaultLogEntry(
 
     /// <summary>
     /// What the operator did; null for other entries. Released clients refuse a history with an event that they do not know. So an act
-    /// has a known event without an attribute, and its number in <see cref="Version"/>.
+    /// has a known event without an item, and its number in <see cref="Version"/>.
     /// </summary>
     internal OperatorAct? Act =>
         Attribute is null && unchecked((OperatorAct)Version) is var act && Enum.IsDefined(act) && Event == EventOf(act) ? act : null;
@@ -81,7 +81,7 @@ internal sealed record VaultLogEntry(
             (VaultEvent)fields.U8(),
             fields.Lp(DigestSize),
             fields.Lp(0, DigestSize),
-            AttributeId.TryRead(fields.Lp(0, AttributeId.Size).Span, out AttributeId attribute) ? attribute : null,
+            AttributeId.TryRead(fields.Lp(0, AttributeId.Size).Span, out AttributeId itemId) ? itemId : null,
             fields.U32(),
             fields.Lp(0, DigestSize),
             fields.Lp(0, DigestSize),

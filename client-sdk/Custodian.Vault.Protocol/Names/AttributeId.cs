@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Custodian.Vault.Protocol;
 
-/// <summary>The name of one attribute: 16 random bytes, drawn by the owner's device.</summary>
+/// <summary>The name of one item: 16 random bytes, drawn by the owner's device.</summary>
 [JsonConverter(typeof(IdJsonConverter<AttributeId>))]
 public readonly record struct AttributeId : IRandomName<AttributeId>, IParsable<AttributeId>
 {

@@ -1,6 +1,6 @@
 namespace Custodian.Vault.Protocol;
 
-/// <summary>A name of 16 random bytes. Each kind of thing has its own type of name.</summary>
+/// <summary>A name of 16 random bytes. Each kind of object has its own type of name.</summary>
 internal interface IRandomName<TSelf>
     where TSelf : struct, IRandomName<TSelf>
 {

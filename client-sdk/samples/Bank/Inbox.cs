@@ -1,6 +1,6 @@
 namespace ExampleBank;
 
-/// <summary>Stores the vault's news for as long as the site runs.</summary>
+/// <summary>Stores the vault's events for as long as the site runs.</summary>
 public sealed partial class Inbox(BusinessClient vault, Ledger ledger, TimeProvider time, ILogger<Inbox> log) : BackgroundService
 {
     /// <summary>Stores everything that the vault has now. A visitor can come back before their answer has arrived here.</summary>

@@ -43,7 +43,7 @@ public sealed class Ledger
         return ledger;
     }
 
-    /// <summary>The place in the vault's news up to which everything is stored; null at first.</summary>
+    /// <summary>The place in the vault's events up to which everything is stored; null at first.</summary>
     public string? ReadCursor() => Read("SELECT cursor FROM news", row => row.GetString(0)).SingleOrDefault();
 
     /// <summary>
@@ -98,7 +98,7 @@ public sealed class Ledger
 
             foreach ((ReleasedItem item, string receipt) in answer.Items.Zip(receipts))
             {
-                // The news may have brought a withdrawal since the receipt was made.
+                // An event may have brought a withdrawal since the receipt was made.
                 sql.Run(
                     "INSERT INTO receipts VALUES ($1, $2, EXISTS (SELECT 1 FROM changes WHERE grant_hash = $1 AND kind = $4), $3)",
                     item.Grant,

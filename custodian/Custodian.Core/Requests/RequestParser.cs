@@ -8,7 +8,7 @@ namespace Custodian.Core.Requests;
 internal sealed record PrepareCall(RecordId Record, ReadOnlyMemory<byte> Point);
 
 /// <summary>A parsed Evaluate: the call for the rule, and the blinded point for the HSM, 65 bytes.</summary>
-internal sealed record PointedEvaluate(EvaluateCall Call, ReadOnlyMemory<byte> Point)
+internal sealed record ParsedEvaluate(EvaluateCall Call, ReadOnlyMemory<byte> Point)
 {
     /// <summary>Set exactly if the account is a sheet's.</summary>
     internal ClaimProof? Proof { get; init; }
@@ -23,13 +23,13 @@ internal static class RequestParser
     internal static PrepareCall Prepare(PrepareRequest wire) =>
         new(Field.Record("record_id", wire.RecordId), Field.Point("blinded", wire.Blinded));
 
-    internal static PointedEvaluate Evaluate(EvaluateRequest wire, bool isOfSheet = false)
+    internal static ParsedEvaluate Evaluate(EvaluateRequest wire, bool isOfSheet = false)
     {
         RecordId record = Field.Record("record_id", wire.RecordId);
         AttemptId attempt = Field.Attempt(wire.AttemptId);
         ReadOnlyMemory<byte> point = Field.Point("blinded", wire.Blinded);
         ReadOnlyMemory<byte> signature = wire.ClaimSignature.IsEmpty ? default : Field.ClaimSignature(wire.ClaimSignature, isOfSheet);
-        return new PointedEvaluate(new EvaluateCall(record, attempt, SHA256.HashData(wire.Blinded.Span)), point)
+        return new ParsedEvaluate(new EvaluateCall(record, attempt, SHA256.HashData(wire.Blinded.Span)), point)
         {
             Proof = isOfSheet ? new ClaimProof(wire.Blinded.Memory, signature) : null,
         };

@@ -10,7 +10,7 @@ internal static class ActivateRule
     {
         if (account.Find(call.Record) is not { } record)
         {
-            return Decision<StateAnswer>.Refuse(Missing.Reason(account, call.Record));
+            return Decision<StateAnswer>.Refuse(MissingRecord.Reason(account, call.Record));
         }
 
         if (record.Sheet is not null)
@@ -19,7 +19,7 @@ internal static class ActivateRule
         }
 
         byte[] body = SignatureBody.Activate(record.Header.Hash.Span);
-        var place = new SignedPlace(node, accountId, record.Id);
+        var place = new SignatureTarget(node, accountId, record.Id);
         if (!place.IsSigned(SignaturePurpose.Activate, record.Header.OwnerPublicKey, body, call.Signature))
         {
             return Decision<StateAnswer>.Refuse(RefusalReason.BadSignature);

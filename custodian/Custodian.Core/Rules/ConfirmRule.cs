@@ -13,7 +13,7 @@ internal static class ConfirmRule
     {
         if (account.Find(call.Record) is not { } record)
         {
-            return Decision<StateAnswer>.Refuse(Missing.Reason(account, call.Record));
+            return Decision<StateAnswer>.Refuse(MissingRecord.Reason(account, call.Record));
         }
 
         if (record.Sheet is not null)
@@ -58,7 +58,7 @@ internal static class ConfirmRule
     private static bool IsSigned(StoredRecord record, ConfirmCall call, AccountId account, NodeId node)
     {
         byte[] body = SignatureBody.Confirm(call.Attempt, call.Sequence);
-        var place = new SignedPlace(node, account, record.Id);
+        var place = new SignatureTarget(node, account, record.Id);
         return place.IsSigned(SignaturePurpose.Confirm, record.Header.ConfirmPublicKey, body, call.Signature);
     }
 }

@@ -24,7 +24,7 @@ internal static class DeleteRule
         }
 
         byte[] body = SignatureBody.Delete(call.ExpectedState, record.Header.Hash.Span);
-        var place = new SignedPlace(node, accountId, record.Id);
+        var place = new SignatureTarget(node, accountId, record.Id);
         if (!place.IsSigned(SignaturePurpose.Delete, record.Header.OwnerPublicKey, body, call.Signature))
         {
             return Decision<StateAnswer>.Refuse(RefusalReason.BadSignature);

@@ -62,7 +62,7 @@ internal static class DepositRule
         }
 
         byte[] body = SignatureBody.Deposit(header.Hash.Span, deposit.MaskedShare.Span);
-        var place = new SignedPlace(node, account, header.RecordId);
+        var place = new SignatureTarget(node, account, header.RecordId);
         if (!place.IsSigned(SignaturePurpose.Deposit, header.OwnerPublicKey, body, deposit.DepositSignature))
         {
             return new Refusal(RefusalReason.BadSignature);
@@ -79,7 +79,9 @@ internal static class DepositRule
         ?? CheckPending(account, deposit, nowMs)
         ?? CheckRoom(account);
 
-    /// <summary>Stores the record as PENDING, and a sheet as ACTIVE. Destroys the PENDING record that it replaces, if there is one.</summary>
+    /// <summary>
+    /// Stores the record as PENDING, and a sheet as ACTIVE. Destroys the PENDING record that it replaces, if there is one.
+    /// </summary>
     internal static Decision<StateAnswer> Decide(
         Account account,
         Deposit deposit,
@@ -145,7 +147,7 @@ internal static class DepositRule
         }
 
         byte[] body = SignatureBody.Replace(deposit.Header.Hash.Span);
-        var place = new SignedPlace(node, accountId, deposit.Header.RecordId);
+        var place = new SignatureTarget(node, accountId, deposit.Header.RecordId);
         return place.IsSigned(SignaturePurpose.Replace, replaced.Header.OwnerPublicKey, body, replacement.Signature)
             ? null
             : new Refusal(RefusalReason.BadSignature);

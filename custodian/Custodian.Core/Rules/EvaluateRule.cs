@@ -32,7 +32,7 @@ internal static class EvaluateRule
     {
         if (account.Find(recordId) is not { } record)
         {
-            return Decision<StateAnswer>.Refuse(Missing.Reason(account, recordId));
+            return Decision<StateAnswer>.Refuse(MissingRecord.Reason(account, recordId));
         }
 
         if (record.FindCharge(attempt) is not { Evaluations: 1 } charge || charge.Sequence != sequence)
@@ -50,7 +50,7 @@ internal static class EvaluateRule
     {
         if (account.Find(call.Record) is not { } record)
         {
-            return Decision<EvaluateGrant>.Refuse(Missing.Reason(account, call.Record));
+            return Decision<EvaluateGrant>.Refuse(MissingRecord.Reason(account, call.Record));
         }
 
         if (record.Sheet is not null)

@@ -23,7 +23,7 @@ internal static class RetireRule
         }
 
         byte[] body = SignatureBody.Retire(record.Header.Hash.Span);
-        var place = new SignedPlace(node, accountId, record.Id);
+        var place = new SignatureTarget(node, accountId, record.Id);
         return place.IsSigned(SignaturePurpose.Retire, active.Header.OwnerPublicKey, body, call.Signature)
             ? Decision<StateAnswer>.Write(Gone, account.Destroy(record, DestroyReason.Retired), AuditEvent.Of(AuditKind.Retired, record))
             : Decision<StateAnswer>.Refuse(RefusalReason.BadSignature);

@@ -10,7 +10,7 @@ internal sealed record SheetDeposit(ReadOnlyMemory<byte> ClaimSignature, Account
 internal static class SheetDepositRule
 {
     /// <summary>Checks the wait and the claim key's signature. Returns null if both are right.</summary>
-    internal static Refusal? Verify(Deposit deposit, SheetDeposit sheet, SignedPlace place)
+    internal static Refusal? Verify(Deposit deposit, SheetDeposit sheet, SignatureTarget place)
     {
         Header header = deposit.Header;
         if (header.Sheet!.Wait < sheet.ShortestWait)
@@ -25,7 +25,8 @@ internal static class SheetDepositRule
     }
 
     /// <summary>
-    /// Nothing replaces a sheet, and a claim key is taken once. This sees only one account. The store refuses the key of a sheet in another.
+    /// Nothing replaces a sheet, and a claim key is taken once. This sees only one account. The store refuses the key of a sheet in
+    /// another.
     /// </summary>
     internal static Refusal? Check(Account account, Header header) =>
         !account.Records.IsEmpty ? new Refusal(RefusalReason.WrongState)

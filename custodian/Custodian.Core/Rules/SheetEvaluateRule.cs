@@ -26,7 +26,9 @@ internal static class SheetEvaluateRule
                 : Decision<EvaluateGrant>.Refuse(RefusalReason.WrongState);
         });
 
-    /// <summary>For the login together with the claim key: only a sheet for the drawer, unless it is stopped. Its claim stays as it is.</summary>
+    /// <summary>
+    /// For the login together with the claim key: only a sheet for the drawer, unless it is stopped. Its claim stays as it is.
+    /// </summary>
     internal static Decision<EvaluateGrant> ByLogin(Account account, EvaluateCall call, ClaimProof proof, NodeId node, long nowMs) =>
         SheetRule.Decide<EvaluateGrant>(account, call.Record, nowMs, (corrected, record, sheet) =>
         {
@@ -42,7 +44,7 @@ internal static class SheetEvaluateRule
         });
 
     private static bool IsSigned(Header header, EvaluateCall call, ClaimProof proof, NodeId node) =>
-        new SignedPlace(node, header.AccountId, header.RecordId).IsSigned(
+        new SignatureTarget(node, header.AccountId, header.RecordId).IsSigned(
             SignaturePurpose.Evaluate,
             header.Sheet!.ClaimPublicKey,
             SignatureBody.Evaluate(call.Attempt, proof.Blinded.Span),

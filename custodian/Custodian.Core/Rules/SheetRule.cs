@@ -37,7 +37,9 @@ internal static class SheetRule
                 : Write(corrected, record, sheet with { IsStopped = true, Claim = null }, AuditKind.SheetStopped)
         );
 
-    /// <summary>Makes a stopped sheet idle, at most once a day. That also bounds the entries of Stop and Claim, which have no rate.</summary>
+    /// <summary>
+    /// Makes a stopped sheet idle, at most once a day. That also bounds the entries of Stop and Claim, which have no rate.
+    /// </summary>
     internal static Decision<StoredRecord> Resume(Account account, RecordId id, long nowMs) =>
         Decide<StoredRecord>(account, id, nowMs, (corrected, record, sheet) =>
         {
@@ -62,7 +64,7 @@ internal static class SheetRule
         Account corrected = correction?.Next ?? account;
         Decision<T> decision = corrected.Find(id) switch
         {
-            null => Decision<T>.Refuse(Missing.Reason(corrected, id)),
+            null => Decision<T>.Refuse(MissingRecord.Reason(corrected, id)),
             { Sheet: { } sheet } record => rule(corrected, record, sheet),
             _ => Decision<T>.Refuse(RefusalReason.WrongState),
         };

@@ -50,7 +50,7 @@ internal sealed record HostFailed(int ProcessId, HostEndCause Cause, string Deta
     : IsolationEvent(ProcessId);
 
 /// <summary>A call failed, but the canary passed afterwards. The process continues.</summary>
-internal sealed record HostCleared(int ProcessId, HsmException Suspicion) : IsolationEvent(ProcessId);
+internal sealed record HostPassedCanary(int ProcessId, HsmException Suspicion) : IsolationEvent(ProcessId);
 
 /// <summary>A process could not be started or did not become ready.</summary>
 /// <param name="NextTry">The pause before the next try; null if there is none, because the PIN was refused.</param>
@@ -61,4 +61,4 @@ internal sealed record HostLoginFailed(int ProcessId, HsmException Failure) : Is
 
 /// <summary>A process printed a line. Usually it is the module's.</summary>
 /// <param name="Line">The line. If it is long, its end is cut off.</param>
-internal sealed record HostSaid(int ProcessId, string Line) : IsolationEvent(ProcessId);
+internal sealed record HostOutputLine(int ProcessId, string Line) : IsolationEvent(ProcessId);

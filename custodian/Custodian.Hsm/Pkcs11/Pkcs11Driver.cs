@@ -30,7 +30,7 @@ internal sealed class Pkcs11Driver(Pkcs11HsmOptions options) : IHsmDriver
             }
 
             // This comes first, so that a module that a node cannot use gets no keys.
-            Ability.ProveAll(connection, options.Evaluation);
+            ModuleCapability.ProveAll(connection, options.Evaluation);
             return new KeyMaker(connection).MakeAll(options.Evaluation);
         });
 

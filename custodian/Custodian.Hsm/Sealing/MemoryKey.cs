@@ -4,7 +4,7 @@ namespace Custodian.Hsm.Sealing;
 
 /// <summary>
 /// A record's OPRF key k_i (protocol.md section 6) in this process's memory, for an HSM that cannot evaluate it. The caller's random
-/// generator draws it, and the platform (OpenSSL) multiplies in constant time. Then the key is zeroed. Secrets here are on the stack or in
+/// generator draws it, and OpenSSL multiplies in constant time. Then the key is zeroed. Secrets here are on the stack or in
 /// pinned arrays. OpenSSL clears its own key, and <see cref="FreedMemory"/> overwrites what OpenSSL frees without clearing.
 /// </summary>
 internal static class MemoryKey
@@ -94,7 +94,7 @@ internal static class MemoryKey
         }
     }
 
-    // The platform returns the result in an array of its own. The garbage collector has had no reason to move it meanwhile.
+    // The runtime returns the result in an array of its own. The garbage collector has had no reason to move it meanwhile.
     private static void DeriveInto(ECDiffieHellman own, ECDiffieHellman other, Span<byte> evaluated)
     {
         using var publicKey = other.PublicKey;

@@ -1,9 +1,9 @@
 namespace Custodian.Hsm.Sealing;
 
-/// <summary>Converts a point of P-256 between its 65 bytes, 04 || X || Y, and the platform's form.</summary>
+/// <summary>Converts a point of P-256 between its 65 bytes, 04 || X || Y, and the runtime's form.</summary>
 internal static class PublicPoint
 {
-    /// <summary>The parameters of a public key. The platform checks that the point is on the curve when it imports them.</summary>
+    /// <summary>The parameters of a public key. The runtime checks that the point is on the curve when it imports them.</summary>
     public static ECParameters Read(ReadOnlySpan<byte> point) =>
         new()
         {

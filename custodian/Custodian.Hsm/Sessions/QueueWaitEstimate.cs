@@ -1,8 +1,8 @@
 namespace Custodian.Hsm.Sessions;
 
 /// <summary>
-/// Measures how fast places come free while callers wait for them. It has no answer until enough places came free in a row, and starts anew
-/// when nobody waits.
+/// Measures how fast places come free while callers wait for them. It has no answer until enough places came free in a row, and starts
+/// again when nobody waits.
 /// </summary>
 /// <remarks>
 /// The time since the last place came free counts. So a silent HSM is seen as slow at once, and many places that come free together do not

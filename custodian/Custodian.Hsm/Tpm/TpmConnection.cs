@@ -55,7 +55,7 @@ internal sealed class TpmConnection : IHsmConnection
     {
         lock (turn)
         {
-            using var emulator = EmulatorTurn.Take(options);
+            using var emulator = EmulatorLock.Take(options);
             for (var isLast = false; ; isLast = true)
             {
                 try

@@ -164,7 +164,7 @@ internal sealed class TpmDriver(TpmOptions options) : IHsmDriver
                             Children = [.. next.Children, MakeChild(next, purpose, version)],
                         };
             }
-            using (EmulatorTurn.Take(options))
+            using (EmulatorLock.Take(options))
             {
                 using var session = TpmSession.Open(options, next, authorised: null);
                 Proof.Require(!next.Keys.Except(former.Keys).Except(session.Keys.Fit).Any(), "Load", "refuses a key that it has just made");

@@ -53,7 +53,7 @@ internal sealed record TpmOptions : HsmOptions
     /// <summary>Runs commands on a connection of their own. If the TPM fails, they run once more on another.</summary>
     internal T Connect<T>(Func<TpmLink, T> commands)
     {
-        using var turn = EmulatorTurn.Take(this);
+        using var turn = EmulatorLock.Take(this);
         for (var isLast = false; ; isLast = true)
         {
             using var link = TpmLink.Open(Tcti);

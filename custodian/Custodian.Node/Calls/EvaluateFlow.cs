@@ -27,7 +27,7 @@ internal sealed class EvaluateFlow(
     internal async Task<Outcome<EvaluateResponse>> ExecuteAsync(EvaluateRequest wire, Caller caller, CallScope scope)
     {
         AccountName account = profile.NameOf(caller, wire.SetId);
-        PointedEvaluate pointed = RequestParser.Evaluate(wire, account.IsOfSheet);
+        ParsedEvaluate pointed = RequestParser.Evaluate(wire, account.IsOfSheet);
         if (!auditLog.TakesEntries)
         {
             // The database is older than it was, and has forgotten attempts: the operator must accept that first. Or the node has just
@@ -36,7 +36,7 @@ internal sealed class EvaluateFlow(
             return new Refusal(RefusalReason.StorageUnavailable);
         }
 
-        using HsmPlace place = await queue.EnterAsync(scope);
+        using HsmUserSlot place = await queue.EnterAsync(scope);
         var holder = scope.Holder as ClaimKeyHolder;
         Func<Account, Decision<EvaluateGrant>> decide = now => Decide(now, account.Set, pointed, scope);
         Decision<EvaluateGrant> decision = await (
@@ -51,13 +51,15 @@ internal sealed class EvaluateFlow(
         return await EvaluateAsync(place.Admission, holder?.Row ?? store.RowOf(account.Id), pointed, grant, scope);
     }
 
-    /// <summary>Runs inside the transaction. That may be the first to use a new connection, or to find another replica's restore mark.</summary>
-    private Decision<EvaluateGrant> Decide(Account account, SetId set, PointedEvaluate pointed, CallScope scope) =>
+    /// <summary>
+    /// Runs inside the transaction. That may be the first to use a new connection, or to find another replica's restore mark.
+    /// </summary>
+    private Decision<EvaluateGrant> Decide(Account account, SetId set, ParsedEvaluate pointed, CallScope scope) =>
         auditLog.TakesEntries
             ? writes.Limit(scope, ApplyRule(account, set, pointed, scope.Holder as ClaimKeyHolder)).By(scope.Login)
             : Decision<EvaluateGrant>.Refuse(RefusalReason.StorageUnavailable);
 
-    private Decision<EvaluateGrant> ApplyRule(Account account, SetId set, PointedEvaluate pointed, ClaimKeyHolder? holder)
+    private Decision<EvaluateGrant> ApplyRule(Account account, SetId set, ParsedEvaluate pointed, ClaimKeyHolder? holder)
     {
         if (holder is not null)
         {
@@ -79,7 +81,7 @@ internal sealed class EvaluateFlow(
     private async Task<Outcome<EvaluateResponse>> EvaluateAsync(
         HsmAdmission admission,
         ReadOnlyMemory<byte> row,
-        PointedEvaluate pointed,
+        ParsedEvaluate pointed,
         EvaluateGrant grant,
         CallScope scope
     )

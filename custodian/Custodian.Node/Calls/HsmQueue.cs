@@ -4,7 +4,7 @@ using Custodian.Server.Limits;
 namespace Custodian.Node.Calls;
 
 /// <summary>An admission to the HSM that counts for its user until it is disposed.</summary>
-internal sealed class HsmPlace(HsmAdmission admission, Action leave) : IDisposable
+internal sealed class HsmUserSlot(HsmAdmission admission, Action leave) : IDisposable
 {
     internal HsmAdmission Admission => admission;
 
@@ -17,18 +17,18 @@ internal sealed class HsmPlace(HsmAdmission admission, Action leave) : IDisposab
 
 /// <summary>
 /// Admits calls to the HSM. The HSM serves calls in their order and does not know users, so one user with many calls could block the
-/// others. Therefore each user gets only a part of the HSM's places. Their other calls wait in a queue of their own. One access token gets
+/// others. Therefore each user gets only a part of the HSM's slots. Their other calls wait in a queue of their own. One access token gets
 /// only a part of what its user has, so whoever has another token of the user cannot keep the user's own devices out.
 /// </summary>
 /// <remarks>Counts by user and not by account, because a user can have many accounts: one for each set_id.</remarks>
 internal sealed class HsmQueue(IHsm hsm, HsmLimits limits, CallMetrics metrics, TimeProvider time)
 {
-    private readonly AccountLines<UInt128> _users = new(limits.PlacesOfAccount, limits.CallsOfAccount);
-    private readonly AccountLines<UInt128> _logins = new(limits.PlacesOfLogin, limits.CallsOfLogin);
+    private readonly AccountQueues<UInt128> _users = new(limits.PlacesOfAccount, limits.CallsOfAccount);
+    private readonly AccountQueues<UInt128> _logins = new(limits.PlacesOfLogin, limits.CallsOfLogin);
 
-    /// <summary>Waits for a place.</summary>
+    /// <summary>Waits for a slot.</summary>
     /// <exception cref="RefusedException">OVERLOADED: there is none in time. The call has changed nothing.</exception>
-    internal async ValueTask<HsmPlace> EnterAsync(CallScope scope)
+    internal async ValueTask<HsmUserSlot> EnterAsync(CallScope scope)
     {
         UInt128 user = CallRates.KeyOf(scope.Caller);
         UInt128 login = CallRates.KeyOf(scope.Login);
@@ -39,7 +39,7 @@ internal sealed class HsmQueue(IHsm hsm, HsmLimits limits, CallMetrics metrics, 
 
         try
         {
-            return new HsmPlace(await hsm.AdmitAsync(scope.Waiting) ?? throw NoPlace("hsm"), Leave);
+            return new HsmUserSlot(await hsm.AdmitAsync(scope.Waiting) ?? throw NoPlace("hsm"), Leave);
         }
         catch
         {

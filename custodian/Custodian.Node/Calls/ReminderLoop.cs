@@ -12,7 +12,7 @@ namespace Custodian.Node.Calls;
 /// the second finds that the round has moved, and stores nothing.
 /// </remarks>
 internal sealed partial class ReminderLoop(
-    Departures departures,
+    DepartedNodes departures,
     NodeStore store,
     WitnessedLog auditLog,
     Leadership leadership,
@@ -86,7 +86,7 @@ internal sealed partial class ReminderLoop(
         long nowMs = store.NowMs();
         foreach (ActiveHeader header in page.Headers.Where(active => departures.NamedBy(active).Any()))
         {
-            if ((header.Set.StartOverOf is null ? header.SheetOwner ?? header.Account : notes.ReadMain(header.Account)) is { } main)
+            if ((header.Set.FreshStartOf is null ? header.SheetOwner ?? header.Account : notes.ReadMain(header.Account)) is { } main)
             {
                 NoticeWriter
                     .For(sql, store, () => KeyNotices.AccountOf(store, header.Set, main), nowMs)

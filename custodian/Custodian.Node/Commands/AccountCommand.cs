@@ -142,7 +142,7 @@ internal static class AccountCommand
     )
     {
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
-        LoginHoldings held = await LoginHoldings.ReadAsync(
+        LoginInventory held = await LoginInventory.ReadAsync(
             runtime.Store,
             mains,
             account => order.Rule(account).Refusal is null,
@@ -172,7 +172,7 @@ internal static class AccountCommand
             }
         }
 
-        await LoginHoldings.EraseAddressesAsync(runtime.Store, mains, cancellation);
+        await LoginInventory.EraseAddressesAsync(runtime.Store, mains, cancellation);
         if (!order.Json)
         {
             Console.Out.WriteLine("destroyed");

@@ -6,7 +6,7 @@ internal sealed record DepartureReport(string Set, string Node, string State, De
     private const string Retired = "retired";
 
     /// <summary>Reads the header of every ACTIVE record. Returns null, and reads nothing, if no node is retired or gone.</summary>
-    internal static async Task<DepartureReport[]?> ReadAllAsync(NodeStore store, Departures[] sets, CancellationToken cancellation)
+    internal static async Task<DepartureReport[]?> ReadAllAsync(NodeStore store, DepartedNodes[] sets, CancellationToken cancellation)
     {
         Dictionary<(SetId, NodeId), DepartureReport> reports = sets.SelectMany(set => set.Nodes, (set, node) => (set, node))
             .ToDictionary(
@@ -32,7 +32,7 @@ internal sealed record DepartureReport(string Set, string Node, string State, De
 
         return [.. reports.Values.OrderBy(one => one.Set, StringComparer.Ordinal).ThenBy(one => one.Node, StringComparer.Ordinal)];
 
-        void Count(Departures set, ActiveHeader header)
+        void Count(DepartedNodes set, ActiveHeader header)
         {
             foreach (DepartureReport report in set.NamedBy(header).Select(node => reports[(set.Set, node)]))
             {

@@ -48,7 +48,7 @@ internal static class DoctorCommand
     }
 
     /// <summary>The options from the command line.</summary>
-    private sealed record Wish(string? MakeProof, string? CheckProof, bool InMemory, NoticeTrial Trial, bool Json);
+    private sealed record DoctorRequest(string? MakeProof, string? CheckProof, bool InMemory, NoticeTrial Trial, bool Json);
 
     internal static Command Build()
     {
@@ -78,7 +78,7 @@ internal static class DoctorCommand
             (parsed, configuration, cancellation) =>
                 RunAsync(
                     configuration,
-                    new Wish(
+                    new DoctorRequest(
                         parsed.GetValue(make),
                         parsed.GetValue(check),
                         parsed.GetValue(inMemory),
@@ -90,7 +90,7 @@ internal static class DoctorCommand
         );
     }
 
-    private static async Task<int> RunAsync(NodeConfiguration configuration, Wish wish, CancellationToken cancellation)
+    private static async Task<int> RunAsync(NodeConfiguration configuration, DoctorRequest wish, CancellationToken cancellation)
     {
         if (wish.MakeProof is { } taken && Path.Exists(taken))
         {
@@ -162,7 +162,7 @@ internal static class DoctorCommand
     /// <summary>
     /// The evaluation mode to check for: that of the clone's proof, else that of this node's database, else that of the command line.
     /// </summary>
-    private static EvaluationMode ModeOf(DatabaseOptions? database, CloneProof? proof, Wish wish) =>
+    private static EvaluationMode ModeOf(DatabaseOptions? database, CloneProof? proof, DoctorRequest wish) =>
         proof?.Evaluation
         ?? (
             database is not null ? NodeMode.Claimed(database)

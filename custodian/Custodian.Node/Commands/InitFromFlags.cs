@@ -6,8 +6,8 @@ namespace Custodian.Node.Commands;
 
 /// <summary><c>custodian init</c> with flags: writes the settings, makes the node, and prints its card. It can be repeated.</summary>
 /// <remarks>
-/// All checks come first. The durable steps are the settings, the PIN, the mark of <see cref="BegunInit"/>, the token, its keys and the
-/// database. After a crash between any two, the same command goes on. Only a database in PostgreSQL then needs <c>--reuse-keys</c>.
+/// All checks come first. The durable steps are the settings, the PIN, the mark of <see cref="UnfinishedInit"/>, the token, its keys and
+/// the database. After a crash between any two, the same command goes on. Only a database in PostgreSQL then needs <c>--reuse-keys</c>.
 /// </remarks>
 internal sealed class InitFromFlags
 {
@@ -80,7 +80,7 @@ internal sealed class InitFromFlags
         (string region, string name) = (Require(parsed, _region), Require(parsed, _operator));
         CardOptions.Reach reach = _shared.Card.Read(parsed, configuration);
         arguments = InitCommand.Check(configuration.Hsm, arguments);
-        var begun = new BegunInit(configuration);
+        var begun = new UnfinishedInit(configuration);
         bool isMade = settings.FindServer(configuration);
         bool needsNewPin = NeedsNewPin(configuration.Hsm.Device, arguments);
         bool drawsPin = needsNewPin && !isMade && configuration.Hsm.PinFile is { } file && !File.Exists(file);

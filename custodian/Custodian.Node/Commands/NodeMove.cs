@@ -5,7 +5,7 @@ using Custodian.Server.Operating;
 namespace Custodian.Node.Commands;
 
 /// <summary><c>custodian move</c>. A node has only its tables to move. Its HSM stays, and opens the secrets that verify the copy.</summary>
-internal sealed class NodeMove(NodeConfiguration configuration, MoveOrder order) : MoveFlow(order, "audit")
+internal sealed class NodeMove(NodeConfiguration configuration, MoveRequest order) : MoveFlow(order, "audit")
 {
     /// <summary>Is open from the preparation to the end of the move.</summary>
     private LocalHsm _hsm = null!;

@@ -209,13 +209,13 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
 
             if (!report.IsLogSound)
             {
-                MendLog(from, staged, secrets);
+                RepairLog(from, staged, secrets);
             }
         }
     }
 
     /// <summary>Lets the audit log go on. If its pages cannot be read, the copy stays as it is, and can still be restored.</summary>
-    private static void MendLog(string from, StagedCopy staged, NodeSecrets secrets)
+    private static void RepairLog(string from, StagedCopy staged, NodeSecrets secrets)
     {
         try
         {

@@ -10,7 +10,7 @@ internal static class RestoreMark
     {
         configuration.RequireDatabase();
         DatabaseOptions database = configuration.Database;
-        await using ServiceHold hold = await ServiceHold.TakeAsync(database, cancellation);
+        await using StoppedServiceLock hold = await StoppedServiceLock.TakeAsync(database, cancellation);
         DatabaseOptions marked = database with { AdmitsMark = database.IsShared };
         using HsmPin pin = configuration.Hsm.ReadPin();
         await using LocalHsm hsm = await LocalHsm.OpenAsync(configuration.Hsm.Options(pin, NodeMode.Claimed(marked)), cancellation);

@@ -33,7 +33,7 @@ internal static class ServeCommand
         // Other replicas may run an older program, so only 'custodian migrate' upgrades a shared database.
         bool migrate = !configuration.Database.IsShared;
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, migrate, isolate: true);
-        new BegunInit(configuration).EndIfLeft();
+        new UnfinishedInit(configuration).EndIfLeft();
         if ((await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation)).Refusal is { } refusal)
         {
             throw new OperatorException(refusal);

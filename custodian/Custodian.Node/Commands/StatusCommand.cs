@@ -30,7 +30,7 @@ internal static class StatusCommand
         WitnessReport Witnesses,
         RestorationReport? Restored,
         DateTime? CertificateEnds,
-        IReadOnlyList<IssuerLook> Issuers
+        IReadOnlyList<IssuerKeyProbe> Issuers
     );
 
     /// <summary>The versions that new data is made under. They are null if there is none, and then <c>Refused</c> says why.</summary>
@@ -124,7 +124,7 @@ internal static class StatusCommand
             },
             RestorationReport.Of(store.Restoration, store.LimitedRecords),
             ServerCertificate.FindEnd(configuration.Tls),
-            await Task.WhenAll(configuration.Issuers.Select(issuer => IssuerLook.TakeAsync(issuer, cancellation)))
+            await Task.WhenAll(configuration.Issuers.Select(issuer => IssuerKeyProbe.TakeAsync(issuer, cancellation)))
         );
         Terminal.Print(json, status, text => Write(status, text));
         return serving.IsReady == true ? ExitCode.Done : ExitCode.NotReady;
@@ -194,7 +194,7 @@ internal static class StatusCommand
                 ? $"tls       the certificate ends at {end:u}, in {Quantity.Of((long)Math.Floor((end - TimeProvider.System.GetUtcNow()).TotalDays), "day")}"
                 : "tls       the certificate's files cannot be used; 'custodian serve' says why"
         );
-        foreach (IssuerLook issuer in status.Issuers)
+        foreach (IssuerKeyProbe issuer in status.Issuers)
         {
             text.WriteLine($"issuer    {issuer.Issuer}: {issuer.Text}");
         }

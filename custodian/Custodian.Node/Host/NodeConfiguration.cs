@@ -34,7 +34,7 @@ internal sealed record NodeConfiguration : ServerSettings
     internal required HsmLimits HsmLimits { get; init; }
 
     /// <summary>The retired and gone nodes of its sets, as far as the deployment's file and the witnesses' set files tell.</summary>
-    internal Departures[] Departures => Store.Departures.Of(Sets, Witnesses.Sets);
+    internal DepartedNodes[] Departures => Store.DepartedNodes.Of(Sets, Witnesses.Sets);
 
     internal override string Name => NodeId.Value;
 

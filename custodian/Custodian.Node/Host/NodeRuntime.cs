@@ -176,7 +176,7 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
             Configuration.Deadlines.CallWait
         );
         services.AddLoop<WarningLoop>();
-        foreach (Departures set in Configuration.Departures)
+        foreach (DepartedNodes set in Configuration.Departures)
         {
             services.AddSingleton<IHostedService>(provider => ActivatorUtilities.CreateInstance<ReminderLoop>(provider, set));
         }

@@ -21,7 +21,7 @@ internal abstract record HsmDevice
     /// <summary>The only mode that this kind can do; null if it can do both.</summary>
     internal virtual EvaluationMode? OnlyMode => null;
 
-    /// <summary>Things that the operator should see to, although the node works.</summary>
+    /// <summary>Problems that the operator should fix, although the node works.</summary>
     internal virtual IEnumerable<string> Warnings => [];
 
     /// <param name="data">The node's data folder.</param>

@@ -32,7 +32,7 @@ internal sealed class HsmWatch(Readiness readiness, HsmMetrics metrics, ILogger 
             case HostLoginFailed login:
                 Logins?.Failed(login.Failure);
                 break;
-            case HostCleared cleared:
+            case HostPassedCanary cleared:
                 if (cleared.Suspicion.IsOfUnexplainedLogin)
                 {
                     // The process has logged in again. After other failures, a login from before may have passed the canary.
@@ -50,7 +50,7 @@ internal sealed class HsmWatch(Readiness readiness, HsmMetrics metrics, ILogger 
                 metrics.FailedToStart();
                 HsmLog.NotStarted(logger, notStarted.Failure.Message, (long)notStarted.NextTry.Value.TotalMilliseconds);
                 break;
-            case HostSaid said:
+            case HostOutputLine said:
                 HsmLog.Said(logger, said.ProcessId, said.Line);
                 break;
         }

@@ -185,13 +185,13 @@ internal sealed class KeyWatch : BackgroundLoop
     /// without a word, and clients still hold the keys that it has prepared.</param>
     private async Task RecordUseAsync(KeyInventory keys, bool anyLags, CancellationToken stop)
     {
-        bool isNews = _recorded is not { } recorded || !recorded.InUse.SequenceEqual(keys.InUse) || await IsUseAheadAsync(stop);
-        if (isNews || anyLags)
+        bool isNew = _recorded is not { } recorded || !recorded.InUse.SequenceEqual(keys.InUse) || await IsUseAheadAsync(stop);
+        if (isNew || anyLags)
         {
             await _store.Database.WriteApartAsync(sql => KeyTables.NoteUse(sql, keys.InUse, _store.NowMs()), stop);
         }
 
-        if (isNews)
+        if (isNew)
         {
             KeyLog.KeysInUse(Logger, LabelOf(KeyPurpose.Seal), LabelOf(KeyPurpose.Wrap), LabelOf(KeyPurpose.Audit));
             _recorded = keys;

@@ -16,7 +16,7 @@ internal sealed class ForcedDestruction(Sql sql, NodeId node, NodeSecrets secret
     /// <param name="own">The sealed parts that belong to it.</param>
     /// <returns>How many record rows were removed, and how many sealed parts were erased.</returns>
     /// <exception cref="StorageException">Somebody changed the tables, or the database failed.</exception>
-    internal (int Records, int Erased) Destroy(Suspects suspects, IReadOnlyList<SuspectPart> own, KeyNotices? notices)
+    internal (int Records, int Erased) Destroy(TamperedAccountRows suspects, IReadOnlyList<CandidateSealedPart> own, KeyNotices? notices)
     {
         // Somebody could have added a trigger that undoes these writes.
         NodeSchema.Current.RefuseChanged(sql);
@@ -37,7 +37,7 @@ internal sealed class ForcedDestruction(Sql sql, NodeId node, NodeSecrets secret
     /// Erases a part if it is unchanged since the search. The account's own rows are removed by now. So if a row still points to a part
     /// that the HSM did not open, the part belongs to another account, perhaps one that enrolled meanwhile.
     /// </summary>
-    private bool Erase(SuspectPart part)
+    private bool Erase(CandidateSealedPart part)
     {
         string unlessClaimed = part.IsOpened ? "" : "AND NOT EXISTS (SELECT 1 FROM records WHERE slot = ?1)";
         if (!sql.Finds($"SELECT 1 FROM sealed_parts WHERE slot = ?1 AND part = ?2 {unlessClaimed}", part.Slot, part.Stored))
@@ -50,7 +50,7 @@ internal sealed class ForcedDestruction(Sql sql, NodeId node, NodeSecrets secret
     }
 
     /// <summary>Removes a row if it is unchanged since the search. Its key may belong to another record by now.</summary>
-    private bool Remove(SuspectRow row)
+    private bool Remove(CandidateRow row)
     {
         sql.Run("DELETE FROM bodies WHERE id = (SELECT id FROM records WHERE id = ?1 AND mac = ?2)", row.Id, row.Mac);
         return sql.TryWrite("DELETE FROM records WHERE id = ?1 AND mac = ?2", row.Id, row.Mac);

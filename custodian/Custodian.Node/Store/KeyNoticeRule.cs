@@ -8,13 +8,13 @@ internal static class KeyNoticeRule
     /// <summary>People mistype, so the attempts before this one cause no notice.</summary>
     private const uint FirstToldAttempt = 4;
 
-    /// <param name="isStartOver">Whether the account is an <c>.again-N</c>.</param>
-    internal static NoticeKind[] Decide(Account before, Change change, bool isStartOver) =>
+    /// <param name="isFreshStart">Whether the account is an <c>.again-N</c>.</param>
+    internal static NoticeKind[] Decide(Account before, Change change, bool isFreshStart) =>
         change.Event.Kind switch
         {
             AuditKind.Charged => OfCharge(change.Next.Find(change.Event.Record)!),
-            AuditKind.Activated => OfActivation(before, change.Next, isStartOver),
-            AuditKind.Confirmed => [NoticeKind.KeyRecovered, .. OfActivation(before, change.Next, isStartOver)],
+            AuditKind.Activated => OfActivation(before, change.Next, isFreshStart),
+            AuditKind.Confirmed => [NoticeKind.KeyRecovered, .. OfActivation(before, change.Next, isFreshStart)],
             AuditKind.Deleted when before.Active is not null && change.Next.Active is null => [NoticeKind.KeyDeleted],
             AuditKind.DestroyedByOperator when !before.Records.IsEmpty => [NoticeKind.KeyDeleted],
             _ => [],
@@ -25,9 +25,9 @@ internal static class KeyNoticeRule
         : charged.AttemptsUsed == FirstToldAttempt ? [NoticeKind.KeyAttempts]
         : [];
 
-    private static NoticeKind[] OfActivation(Account before, Account after, bool isStartOver) =>
+    private static NoticeKind[] OfActivation(Account before, Account after, bool isFreshStart) =>
         after.Active?.Id == before.Active?.Id ? []
         : before.Active is not null ? [NoticeKind.KeyReplaced]
-        : isStartOver ? [NoticeKind.KeyStartedOver]
+        : isFreshStart ? [NoticeKind.KeyStartedOver]
         : [];
 }

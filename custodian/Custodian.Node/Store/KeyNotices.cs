@@ -12,14 +12,14 @@ internal sealed class KeyNotices(NodeStore store, AccountName name)
     /// <param name="main">The main account of its login.</param>
     internal static NoticeAccount AccountOf(NodeStore store, SetId set, AccountId main)
     {
-        string place = (set.StartOverOf ?? set.SheetOf ?? set).Value;
+        string place = (set.FreshStartOf ?? set.SheetOf ?? set).Value;
         var names = new JsonObject
         {
             ["node"] = store.Node.Value,
             ["set"] = place,
             ["account"] = main.ToString(),
         };
-        if (set.StartOverOf is not null)
+        if (set.FreshStartOf is not null)
         {
             names["started_over"] = set.Value[^1] - '0';
         }
@@ -36,7 +36,7 @@ internal sealed class KeyNotices(NodeStore store, AccountName name)
     /// <summary>Follows a change that was just written. An ordinary attempt runs no statement here.</summary>
     internal void Note(Sql sql, Account before, Change change)
     {
-        NoticeKind[] kinds = name.IsOfSheet ? [] : KeyNoticeRule.Decide(before, change, name.Set.StartOverOf is not null);
+        NoticeKind[] kinds = name.IsOfSheet ? [] : KeyNoticeRule.Decide(before, change, name.Set.FreshStartOf is not null);
         bool isStored = change.Event.Kind == AuditKind.Deposited;
         bool isEmptied = change.Next.Records.IsEmpty && !before.Records.IsEmpty;
         if (kinds.Length > 0 || isStored || isEmptied)
@@ -68,7 +68,7 @@ internal sealed class KeyNotices(NodeStore store, AccountName name)
         }
 
         Array.ForEach(kinds, kind => notices.Tell(kind));
-        if (name.Set.StartOverOf is not null)
+        if (name.Set.FreshStartOf is not null)
         {
             new ReminderNotes(sql, store).WriteMain(name.Id, isEmptied ? null : name.Main.Id);
         }

@@ -77,7 +77,9 @@ internal sealed class NodeStore : ServerStore
     /// <summary>The clock of all times that the database records, and of all that are compared with them.</summary>
     internal TimeProvider Time { get; }
 
-    /// <summary>That clock in Unix milliseconds. A rule must read it inside its transaction, after other replicas' earlier writes.</summary>
+    /// <summary>
+    /// That clock in Unix milliseconds. A rule must read it inside its transaction, after other replicas' earlier writes.
+    /// </summary>
     internal long NowMs() => Time.GetUtcNow().ToUnixTimeMilliseconds();
 
     /// <summary>
@@ -178,7 +180,9 @@ internal sealed class NodeStore : ServerStore
         }
     }
 
-    /// <summary>Whether the node has ever stored anything in each of these accounts, in one round trip. A tampered one counts as stored.</summary>
+    /// <summary>
+    /// Whether the node has ever stored anything in each of these accounts, in one round trip. A tampered one counts as stored.
+    /// </summary>
     internal bool[] AreStored(Sql sql, IEnumerable<AccountId> accounts)
     {
         byte[][] rows = [.. accounts.Select(account => RowMacs.NameOf(_secrets, account))];
@@ -247,8 +251,8 @@ internal sealed class NodeStore : ServerStore
     )
     {
         byte[] row = RowMacs.NameOf(_secrets, account);
-        Suspects suspects = await Database.ScanAsync(sql => new SuspectSearch(sql, _secrets, row).Run(), cancellation);
-        IReadOnlyList<SuspectPart> own = await suspects.FindOwnPartsAsync(opens, cancellation);
+        TamperedAccountRows suspects = await Database.ScanAsync(sql => new TamperedAccountSearch(sql, _secrets, row).Run(), cancellation);
+        IReadOnlyList<CandidateSealedPart> own = await suspects.FindOwnPartsAsync(opens, cancellation);
 
         // The destruction deletes the record of a refusal, which may still be on its way into the database.
         await _refused.WhenWrittenAsync();
@@ -295,7 +299,9 @@ internal sealed class NodeStore : ServerStore
         where T : class =>
         Database.WriteAsync(sql => _accounts.Decide(sql, row, decide, notices), turn, waiting, sql => AccountReader.Expect(sql, row));
 
-    /// <summary>Nobody else writes yet, so large pages may fill the writer's queue. A refused account was not asked for, and is not noted.</summary>
+    /// <summary>
+    /// Nobody else writes yet, so large pages may fill the writer's queue. A refused account was not asked for, and is not noted.
+    /// </summary>
     private async Task LimitAtOpeningAsync()
     {
         const long Page = 512;

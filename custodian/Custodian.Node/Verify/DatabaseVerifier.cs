@@ -23,7 +23,7 @@ internal sealed class DatabaseVerifier(DatabaseOptions options, NodeSecrets secr
         var log = new LogCheck(sql, secrets, tree, _report);
         Guarded("audit", () => log.Run(progress, cancellationToken));
         Guarded("account", () => new AccountCheck(sql, secrets, log.AccountKeys, _report).Run(progress, cancellationToken));
-        Guarded("slot", () => new StrayCheck(sql, _report).Run());
+        Guarded("slot", () => new OrphanRowCheck(sql, _report).Run());
         return _report;
     }
 

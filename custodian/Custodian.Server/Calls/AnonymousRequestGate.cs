@@ -4,7 +4,7 @@ using Custodian.Server.Limits;
 namespace Custodian.Server.Calls;
 
 /// <summary>
-/// Limits the requests to endpoints that are no gRPC methods and need no token, such as those of a witness. They have places of their own,
+/// Limits the requests to endpoints that are no gRPC methods and need no token, such as those of a witness. They have slots of their own,
 /// so that strangers cannot take those of calls.
 /// </summary>
 internal sealed class AnonymousRequestGate(CallRates rates, CallLimits limits, CallMetrics metrics)
@@ -12,17 +12,17 @@ internal sealed class AnonymousRequestGate(CallRates rates, CallLimits limits, C
     /// <summary>Each request can hold up to 68 KiB.</summary>
     private const int MostAtOnce = 1000;
 
-    /// <summary>A server asks each of its witnesses one thing at a time. Several servers may share an address.</summary>
+    /// <summary>A server sends each of its witnesses one request at a time. Several servers may share an address.</summary>
     private const int MostOfAddress = 20;
 
     /// <summary>
-    /// One IPv6 line has many addresses. Servers in one data centre may share a /48 with strangers, so they need some places.
+    /// One IPv6 line has many addresses. Servers in one data centre may share a /48 with strangers, so they need some slots.
     /// </summary>
     private const int MostOfSite = 100;
 
     // Without a limit on the calls of an address, a load balancer gives all clients its own address.
-    private readonly KeyedPlaces _places = new(MostAtOnce, limits.CallsOfAddress == 0 ? 0 : MostOfAddress);
-    private readonly KeyedPlaces _sites = new(all: 0, limits.CallsOfAddress == 0 ? 0 : MostOfSite);
+    private readonly KeyedSlots _slots = new(MostAtOnce, limits.CallsOfAddress == 0 ? 0 : MostOfAddress);
+    private readonly KeyedSlots _sites = new(all: 0, limits.CallsOfAddress == 0 ? 0 : MostOfSite);
 
     /// <summary>Puts this in front of endpoints. A request over a limit gets status 429.</summary>
     internal void Guard(IEndpointConventionBuilder endpoints) =>
@@ -50,16 +50,16 @@ internal sealed class AnonymousRequestGate(CallRates rates, CallLimits limits, C
         }
         finally
         {
-            _places.GiveBack(address);
+            _slots.GiveBack(address);
             _sites.GiveBack(site);
         }
     }
 
     private bool TryTake(UInt128 address, UInt128 site)
     {
-        if (_sites.TryTake(site) == PlaceLimit.None)
+        if (_sites.TryTake(site) == SlotLimit.None)
         {
-            if (_places.TryTake(address) == PlaceLimit.None)
+            if (_slots.TryTake(address) == SlotLimit.None)
             {
                 return true;
             }

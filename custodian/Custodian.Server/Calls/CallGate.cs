@@ -9,7 +9,7 @@ namespace Custodian.Server.Calls;
 /// <summary>
 /// Lets a call in before anything is read of its request: checks the rate of its address, its token, the rate of its user, and the calls at
 /// once. The limit on calls at once bounds the memory for requests and for waiting work. It comes last: otherwise strangers, or one user,
-/// could hold all places with requests that never end.
+/// could hold all slots with requests that never end.
 /// </summary>
 internal sealed class CallGate(
     AccessCheck checkAccess,
@@ -24,7 +24,7 @@ internal sealed class CallGate(
     ILogger<CallGate> logger
 )
 {
-    private readonly ConcurrentCallLimits _places = new(limits);
+    private readonly ConcurrentCallLimits _slots = new(limits);
 
     /// <summary>Puts this in front of every method of a service, and of every guard that was put there before.</summary>
     internal void Guard(IEndpointConventionBuilder methods) =>
@@ -48,15 +48,15 @@ internal sealed class CallGate(
         }
 
         CallOrigin origin = OriginOf(context);
-        if (_places.TryTake(origin) is { } limit)
+        if (_slots.TryTake(origin) is { } limit)
         {
             metrics.Overloaded(limit);
             await RefuseAsync(context, method, Overload.Refusal, started);
             return;
         }
 
-        using var place = new CallPlace(_places, origin);
-        context.Features.Set(place);
+        using var slot = new CallSlot(_slots, origin);
+        context.Features.Set(slot);
         await call(context);
     }
 

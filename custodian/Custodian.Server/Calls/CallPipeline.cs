@@ -156,7 +156,7 @@ internal sealed class CallPipeline(
         Caller caller = decision.Caller!;
         (scope.Caller, scope.Login, scope.Holder) = (caller, decision.Login, decision.Holder);
         (scope.Issued, scope.Authenticated) = (decision.Issued, decision.Authenticated);
-        scope.Place = http.Features.Get<Limits.CallPlace>();
+        scope.CallSlot = http.Features.Get<Limits.CallSlot>();
 
         // A thief could have begun this call before the owner ended the login, and have sent its request only now.
         Refusal? endedLogin = ended.RefusalOf(caller, decision.Issued, decision.Authenticated);

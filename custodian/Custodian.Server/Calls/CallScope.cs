@@ -32,8 +32,8 @@ internal sealed class CallScope(string requestId, CancellationToken waiting) : I
     /// <summary>See <see cref="AccessDecision.Holder"/>.</summary>
     internal KeyHolder? Holder { get; set; }
 
-    /// <summary>Its place among the calls at once.</summary>
-    internal Limits.CallPlace? Place { get; set; }
+    /// <summary>Its slot among the calls at once.</summary>
+    internal Limits.CallSlot? CallSlot { get; set; }
 
     /// <summary>Puts a secret into the answer without a copy. The array is the scope's from here on, which zeroes it at its end.</summary>
     internal ByteString Lend(byte[] secret)

@@ -7,7 +7,7 @@ namespace Custodian.Server.Calls;
 /// <summary>Checks a token that a key has signed in place of a login (sheets.md section 4). Thread-safe.</summary>
 /// <remarks>
 /// Any stranger can send such a token. So the key is looked up before any work on the curve, and only one lookup runs at a time: strangers
-/// occupy at most one connection of the database. No address can take all places in the queue for it.
+/// occupy at most one connection of the database. No address can take all slots in the queue for it.
 /// </remarks>
 /// <param name="keys">Null if the service takes no such tokens.</param>
 internal sealed class KeyGate(
@@ -25,7 +25,7 @@ internal sealed class KeyGate(
     /// <summary>More than the Reads that a vault takes of one account at once.</summary>
     private const int MostWaitingOfAddress = 128;
 
-    private readonly KeyedPlaces _waiting = new(MostWaiting, MostWaitingOfAddress, freeForEachHeld: 3);
+    private readonly KeyedSlots _waiting = new(MostWaiting, MostWaitingOfAddress, freeForEachHeld: 3);
     private readonly SemaphoreSlim _turn = new(1);
 
     /// <summary>The refusal of an unknown key and of a bad signature. It has no field, like that of a malformed token.</summary>
@@ -62,7 +62,7 @@ internal sealed class KeyGate(
     private async ValueTask<(KeyHolder? Holder, Refusal? Failure)> FindAsync(KeyToken token, HttpContext context, string method)
     {
         UInt128 address = ClientAddress.KeyOf(context.Connection.RemoteIpAddress);
-        if (_waiting.TryTake(address) != PlaceLimit.None)
+        if (_waiting.TryTake(address) != SlotLimit.None)
         {
             metrics.Overloaded("key_lookups");
             return (null, Overload.Refusal);

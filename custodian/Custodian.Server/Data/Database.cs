@@ -56,12 +56,12 @@ internal sealed class Database : IAsyncDisposable
 
     internal DatabaseOptions Options { get; }
 
-    /// <summary>How often one of its connections was made anew. It rises before that connection is used.</summary>
+    /// <summary>How often one of its connections was made again. It rises before that connection is used.</summary>
     internal long Reconnections => Interlocked.Read(ref _reconnections);
 
     /// <summary>
     /// Completes if a commit to a file failed and its outcome is unknown. From then on the database takes no calls, and the server must
-    /// stop. At its next start it continues with the data on the disk. A shared database connects anew instead.
+    /// stop. At its next start it continues with the data on the disk. A shared database reconnects instead.
     /// </summary>
     internal Task<StorageException> Failed => _loop.Failed;
 
@@ -132,7 +132,7 @@ internal sealed class Database : IAsyncDisposable
     internal Task ProbeAsync(CancellationToken cancellation) => ApartAsync(sql => sql.Probe(), cancellation);
 
     /// <summary>
-    /// Uses the writer and each idle reader once. After a failover they all connect anew now, and not one by one during later calls.
+    /// Uses the writer and each idle reader once. After a failover they all reconnect now, and not one by one during later calls.
     /// </summary>
     /// <exception cref="StorageException">One of them failed.</exception>
     internal Task UseAllConnectionsAsync(CancellationToken waiting)

@@ -27,15 +27,15 @@ internal abstract class Sql : IDisposable
     /// <inheritdoc cref="DatabaseOptions.AdmitsMark"/>
     internal bool AdmitsMark { get; set; }
 
-    /// <summary>Runs after the connection was made anew, before it is used.</summary>
+    /// <summary>Runs after the connection was made again, before it is used.</summary>
     internal Action? Reconnecting { get; set; }
 
     /// <summary>How often this connection has waited for a server.</summary>
     internal virtual long RoundTrips => 0;
 
     /// <summary>
-    /// One value that saves a later call of the same transaction a query. It is gone when the transaction ends or a call is undone. A driver
-    /// whose queries are cheap keeps none.
+    /// One value that saves a later call of the same transaction a query. It is gone when the transaction ends or a call is undone. A
+    /// driver whose queries are cheap keeps none.
     /// </summary>
     internal virtual object? Memo
     {

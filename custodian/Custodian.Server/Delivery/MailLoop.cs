@@ -104,13 +104,13 @@ internal sealed class MailLoop(NoticeSettings settings, DeliveryContext context)
         to.EndsMs > 0 && to.EndsMs <= NowMs - (refusal.IsFinal ? 0 : LastTriesMs);
 
     /// <summary>Null for a row without events, and for one that no server writes.</summary>
-    private MailLetter? LetterOf(DueMail mail) =>
+    private OutgoingMail? LetterOf(DueMail mail) =>
         mail.Due is { Events: > 0, Kind: > 0 and <= byte.MaxValue, To: { } to }
         && (NoticeKind)mail.Due.Kind is var kind and not NoticeKind.KeyRecovered
         && Enum.IsDefined(kind)
         && DnsLikeName.IsValid(to.Place)
         && Store.OpenAddress(to.Account, to.Address) is { } address
-            ? MailLetter.Of(
+            ? OutgoingMail.Of(
                 address,
                 new MailFacts(
                     to.Language,

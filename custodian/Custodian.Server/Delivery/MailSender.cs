@@ -21,7 +21,7 @@ internal sealed class MailSender(MailSettings settings, string server, TimeProvi
 
     private CheckingClient? _client;
 
-    /// <summary>Connects and logs in, unless that is done. Each connection reads the password and the authorities anew.</summary>
+    /// <summary>Connects and logs in, unless that is done. Each connection reads the password and the authorities again.</summary>
     /// <returns>Null if the mail server is ready.</returns>
     internal async Task<DeliveryFailure?> ConnectAsync(CancellationToken stop)
     {
@@ -57,7 +57,7 @@ internal sealed class MailSender(MailSettings settings, string server, TimeProvi
     }
 
     /// <returns>Null if the mail server has taken the mail.</returns>
-    internal async Task<DeliveryFailure?> SendAsync(MailLetter letter, CancellationToken stop)
+    internal async Task<DeliveryFailure?> SendAsync(OutgoingMail letter, CancellationToken stop)
     {
         if (await ConnectAsync(stop) is { } unconnected)
         {

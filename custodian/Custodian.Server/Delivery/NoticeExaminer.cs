@@ -38,7 +38,7 @@ internal static class NoticeExaminer
         using var sender = new MailSender(mail, server, TimeProvider.System);
         DeliveryFailure? failure = to is null
             ? await sender.ConnectAsync(cancellation)
-            : await sender.SendAsync(new MailLetter(to, MailText.Trial(server), Thread: null), cancellation);
+            : await sender.SendAsync(new OutgoingMail(to, MailText.Trial(server), Thread: null), cancellation);
         await sender.CloseAsync();
         string found = to is null
             ? $"{mail.Name} has a good certificate{(mail.User is null ? "" : " and takes the login")}; --trial-mail ADDRESS sends a mail"

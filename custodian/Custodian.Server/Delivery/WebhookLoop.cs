@@ -37,7 +37,7 @@ internal sealed class WebhookLoop(WebhookSettings settings, DeliveryContext cont
             Report(new DeliveryFailure(FailureStage.Before, unusable.Message));
         }
 
-        // The next sender reads the authorities anew.
+        // The next sender reads the authorities again.
         _sender?.Dispose();
         _sender = null;
         return PageEnd.Stuck;

@@ -42,7 +42,7 @@ internal sealed record WebhookSettings(string Section, string Place, string? Nod
         return read;
     }
 
-    /// <summary>Reads the secrets anew, so that a rotation needs no restart.</summary>
+    /// <summary>Reads the secrets again, so that a rotation needs no restart.</summary>
     /// <exception cref="OperatorException">The file cannot be used.</exception>
     internal List<byte[]> ReadKeys()
     {

@@ -19,7 +19,7 @@ internal sealed class HealthService(Readiness readiness, CallLimits limits, Serv
     /// <summary>How long a request may take to arrive.</summary>
     internal static readonly TimeSpan LongestRequest = TimeSpan.FromSeconds(2);
 
-    private readonly KeyedPlaces _watches = new(limits.Watches, limits.WatchesOfAddress);
+    private readonly KeyedSlots _watches = new(limits.Watches, limits.WatchesOfAddress);
 
     /// <summary>The status now; NOT_FOUND for a service that this server does not have.</summary>
     public override Task<HealthCheckResponse> Check(HealthCheckRequest request, ServerCallContext context) =>
@@ -40,7 +40,7 @@ internal sealed class HealthService(Readiness readiness, CallLimits limits, Serv
     {
         bool known = IsKnown(request.Service, context);
         UInt128 address = ClientAddress.KeyOf(context.GetHttpContext().Connection.RemoteIpAddress);
-        if (_watches.TryTake(address) != PlaceLimit.None)
+        if (_watches.TryTake(address) != SlotLimit.None)
         {
             throw new RpcException(new Status(StatusCode.ResourceExhausted, "this node takes no more watches; use Check"));
         }

@@ -20,7 +20,7 @@ internal static class CommandProgram
     /// <param name="longestCall">The longest call that any configuration allows. The configuration is not read yet.</param>
     internal static async Task<int> RunAsync(RootCommand root, string[] args, TimeSpan longestCall)
     {
-        HomelessUser.UseEmptyStores();
+        MissingHomeFolder.UseEmptyStores();
         ParseResult parsed = root.Parse(args);
 
         // In a list of commands, the help shows one sentence for each. The help of a command itself has the rest.

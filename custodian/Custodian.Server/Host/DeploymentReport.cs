@@ -44,7 +44,7 @@ internal sealed record DeploymentReport(
     /// <summary>The report in one line.</summary>
     internal string Summary => Sha256 is null ? string.Join("; ", Problems) : $"{File}, SHA-256 {Sha256[..ShownDigits]}";
 
-    /// <summary>A line for each thing that the file gives.</summary>
+    /// <summary>A line for each entry of the file.</summary>
     internal IEnumerable<string> Lines =>
         Issuers
             .Select(issuer => $"issuer {issuer}")

@@ -1,8 +1,8 @@
 namespace Custodian.Server.Host;
 
 /// <summary>
-/// Things that were opened one after the other. Disposing closes them, the newest first. So a start that fails half-way closes what it has
-/// opened in the same order as a stop.
+/// Resources that were opened one after the other. Disposing closes them, the newest first. So a start that fails half-way closes what it
+/// has opened in the same order as a stop.
 /// </summary>
 internal sealed class DisposalStack : IAsyncDisposable
 {

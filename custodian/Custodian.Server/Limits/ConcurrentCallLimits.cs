@@ -7,28 +7,24 @@ namespace Custodian.Server.Limits;
 internal readonly record struct CallOrigin(UInt128 Address, UInt128 Account, UInt128 Login);
 
 /// <summary>
-/// Limits the calls at once: all together, those from one address, those of one account, and those with one access token. Nobody waits for a
-/// place. Thread-safe.
+/// Limits the calls at once: all together, those from one address, those of one account, and those with one access token. Nobody waits for
+/// a slot. Thread-safe.
 /// </summary>
 internal sealed class ConcurrentCallLimits(CallLimits limits)
 {
-    private readonly KeyedPlaces _addresses = new(limits.Calls, limits.CallsOfAddress);
+    private readonly KeyedSlots _addresses = new(limits.Calls, limits.CallsOfAddress);
     private readonly Dictionary<UInt128, CallLimits> _named = limits.OfNamedAccounts();
-    private readonly KeyedPlaces _accounts = new(all: 0, limits.CallsOfAccount);
-    private readonly KeyedPlaces _logins = new(
-        limits.CallsOfAccount > 0 ? limits.Calls : 0,
-        limits.CallsOfLogin,
-        limits.FreeForEachOfLogin
-    );
+    private readonly KeyedSlots _accounts = new(all: 0, limits.CallsOfAccount);
+    private readonly KeyedSlots _logins = new(limits.CallsOfAccount > 0 ? limits.Calls : 0, limits.CallsOfLogin, limits.FreeForEachOfLogin);
 
-    /// <summary>Takes a place. If there was one, the caller must give it back.</summary>
+    /// <summary>Takes a slot. If there was one, the caller must give it back.</summary>
     /// <returns>Null if there was one; otherwise the limit that left none, as the metric names it.</returns>
     internal string? TryTake(CallOrigin origin)
     {
-        PlaceLimit limit = _addresses.TryTake(origin.Address);
-        if (limit != PlaceLimit.None)
+        SlotLimit limit = _addresses.TryTake(origin.Address);
+        if (limit != SlotLimit.None)
         {
-            return limit == PlaceLimit.OfKey ? "address_calls" : "calls";
+            return limit == SlotLimit.OfKey ? "address_calls" : "calls";
         }
 
         if (!TryTakeOfAccount(origin))
@@ -50,12 +46,12 @@ internal sealed class ConcurrentCallLimits(CallLimits limits)
     private bool TryTakeOfAccount(CallOrigin origin)
     {
         CallLimits own = _named.GetValueOrDefault(origin.Account, limits);
-        if (_accounts.TryTake(origin.Account, own.CallsOfAccount, freeForEach: 0) != PlaceLimit.None)
+        if (_accounts.TryTake(origin.Account, own.CallsOfAccount, freeForEach: 0) != SlotLimit.None)
         {
             return false;
         }
 
-        if (_logins.TryTake(origin.Login, own.CallsOfLogin, own.FreeForEachOfLogin) != PlaceLimit.None)
+        if (_logins.TryTake(origin.Login, own.CallsOfLogin, own.FreeForEachOfLogin) != SlotLimit.None)
         {
             _accounts.GiveBack(origin.Account);
             return false;

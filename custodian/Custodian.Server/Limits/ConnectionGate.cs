@@ -9,21 +9,21 @@ namespace Custodian.Server.Limits;
 /// client little.
 /// </summary>
 /// <remarks>
-/// <para>Replaces Kestrel's own limit. Kestrel frees a connection's place when its processing ends. A peer that opens endless streams or
-/// reads no answers can make Kestrel forget the connection before that, and the place would be lost. Here a place is free as soon as the
+/// <para>Replaces Kestrel's own limit. Kestrel frees a connection's slot when its processing ends. A peer that opens endless streams or
+/// reads no answers can make Kestrel forget the connection before that, and the slot would be lost. Here a slot is free as soon as the
 /// transport is closed.</para>
-/// <para>During the handshake no place is freed. A transport also counts as closed when the peer has finished sending. So a peer that
+/// <para>During the handshake no slot is freed. A transport also counts as closed when the peer has finished sending. So a peer that
 /// finishes right after its hello could make the server compute any number of handshakes.</para>
 /// </remarks>
 internal sealed class ConnectionGate
 {
-    /// <summary>The only key of <see cref="_places"/>: a connection takes its place before its client is known.</summary>
+    /// <summary>The only key of <see cref="_slots"/>: a connection takes its slot before its client is known.</summary>
     private const int Anybody = 0;
 
     private static readonly object Mark = new();
 
-    private readonly KeyedPlaces _places;
-    private readonly KeyedPlaces _placesOfAddress;
+    private readonly KeyedSlots _slots;
+    private readonly KeyedSlots _slotsOfAddress;
     private readonly ClosedConnections _closed;
     private readonly ProxiedClients? _clients;
 
@@ -33,8 +33,8 @@ internal sealed class ConnectionGate
     /// <param name="clients">Finds the client's address behind a trusted proxy; null if there are no such proxies.</param>
     internal ConnectionGate(int connections, int ofAddress, ClosedConnections closed, ProxiedClients? clients = null)
     {
-        _places = new KeyedPlaces(connections, each: 0);
-        _placesOfAddress = new KeyedPlaces(all: 0, ofAddress);
+        _slots = new KeyedSlots(connections, each: 0);
+        _slotsOfAddress = new KeyedSlots(all: 0, ofAddress);
         (_closed, _clients) = (closed, clients);
     }
 
@@ -53,16 +53,16 @@ internal sealed class ConnectionGate
         endpoint.Use(next => connection => FreeWithTransportAsync(next, connection));
     }
 
-    /// <summary>Takes a place for a connection, and frees it at the latest when the connection's processing ends.</summary>
+    /// <summary>Takes a slot for a connection, and frees it at the latest when the connection's processing ends.</summary>
     internal async Task PassAsync(ConnectionDelegate next, ConnectionContext connection)
     {
-        if (_places.TryTake(Anybody) != PlaceLimit.None)
+        if (_slots.TryTake(Anybody) != SlotLimit.None)
         {
             Close(connection, "connections");
             return;
         }
 
-        using var place = new Place(() => _places.GiveBack(Anybody));
+        using var slot = new Slot(() => _slots.GiveBack(Anybody));
         if (_clients is not null && !await _clients.IdentifyAsync(connection))
         {
             connection.Abort(new ConnectionAbortedException("a trusted proxy did not send the client's address"));
@@ -70,22 +70,22 @@ internal sealed class ConnectionGate
         }
 
         UInt128 address = ClientAddress.KeyOf((connection.RemoteEndPoint as IPEndPoint)?.Address);
-        if (_placesOfAddress.TryTake(address) != PlaceLimit.None)
+        if (_slotsOfAddress.TryTake(address) != SlotLimit.None)
         {
             Close(connection, "address_connections");
             return;
         }
 
-        using var placeOfAddress = new Place(() => _placesOfAddress.GiveBack(address));
+        using var slotOfAddress = new Slot(() => _slotsOfAddress.GiveBack(address));
         connection.Items[Mark] = () =>
         {
-            placeOfAddress.Dispose();
-            place.Dispose();
+            slotOfAddress.Dispose();
+            slot.Dispose();
         };
         await next(connection);
     }
 
-    /// <summary>From this step on, frees the place as soon as the transport is closed.</summary>
+    /// <summary>From this step on, frees the slot as soon as the transport is closed.</summary>
     internal static async Task FreeWithTransportAsync(ConnectionDelegate next, ConnectionContext connection)
     {
         using CancellationTokenRegistration closed = connection.ConnectionClosed.Register((Action)connection.Items[Mark]!);
@@ -98,8 +98,8 @@ internal sealed class ConnectionGate
         connection.Abort(new ConnectionAbortedException("there are too many connections"));
     }
 
-    /// <summary>A place. Only the first call of <see cref="Dispose"/> gives it back.</summary>
-    private sealed class Place(Action giveBack) : IDisposable
+    /// <summary>A slot. Only the first call of <see cref="Dispose"/> gives it back.</summary>
+    private sealed class Slot(Action giveBack) : IDisposable
     {
         private int _given;
 

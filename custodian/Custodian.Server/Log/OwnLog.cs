@@ -20,7 +20,7 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
     private readonly SemaphoreSlim _one = new(1);
     private AuditTree? _tree;
     private long _reconnectionsWhenAllWorked;
-    private volatile LogStanding _standing = LogStanding.AtStart(peers.AnswersNeeded);
+    private volatile PeerCheckState _standing = PeerCheckState.AtStart(peers.AnswersNeeded);
 
     /// <summary>Whether <see cref="Restore.RestoreSequence.MarkBehindAsync"/> was begun but not completed.</summary>
     private volatile bool _isMarking;
@@ -29,7 +29,7 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
     private (string What, long At)? _damage;
 
     /// <summary>The result of the comparison with the peers so far.</summary>
-    internal LogStanding Standing => _standing.After(store.Database.Reconnections);
+    internal PeerCheckState Standing => _standing.After(store.Database.Reconnections);
 
     /// <summary>
     /// Whether the server may answer the calls that need a complete database. False after a start and after a new connection until enough
@@ -67,7 +67,7 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
     /// </summary>
     /// <returns>The value for <see cref="HearAsync"/>.</returns>
     /// <exception cref="StorageException">The database failed.</exception>
-    internal async Task<LogStanding> PrepareQuestionAsync(CancellationToken cancellation)
+    internal async Task<PeerCheckState> PrepareQuestionAsync(CancellationToken cancellation)
     {
         if (store.Database.Reconnections > Volatile.Read(ref _reconnectionsWhenAllWorked))
         {
@@ -84,7 +84,7 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
     /// again.</param>
     /// <returns>Whether the log contains that checkpoint.</returns>
     /// <exception cref="StorageException">The log could not be read, or the database could not be marked. Ask the peer again.</exception>
-    internal async Task<bool> HearAsync(NodeId peer, Checkpoint? shown, LogStanding asked, CancellationToken cancellation)
+    internal async Task<bool> HearAsync(NodeId peer, Checkpoint? shown, PeerCheckState asked, CancellationToken cancellation)
     {
         await _one.WaitAsync(cancellation);
         try
@@ -94,8 +94,8 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
             // The server may have signed a checkpoint up to any committed entry.
             await tree.CatchUpAsync(cancellation);
             bool contains = shown is null || await tree.ContainsAsync(shown, cancellation);
-            LogStanding before = Standing;
-            LogStanding heard = before.Hear(peer, shown, tree.Epoch, contains);
+            PeerCheckState before = Standing;
+            PeerCheckState heard = before.Hear(peer, shown, tree.Epoch, contains);
 
             // In this order, no call finds the log checked while its loss is not noted.
             _isMarking |= heard.MustMark(tree.Epoch, store.Restore.AwaitsAcceptance);

@@ -27,7 +27,7 @@ internal sealed class WitnessLoop(
     OwnLog log,
     CheckpointLoop checkpoints,
     Cosignatures cosignatures,
-    SelfProof self,
+    OwnCheckpointProof self,
     ILogSigner signer,
     Leadership leadership,
     TimeProvider time,
@@ -215,7 +215,7 @@ internal sealed class WitnessLoop(
     private async Task<bool> AskAsync(CancellationToken stop)
     {
         byte[] body = Encoding.UTF8.GetBytes((await self.MakeAsync(stop)).ToString());
-        LogStanding asked = await log.PrepareQuestionAsync(stop);
+        PeerCheckState asked = await log.PrepareQuestionAsync(stop);
         WitnessReply? reply = await witness.Client.PostAsync(WitnessRequests.Newest, body, stop);
         Checkpoint? shown = reply?.Status == StatusCodes.Status200OK ? await self.ReadAsync(reply.Text, stop) : null;
         if (shown is null && reply is not { Status: StatusCodes.Status404NotFound, Text: WitnessRequests.HoldsNothing })

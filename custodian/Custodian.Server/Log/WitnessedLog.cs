@@ -27,7 +27,7 @@ internal sealed class WitnessedLog : BackgroundLoop
     private readonly TimeProvider _time;
     private readonly Cosignatures _cosignatures;
     private readonly ShownCheckpoints _shown;
-    private readonly SelfProof _self;
+    private readonly OwnCheckpointProof _self;
     private readonly ImmutableArray<AskedWitness> _witnesses;
 
     public WitnessedLog(
@@ -51,7 +51,7 @@ internal sealed class WitnessedLog : BackgroundLoop
             .. settings.Peers.Select(peer => OfPeer(peer, keys, time)),
             .. settings.Public.Select(witness => OfPublic(witness, settings.PublicInterval, time)),
         ];
-        (_signer, _self) = (signer, new SelfProof(log, signer));
+        (_signer, _self) = (signer, new OwnCheckpointProof(log, signer));
         (_leadership, _shown) = (leadership, new ShownCheckpoints(store.Database, signer));
     }
 
@@ -74,7 +74,9 @@ internal sealed class WitnessedLog : BackgroundLoop
     /// <summary>How often the newest safe checkpoint is stored. The command <c>status</c> reads it, and so do the other replicas.</summary>
     private TimeSpan KeepInterval => TimeSpan.FromSeconds(_store.Database.Options.IsShared ? 3 : 60);
 
-    /// <summary>The newest checkpoint that a public witness has cosigned for this process or another replica; null if there is none.</summary>
+    /// <summary>
+    /// The newest checkpoint that a public witness has cosigned for this process or another replica; null if there is none.
+    /// </summary>
     internal SignedNote? CosignedBy(string witness) =>
         _cosignatures.OfPublic(witness) ?? (witness == ShownCheckpoints.ForUsers ? null : _shown.Find(witness)?.Note);
 
@@ -172,7 +174,7 @@ internal sealed class WitnessedLog : BackgroundLoop
 
     private string? FindFault()
     {
-        LogStanding standing = _log.Standing;
+        PeerCheckState standing = _log.Standing;
         if (_checkpoints.Fails || (!standing.IsChecked && _self.Fails))
         {
             return "the audit log cannot be read or signed, and this server's log says why";

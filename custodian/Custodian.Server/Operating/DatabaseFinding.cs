@@ -13,7 +13,7 @@ internal enum DatabaseFitness
     Unfit,
 }
 
-/// <summary>One thing that replicas need of PostgreSQL, and what <c>doctor</c> found.</summary>
+/// <summary>One requirement of replicas for PostgreSQL, and what <c>doctor</c> found.</summary>
 /// <param name="Meaning">What follows from it, and what to do; null if there is nothing to say.</param>
 internal sealed record DatabaseFinding(string Needed, string Found, DatabaseFitness Fitness, string? Meaning = null)
 {

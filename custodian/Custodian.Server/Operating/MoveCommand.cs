@@ -12,7 +12,7 @@ internal static class MoveCommand
 
     /// <param name="sides">The sentence of the help that says which settings name the two sides.</param>
     /// <param name="flowOf">Makes the program's flow.</param>
-    internal static Command Build<T>(ServerOptions<T> options, string sides, Func<T, MoveOrder, MoveFlow> flowOf)
+    internal static Command Build<T>(ServerOptions<T> options, string sides, Func<T, MoveRequest, MoveFlow> flowOf)
         where T : ServerSettings
     {
         var to = new Option<string>("--to") { Description = "where the data goes", Required = true };
@@ -38,7 +38,7 @@ internal static class MoveCommand
                     );
                 }
 
-                var order = new MoveOrder(
+                var order = new MoveRequest(
                     configuration.Database,
                     parsed.GetValue(to) == Postgres,
                     parsed.GetValue(findings),
@@ -51,7 +51,7 @@ internal static class MoveCommand
         );
     }
 
-    private static void Print(MoveOrder order, long? rows, string[] advice, bool json)
+    private static void Print(MoveRequest order, long? rows, string[] advice, bool json)
     {
         var moved = new
         {

@@ -8,7 +8,7 @@ namespace Custodian.Server.Operating;
 /// <param name="Shared">The options of the PostgreSQL side. Their path is the SQLite side.</param>
 /// <param name="WithFindings">Whether a copy with findings may serve.</param>
 /// <param name="Say">Gets a line before each step.</param>
-internal sealed record MoveOrder(DatabaseOptions Shared, bool IsToPostgres, bool WithFindings, Action<string> Say)
+internal sealed record MoveRequest(DatabaseOptions Shared, bool IsToPostgres, bool WithFindings, Action<string> Say)
 {
     internal DatabaseOptions Source => IsToPostgres ? File : Shared;
 
@@ -17,15 +17,17 @@ internal sealed record MoveOrder(DatabaseOptions Shared, bool IsToPostgres, bool
     private DatabaseOptions File => Shared with { Postgres = null };
 }
 
-/// <summary>Moves a stopped service from one database to the other. Each program adds what it keeps besides its tables, and its checks.</summary>
+/// <summary>
+/// Moves a stopped service from one database to the other. Each program adds what it keeps besides its tables, and its checks.
+/// </summary>
 /// <remarks>
 /// The target has a <see cref="MoveMark"/> from its first moment, and keeps it until the source has one. So at most one of them can serve
 /// after a crash at any step. The source's data is never changed or removed.
 /// </remarks>
 /// <param name="log">The table of the program's log.</param>
-internal abstract class MoveFlow(MoveOrder order, string log)
+internal abstract class MoveFlow(MoveRequest order, string log)
 {
-    protected MoveOrder Order => order;
+    protected MoveRequest Order => order;
 
     /// <summary>The target while it has its mark.</summary>
     protected DatabaseOptions Copy => order.Target with { AdmitsMark = true };
@@ -39,7 +41,7 @@ internal abstract class MoveFlow(MoveOrder order, string log)
     /// <exception cref="IOException">A file or a bucket failed.</exception>
     internal virtual async Task<long?> RunAsync(CancellationToken cancellation)
     {
-        await using ServiceHold hold = await ServiceHold.TakeAsync(order.Source, cancellation);
+        await using StoppedServiceLock hold = await StoppedServiceLock.TakeAsync(order.Source, cancellation);
         (MoveSide source, MoveSide target) = (Inspect(order.Source), Inspect(order.Target));
         MoveStart start = MoveRule.Decide(source, target);
         if (start == MoveStart.Done)
@@ -53,7 +55,7 @@ internal abstract class MoveFlow(MoveOrder order, string log)
             RequireFormerLog();
         }
 
-        if (start == MoveStart.StartOver)
+        if (start == MoveStart.FromBeginning)
         {
             // A crash after this leaves the same as one before the source was disabled.
             order.Say($"the last move was broken off; enabling {source.Name} again");
@@ -215,7 +217,7 @@ internal abstract class MoveFlow(MoveOrder order, string log)
     }
 
     /// <summary>Not every file system keeps locks. So this looks under the writers' lock whether the source's log has grown.</summary>
-    private void Disable(MoveMark moved, ServiceHold hold)
+    private void Disable(MoveMark moved, StoppedServiceLock hold)
     {
         string newest = $"SELECT coalesce(max(id), 0) FROM {log}";
         long copied = order.Target.Read(sql => sql.Number(newest));

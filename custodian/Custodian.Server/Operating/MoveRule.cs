@@ -17,8 +17,8 @@ internal enum MoveStart
     /// <summary>Everything. The target is missing, or has data that may be replaced.</summary>
     Copy,
 
-    /// <summary>The source is disabled, and the target has never served. The source is enabled again, and the move starts over.</summary>
-    StartOver,
+    /// <summary>The source is disabled, and the target has never served. The source is enabled again, and the move begins again.</summary>
+    FromBeginning,
 
     /// <summary>Nothing.</summary>
     Done,
@@ -41,7 +41,8 @@ internal static class MoveRule
             ),
             ({ Serves: true }, _) => MoveStart.Copy,
             (_, { Serves: true }) => MoveStart.Done,
-            ({ Mark: { IsSource: true } left }, { Mark: { IsSource: false } filled }) when left.Move == filled.Move => MoveStart.StartOver,
+            ({ Mark: { IsSource: true } left }, { Mark: { IsSource: false } filled }) when left.Move == filled.Move =>
+                MoveStart.FromBeginning,
             ({ Mark: { IsSource: true } left }, { Mark.IsSource: false }) => throw Refusal(
                 $"the data of {source.Name} has moved to {left.Other}, and {target.Name} is an unfinished copy, such as a backup from the "
                     + $"time of a move; put a later backup back, or bring {source.Name} back with 'restore'"

@@ -6,7 +6,7 @@ namespace Custodian.Server.Replicas;
 /// <summary>The replicas as one heartbeat found them.</summary>
 /// <param name="Live">How many are live, with this one.</param>
 /// <param name="LeaderRenewedMs">When a leader last renewed its lease, in Unix milliseconds of the database's clock.</param>
-internal sealed record Census(int Live, long LeaderRenewedMs);
+internal sealed record ReplicaCensus(int Live, long LeaderRenewedMs);
 
 /// <summary>
 /// Renews a replica's row, and takes or renews the leader's lease. It has a connection of its own, so it works while the writer's queue is
@@ -24,13 +24,13 @@ internal sealed class Heartbeat(DatabaseOptions options, string id, Membership m
     /// <exception cref="OperatorException">This replica must not serve: a command holds <see cref="Lease.Alone"/>, or has passed it
     /// over.</exception>
     /// <exception cref="StorageException">The database did not take the heartbeat, or has a newer schema.</exception>
-    internal Census Send(bool isReady, byte[] report)
+    internal ReplicaCensus Send(bool isReady, byte[] report)
     {
         long began = Stopwatch.GetTimestamp();
         Membership.Expect(_sql);
         LeaseTable.Expect(_sql, Lease.Alone);
         LeaseTable.Expect(_sql, Lease.Leader);
-        (Census census, bool leads, long untilMs) = _sql.InTransaction(() => Write(isReady, report));
+        (ReplicaCensus census, bool leads, long untilMs) = _sql.InTransaction(() => Write(isReady, report));
         membership.Extend(untilMs);
         if (leads)
         {
@@ -61,7 +61,7 @@ internal sealed class Heartbeat(DatabaseOptions options, string id, Membership m
         return sql;
     }
 
-    private (Census Census, bool Leads, long UntilMs) Write(bool isReady, byte[] report)
+    private (ReplicaCensus Census, bool Leads, long UntilMs) Write(bool isReady, byte[] report)
     {
         DateTimeOffset now = RequireAdmission();
         long nowMs = now.ToUnixTimeMilliseconds();
@@ -84,7 +84,7 @@ internal sealed class Heartbeat(DatabaseOptions options, string id, Membership m
             }
         }
 
-        return (new Census(others.Count + 1, leads ? nowMs : lease?.RenewedMs ?? nowMs), leads, untilMs);
+        return (new ReplicaCensus(others.Count + 1, leads ? nowMs : lease?.RenewedMs ?? nowMs), leads, untilMs);
     }
 
     /// <returns>The time of the database's clock.</returns>

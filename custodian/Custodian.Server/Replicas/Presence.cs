@@ -16,7 +16,7 @@ internal sealed partial class Presence : BackgroundLoop
     private readonly TaskCompletionSource _dismissed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Heartbeat? _heartbeat;
     private volatile byte[] _report = [];
-    private volatile Census _census = new(0, 0);
+    private volatile ReplicaCensus _census = new(0, 0);
     private bool _wasLeader;
 
     public Presence(DatabaseOptions options, Membership membership, Readiness readiness, ILogger<Presence> logger)
@@ -39,7 +39,7 @@ internal sealed partial class Presence : BackgroundLoop
     }
 
     /// <summary>The replicas as the last successful heartbeat found them.</summary>
-    internal Census Census => _census;
+    internal ReplicaCensus Census => _census;
 
     /// <summary>Whether the primary has committed the last heartbeat.</summary>
     internal bool IsConnected => !_readiness.Current.Faults.ContainsKey(ReadinessPart.Presence);

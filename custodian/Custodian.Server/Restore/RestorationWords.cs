@@ -1,7 +1,7 @@
 namespace Custodian.Server.Restore;
 
 /// <summary>The words in which an operator learns, and accepts, what a restored database has forgotten.</summary>
-/// <param name="Forgotten">The things that are forgotten, such as "attempts made".</param>
+/// <param name="Forgotten">What is forgotten, such as "attempts made".</param>
 /// <param name="Consequence">The consequence of the loss; a clause.</param>
 /// <param name="Limit">How the server makes up for it until users have come back; a clause.</param>
 /// <param name="Server">The server: "node" or "vault".</param>

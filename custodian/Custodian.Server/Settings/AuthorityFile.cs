@@ -16,7 +16,7 @@ internal sealed record AuthorityFile(string Setting, string Path)
         return file;
     }
 
-    /// <summary>Reads the file anew.</summary>
+    /// <summary>Reads the file again.</summary>
     /// <exception cref="OperatorException">It cannot be read, or has no certificate.</exception>
     internal X509ChainPolicy Read()
     {

@@ -37,14 +37,16 @@ internal sealed record SecretFile(string Setting, string Path)
         return new SecretFile(setting, path);
     }
 
-    /// <summary>Reads the file anew. The byte order mark and the line end that an editor adds do not count.</summary>
+    /// <summary>Reads the file again. The byte order mark and the line end that an editor adds do not count.</summary>
     /// <exception cref="OperatorException">It cannot be read, or it is not one line.</exception>
     internal string Read() =>
         ReadText()?.TrimEnd('\r', '\n') is { Length: > 0 } line && !line.AsSpan().ContainsAny("\r\n\0")
             ? line
             : throw new OperatorException($"{Setting}: {Path} must have one line of 1 to {Longest} characters");
 
-    /// <summary>Reads a file with a secret in each line, without the blanks around it. Empty lines stay, so that lines keep their numbers.</summary>
+    /// <summary>
+    /// Reads a file with a secret in each line, without the blanks around it. Empty lines stay, so that lines keep their numbers.
+    /// </summary>
     /// <exception cref="OperatorException">It cannot be read, or is too long.</exception>
     internal string[] ReadLines() =>
         ReadText()?.ReplaceLineEndings("\n").Split('\n', StringSplitOptions.TrimEntries)

@@ -65,7 +65,7 @@ internal sealed record ServerCertificate(X509Certificate2 Certificate, X509Certi
         return new ServerCertificate(certificate, Others(chain, certificate));
     }
 
-    /// <exception cref="CryptographicException">It says which of the two is wrong. The platform's own exception does not.</exception>
+    /// <exception cref="CryptographicException">It says which of the two is wrong. The runtime's own exception does not.</exception>
     private static X509Certificate2 Join(string certificates, string key)
     {
         try

@@ -9,7 +9,7 @@ internal static class IssuerExaminer
     /// <summary>Asks the provider, unless the keys come from a file: such a server may have no way to the provider.</summary>
     internal static async Task<IReadOnlyList<IssuerFinding>> ExamineAsync(IssuerSettings issuer, CancellationToken cancellation)
     {
-        IssuerLook look = await IssuerLook.TakeAsync(issuer, cancellation);
+        IssuerKeyProbe look = await IssuerKeyProbe.TakeAsync(issuer, cancellation);
         var keys = new IssuerFinding(
             $"keys of {issuer.Issuer}",
             look.Problem is { } problem ? IssuerFinding.Printable(problem) : $"{look.Keys} usable",

@@ -13,7 +13,7 @@ internal enum IssuerFitness
     Unfit,
 }
 
-/// <summary>One thing that a server needs of an issuer, and what <c>doctor</c> found.</summary>
+/// <summary>One requirement of a server for an issuer, and what <c>doctor</c> found.</summary>
 internal sealed record IssuerFinding(string Needed, string Found, IssuerFitness Fitness)
 {
     /// <summary>The fitness as <c>doctor</c> prints it.</summary>
@@ -25,7 +25,9 @@ internal sealed record IssuerFinding(string Needed, string Found, IssuerFitness 
             _ => "UNFIT",
         };
 
-    /// <summary>A problem with the issuers of existing accounts. The operator may have dropped one on purpose, so it fails no check.</summary>
+    /// <summary>
+    /// A problem with the issuers of existing accounts. The operator may have dropped one on purpose, so it fails no check.
+    /// </summary>
     internal static IssuerFinding OfAccounts(string problem) => new("an issuer for all accounts", problem, IssuerFitness.Unsure);
 
     /// <summary>A provider's text for a terminal: at most 200 characters, none of them a control character.</summary>

@@ -10,7 +10,7 @@ internal static class Jwks
 
     /// <summary>
     /// The keys for signatures. The set is the full list: a key that is not in it is withdrawn, even if the set has no key that
-    /// can be used. Keys for encryption, of unknown types or with mistakes are passed over.
+    /// can be used. Keys for encryption, of unknown types or with mistakes are skipped.
     /// </summary>
     /// <exception cref="InvalidDataException">The text is not the JSON of a key set.</exception>
     internal static IReadOnlyList<SecurityKey> Parse(string json) => [.. Read(json).GetSigningKeys()];

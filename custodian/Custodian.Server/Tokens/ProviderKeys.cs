@@ -34,7 +34,7 @@ internal sealed class ProviderKeys : IIssuerKeys, IDisposable
     /// <summary>The least time from one failure in the log to the next.</summary>
     private static readonly TimeSpan Quiet = TimeSpan.FromMinutes(1);
 
-    /// <summary>Drawn anew at each start, so that the nodes of a set do not all ask at once.</summary>
+    /// <summary>Drawn at each start, so that the nodes of a set do not all ask at once.</summary>
     private readonly TimeSpan _interval = TimeSpan.FromSeconds(
         RandomNumberGenerator.GetInt32(ShortestIntervalSeconds, LongestIntervalSeconds)
     );

@@ -31,13 +31,13 @@ internal static class StagedBackup
         long BeginEpoch() => restore.BeginEpoch(sql, restore.ReadEpoch(sql), awaitsAcceptance: false);
     }
 
-    /// <summary>Mends the log. People's data must be restored also if that fails.</summary>
+    /// <summary>Repairs the log. People's data must be restored also if that fails.</summary>
     /// <returns>Why it failed; null if it did not.</returns>
-    private static string? Try(Action mend)
+    private static string? Try(Action repair)
     {
         try
         {
-            mend();
+            repair();
             return null;
         }
         catch (Exception damaged) when (damaged is StorageException { Fault: not StorageFault.Full } or InvalidCastException)

@@ -83,8 +83,8 @@ internal static class VaultBackup
 
     /// <summary>
     /// Refuses to replace a database that is no backup of this vault. A mistyped folder can be a data folder, and its vault would go on in
-    /// the deleted file. If somebody made the vault anew, the folder can have the only copy of the former one. And if an older state of the
-    /// vault was put in place, the backup has the changes that this vault forgot.
+    /// the deleted file. If somebody made the vault again, the folder can have the only copy of the former one. And if an older state of
+    /// the vault was put in place, the backup has the changes that this vault forgot.
     /// </summary>
     private static void RequireEarlierBackup(DatabaseOptions database, DatabaseOptions there)
     {

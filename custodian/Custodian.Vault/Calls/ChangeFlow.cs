@@ -13,7 +13,7 @@ namespace Custodian.Vault.Service.Calls;
 internal sealed class ChangeFlow(
     VaultProfile profile,
     VaultStore store,
-    LongReads reads,
+    LongReadLimit reads,
     RollbackGate database,
     ActiveUploads active,
     AccountRemoval accounts,
@@ -23,7 +23,7 @@ internal sealed class ChangeFlow(
     TimeProvider time
 )
 {
-    /// <summary>The longest request, in bytes. The Change after a theft is the longest one, because it names every attribute.</summary>
+    /// <summary>The longest request, in bytes. The Change after a theft is the longest one, because it names every item.</summary>
     internal const int MaxRequestBytes = 8 << 20;
 
     /// <summary>How many Changes one caller can make at once.</summary>
@@ -155,9 +155,9 @@ internal sealed class ChangeFlow(
             return Check(head with { Id = 0 }, signing: null);
         }
 
-        ReadyChange Check(AccountHead holder, PublicJwk? signing)
+        ReadyChange Check(AccountHead stored, PublicJwk? signing)
         {
-            var contents = new StoredContents(sql, holder, signing, claimed, pending.Brought);
+            var contents = new StoredContents(sql, stored, signing, claimed, pending.Brought);
             AcceptedChange accepted = ChangeRule.Check(pending.Text, account, contents)
                 ?? throw new RefusedException(RefusalReason.Changed);
             return new ReadyChange(accepted, pending.Signed, head, Begins: signing is null, pending.Brought);

@@ -30,7 +30,7 @@ internal sealed class EndLoginsFlow(VaultProfile profile, VaultStore store, Logi
 
     private static Written<EndLoginsResponse> PauseIfTwoRoots(Sql sql, byte[] row)
     {
-        long account = AccountTable.Find(sql, row).Holder;
+        long account = AccountTable.Find(sql, row).LiveId;
         bool hasTwoRoots = KeyringTable.Newest(sql, account, isFormer: true) is not null;
         bool isChanged = hasTwoRoots && AccountTable.TryPause(sql, account);
         return new(new EndLoginsResponse { Paused = hasTwoRoots }, isChanged ? WriteEffect.Changed : WriteEffect.None);

@@ -26,7 +26,7 @@ internal sealed class GetGrantFlow(
     {
         byte[] row = store.Rows.Of(profile.AccountOf(caller, wire.VaultId));
         database.Require();
-        (KeptGrant grant, GetGrantResponse response, UnsafeEntry? newest) = await store.Database.ReadAsync(
+        (KeptGrant grant, GetGrantResponse response, UnreplicatedEntry? newest) = await store.Database.ReadAsync(
             sql => Find(sql, row, wire),
             scope.Waiting
         );
@@ -47,7 +47,7 @@ internal sealed class GetGrantFlow(
     }
 
     /// <exception cref="RefusedException">There is no such grant, or the caller is neither side of it. Both look the same.</exception>
-    private (KeptGrant, GetGrantResponse, UnsafeEntry?) Find(Sql sql, byte[] caller, GetGrantRequest wire)
+    private (KeptGrant, GetGrantResponse, UnreplicatedEntry?) Find(Sql sql, byte[] caller, GetGrantRequest wire)
     {
         if (HashOf(sql, caller, wire) is not { } hash || KeptGrants.Find(sql, hash) is not { } grant)
         {
@@ -57,7 +57,7 @@ internal sealed class GetGrantFlow(
         var response = new GetGrantResponse { Grant = grant.State };
         if (!grant.Reader.AsSpan().SequenceEqual(caller))
         {
-            OwnCopies own = GrantTable.FindOwn(sql, AccountTable.Find(sql, caller).Holder, hash)
+            OwnCopies own = GrantTable.FindOwn(sql, AccountTable.Find(sql, caller).LiveId, hash)
                 ?? throw new RefusedException(RefusalReason.NotGranted);
             (response.OwnConsent, response.OwnAnswer) = (Wrap(own.Consent), Encoding.UTF8.GetString(own.Answer));
             response.Grant.Consent = ByteString.Empty;

@@ -8,7 +8,9 @@ namespace Custodian.Vault.Service.Calls;
 /// Handles GetIndex and PutIndex (docs/spec/folders.md, section 4). One transaction compares the stored index and replaces it. After a
 /// crash, the former index is there or the new one, and the same call succeeds if it is repeated.
 /// </summary>
-/// <remarks>An index can have megabytes, and a slow device keeps them in the vault's memory. So a call that moves one needs a place.</remarks>
+/// <remarks>
+/// An index can have megabytes, and a slow device keeps them in the vault's memory. So a call that moves one needs a place.
+/// </remarks>
 internal sealed class IndexFlow(
     VaultProfile profile,
     VaultStore store,
@@ -24,7 +26,9 @@ internal sealed class IndexFlow(
     /// <summary>How many indexes one caller can send and receive at once.</summary>
     private const int CallsOfCaller = 4;
 
-    /// <summary>An index can grow by so many bytes on a disk that is nearly full. The way to delete something leads through the trash.</summary>
+    /// <summary>
+    /// An index can grow by so many bytes on a disk that is nearly full. The way to delete something leads through the trash.
+    /// </summary>
     private const int GrowthWithoutReserve = 8 << 10;
 
     private readonly WaitingCalls _calls = new(CallsAtOnce, CallsOfCaller, limits);
@@ -82,7 +86,7 @@ internal sealed class IndexFlow(
     private GetIndexResponse Read(Sql sql, byte[] row, PassHolder? holder, bool withIndex)
     {
         store.RequireMigrated(sql);
-        long account = (holder is null ? AccountTable.Find(sql, row) : PassAccess.AccountOf(sql, holder)).Holder;
+        long account = (holder is null ? AccountTable.Find(sql, row) : PassAccess.AccountOf(sql, holder)).LiveId;
         return new GetIndexResponse
         {
             Sha256 = UnsafeByteOperations.UnsafeWrap(IndexTable.FindHead(sql, account)?.Hash.ToArray() ?? []),

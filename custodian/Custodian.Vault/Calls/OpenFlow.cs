@@ -14,7 +14,7 @@ namespace Custodian.Vault.Service.Calls;
 internal sealed class OpenFlow(
     VaultProfile profile,
     VaultStore store,
-    LongReads reads,
+    LongReadLimit reads,
     FailoverGuard failover,
     PassAccess passes,
     CallLimits limits,
@@ -57,7 +57,7 @@ internal sealed class OpenFlow(
         // Answers may use half of the disk's reserve: the owner of an account must be able to open it on a full disk, to delete something.
         using var spool = new Spool(store.Contents, profile.Quotas.ReserveBytes / 2);
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(scope.Waiting, end);
-        UnsafeEntry? newest = await reads.ReadAsync(
+        UnreplicatedEntry? newest = await reads.ReadAsync(
             caller,
             sql => holder is null ? Write(sql, row, wire, spool) : WriteOwn(sql, holder, wire, spool),
             waiting.Token
@@ -71,7 +71,7 @@ internal sealed class OpenFlow(
         return Sent.All;
     }
 
-    private UnsafeEntry? Write(Sql sql, byte[] row, OpenRequest wire, Spool spool)
+    private UnreplicatedEntry? Write(Sql sql, byte[] row, OpenRequest wire, Spool spool)
     {
         AccountHead head = AccountTable.Find(sql, row);
         var open = new OpenAnswer(sql, head, profile.Quotas, spool.Add) { HasGrants = !wire.WithoutGrants };
@@ -87,7 +87,7 @@ internal sealed class OpenFlow(
         return head.Counter > (long)wire.Since ? failover.Note(sql, row) : null;
     }
 
-    private UnsafeEntry? WriteOwn(Sql sql, PassHolder holder, OpenRequest wire, Spool spool)
+    private UnreplicatedEntry? WriteOwn(Sql sql, PassHolder holder, OpenRequest wire, Spool spool)
     {
         var open = new OpenAnswer(sql, PassAccess.AccountOf(sql, holder), profile.Quotas, spool.Add) { HasGrants = false };
         open.WriteOwn((long)wire.Since, time.GetUtcNow().ToUnixTimeMilliseconds());

@@ -34,16 +34,15 @@ internal sealed class PassAccess(VaultStore store, RollbackGate database, CallRa
 
     /// <summary>Finds one of the account's own versions, and notes its reading.</summary>
     /// <exception cref="RefusedException">The account has no such version.</exception>
-    internal Task<StoredVersion> FindVersionAsync(PassHolder holder, AttributeId attribute, uint version, CallScope scope) =>
+    internal Task<StoredVersion> FindVersionAsync(PassHolder holder, AttributeId itemId, uint version, CallScope scope) =>
         UseAsync(
             holder,
             About(holder) with
             {
-                Attribute = attribute,
+                Attribute = itemId,
                 Version = version,
             },
-            (sql, head) =>
-                VersionTable.Find(sql, head.Holder, attribute, version) ?? throw new RefusedException(RefusalReason.RecordNotFound),
+            (sql, head) => VersionTable.Find(sql, head.LiveId, itemId, version) ?? throw new RefusedException(RefusalReason.RecordNotFound),
             scope
         );
 

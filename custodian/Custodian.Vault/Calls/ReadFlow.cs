@@ -7,7 +7,7 @@ using Google.Protobuf;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Handles Read: sends one version of an attribute to its owner, to the reader of a grant, or to the holder of a pass. For the last two,
+/// Handles Read: sends one version of an item to its owner, to the reader of a grant, or to the holder of a pass. For the last two,
 /// the vault logs the request before it sends the first byte.
 /// </summary>
 internal sealed class ReadFlow(
@@ -46,15 +46,15 @@ internal sealed class ReadFlow(
     {
         database.Require();
         byte[] row = store.Rows.Of(profile.AccountOf(caller, wire.VaultId));
-        if (!AttributeId.TryRead(wire.Attribute.Span, out AttributeId attribute))
+        if (!AttributeId.TryRead(wire.Attribute.Span, out AttributeId itemId))
         {
             throw RefusedException.Invalid("attribute", "16 bytes");
         }
 
         ReadableVersion version =
-            scope.Holder is PassHolder holder ? await FindByPassAsync(holder, wire, attribute, scope)
-            : wire.Read.Length == 0 ? await FindOwnAsync(row, attribute, wire.Version, scope.Waiting)
-            : await FindGrantedAsync(row, wire.Read, attribute, wire.Version, scope);
+            scope.Holder is PassHolder holder ? await FindByPassAsync(holder, wire, itemId, scope)
+            : wire.Read.Length == 0 ? await FindOwnAsync(row, itemId, wire.Version, scope.Waiting)
+            : await FindGrantedAsync(row, wire.Read, itemId, wire.Version, scope);
         if (wire.Offset > (ulong)version.Stored.Size)
         {
             throw RefusedException.Invalid("offset", "within the content");
@@ -99,27 +99,27 @@ internal sealed class ReadFlow(
         return store.Whole is BucketContents ? new BucketException(lost) : new IOException(lost);
     }
 
-    private async Task<ReadableVersion> FindOwnAsync(byte[] row, AttributeId attribute, uint version, CancellationToken waiting)
+    private async Task<ReadableVersion> FindOwnAsync(byte[] row, AttributeId itemId, uint version, CancellationToken waiting)
     {
         StoredVersion? stored = await store.Database.ReadAsync(
-            sql => VersionTable.Find(sql, AccountTable.Find(sql, row).Holder, attribute, version),
+            sql => VersionTable.Find(sql, AccountTable.Find(sql, row).LiveId, itemId, version),
             waiting
         );
         database.Require();
         return stored is null ? throw new RefusedException(RefusalReason.RecordNotFound) : new ReadableVersion(stored, stored.Key);
     }
 
-    private async Task<ReadableVersion> FindByPassAsync(PassHolder holder, ReadRequest wire, AttributeId attribute, CallScope scope)
+    private async Task<ReadableVersion> FindByPassAsync(PassHolder holder, ReadRequest wire, AttributeId itemId, CallScope scope)
     {
         // The holder has the owner's signing key, and so could sign the reading of what others share with the owner.
         StoredVersion stored =
             wire.Read.Length == 0
-                ? await passes.FindVersionAsync(holder, attribute, wire.Version, scope)
+                ? await passes.FindVersionAsync(holder, itemId, wire.Version, scope)
                 : throw new RefusedException(RefusalReason.ScopeMissing);
         return new ReadableVersion(stored, stored.Key);
     }
 
-    private async Task<ReadableVersion> FindGrantedAsync(byte[] row, string signed, AttributeId attribute, uint version, CallScope scope)
+    private async Task<ReadableVersion> FindGrantedAsync(byte[] row, string signed, AttributeId itemId, uint version, CallScope scope)
     {
         database.RequireLog();
         AccountHead reader = await store.Database.ReadAsync(sql => AccountTable.Find(sql, row), scope.Waiting);
@@ -131,7 +131,7 @@ internal sealed class ReadFlow(
                 long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
                 var log = new VaultLogWriter(sql, store.Vault, nowMs);
                 var reading = new GrantedReading(sql, log, nowMs);
-                ReadableVersion found = reading.Find(row, read, attribute, version);
+                ReadableVersion found = reading.Find(row, read, itemId, version);
                 reading.Note(found, row, read, ObjectHash.Of(signed), scope.Login, () => rates.ByWrites(CallRates.KeyOf(scope.Caller)));
                 return found;
             },

@@ -11,7 +11,7 @@ namespace Custodian.Vault.Service.Calls;
 internal sealed class ReceivedFlow(
     VaultProfile profile,
     VaultStore store,
-    LongReads reads,
+    LongReadLimit reads,
     RollbackGate database,
     FailoverGuard failover,
     CallLimits limits,
@@ -47,9 +47,9 @@ internal sealed class ReceivedFlow(
         {
             var wait = TimeSpan.FromMilliseconds(Math.Min(wire.WaitMs, ReceivedCursor.LongestWait.TotalMilliseconds));
             using ReaderSignals.Watch watch = store.Signals.Begin(row);
-            if (!await HasNewsAsync(row, cursor, scope.Waiting))
+            if (!await HasEventsAsync(row, cursor, scope.Waiting))
             {
-                scope.Place?.Dispose();
+                scope.CallSlot?.Dispose();
                 await _waiting.RunAsync(scope, end => WaitAsync(watch, row, cursor, wait, end), answer.Gone);
                 database.Require();
             }
@@ -69,13 +69,13 @@ internal sealed class ReceivedFlow(
         {
             await watch.WokenAsync(over.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             end.ThrowIfCancellationRequested();
-        } while (!over.IsCancellationRequested && !await HasNewsAsync(row, cursor, end));
+        } while (!over.IsCancellationRequested && !await HasEventsAsync(row, cursor, end));
 
         return !over.IsCancellationRequested;
     }
 
-    private Task<bool> HasNewsAsync(byte[] row, ReceivedCursor? cursor, CancellationToken waiting) =>
-        store.Database.ReadAsync(sql => new ReceivedAnswer(sql, row, cursor).HasNews, waiting);
+    private Task<bool> HasEventsAsync(byte[] row, ReceivedCursor? cursor, CancellationToken waiting) =>
+        store.Database.ReadAsync(sql => new ReceivedAnswer(sql, row, cursor).HasEvents, waiting);
 
     private async Task<Outcome<Sent>> AnswerAsync(
         byte[] row,
@@ -86,7 +86,7 @@ internal sealed class ReceivedFlow(
     )
     {
         using var spool = new Spool(store.Contents, profile.Quotas.ReserveBytes / 2);
-        (ReceivedStart start, UnsafeEntry? newest) = await reads.ReadAsync(
+        (ReceivedStart start, UnreplicatedEntry? newest) = await reads.ReadAsync(
             caller,
             sql =>
             {

@@ -12,7 +12,7 @@ namespace Custodian.Vault.Service.Calls;
 internal sealed class SlotFlow(
     VaultProfile profile,
     VaultStore store,
-    LongReads reads,
+    LongReadLimit reads,
     RollbackGate database,
     FailoverGuard failover,
     CallRates rates,
@@ -42,16 +42,16 @@ internal sealed class SlotFlow(
     {
         byte[] row = store.Rows.Of(profile.AccountOf(caller, wire.VaultId));
         database.Require();
-        (GetSlotsResponse slots, UnsafeEntry? newest) = await reads.ReadAsync(caller, sql => Read(sql, row), scope.Waiting);
+        (GetSlotsResponse slots, UnreplicatedEntry? newest) = await reads.ReadAsync(caller, sql => Read(sql, row), scope.Waiting);
         await failover.SecureAsync(newest, scope.Waiting);
         database.Require();
         return slots;
     }
 
-    private (GetSlotsResponse, UnsafeEntry?) Read(Sql sql, byte[] row)
+    private (GetSlotsResponse, UnreplicatedEntry?) Read(Sql sql, byte[] row)
     {
         AccountHead head = AccountTable.Find(sql, row);
-        ILookup<SlotKind, string> present = SlotTable.Read(sql, head.Holder);
+        ILookup<SlotKind, string> present = SlotTable.Read(sql, head.LiveId);
 
         // Released clients refuse a list that has another kind than passkeys.
         var response = new GetSlotsResponse

@@ -18,7 +18,7 @@ namespace Custodian.Vault.Service.Calls;
 internal sealed partial class UploadFlow(
     VaultProfile profile,
     VaultStore store,
-    LongReads reads,
+    LongReadLimit reads,
     ActiveUploads active,
     AccountRemoval accounts,
     FileRemoval removal,

@@ -37,7 +37,7 @@ internal static class VaultServices
         services.AddSingleton<SuspensionGate>();
         services.AddSingleton<CallerCheck>(provider => provider.GetRequiredService<SuspensionGate>().CheckAsync);
         services.AddSingleton<FailoverGuard>();
-        services.AddSingleton<LongReads>();
+        services.AddSingleton<LongReadLimit>();
         services.AddSingleton<PassAccess>();
         services.AddSingleton<IKeyDirectory>(provider => provider.GetRequiredService<PassAccess>());
         services.AddSingleton<OpenFlow>();

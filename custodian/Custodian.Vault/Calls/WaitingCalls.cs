@@ -13,7 +13,7 @@ namespace Custodian.Vault.Service.Calls;
 /// <para>So a thief who connects with one access token again and again takes no place from the owner's phone. One with several tokens can:
 /// each refresh of a login gives another token. A call that lost its place ends as OVERLOADED. The device tries again, and its upload goes
 /// on at the same byte.</para>
-/// <para>An answer cannot go on: it begins anew. If slow devices of one person took one another's places, none would ever get a whole
+/// <para>An answer cannot go on: it begins again. If slow devices of one person took one another's places, none would ever get a whole
 /// answer. So a call whose caller still takes in an answer keeps its place, unless its token has at least two places more than the new
 /// one. The same goes for a Change that the account's key has signed.</para>
 /// </remarks>
@@ -113,8 +113,8 @@ internal sealed class WaitingCalls(int all, int each, CallLimits limits)
     }
 
     /// <summary>The places of the caller or login that holds most.</summary>
-    private static List<Place> MostHeld<T>(IEnumerable<Place> places, Func<Place, T> holder) =>
-        [.. places.GroupBy(holder).MaxBy(held => held.Count())!];
+    private static List<Place> MostHeld<T>(IEnumerable<Place> places, Func<Place, T> keyOf) =>
+        [.. places.GroupBy(keyOf).MaxBy(held => held.Count())!];
 
     private sealed record Place(UInt128 Caller, string Login, CancellationTokenSource End, Func<bool> GoesOn);
 }

@@ -87,7 +87,7 @@ internal static class AccountCommand
         CancellationToken cancellation
     )
     {
-        ErasureRest rest = await account.DestroyAsync(cancellation);
+        ErasureRemainder rest = await account.DestroyAsync(cancellation);
         Terminal.Print(json, new { rest.WaitingFiles }, text => text.WriteLine("destroyed"));
         if (configuration.S3 is { } bucket)
         {

@@ -10,7 +10,7 @@ namespace Custodian.Vault.Service.Commands;
 /// <param name="ReplacedAccounts">The person's former accounts that a reset has set aside. The other numbers leave them out.</param>
 /// <param name="Addresses">All that the vault stores, also the removed ones that still get mail.</param>
 internal sealed record AccountView(
-    AccountStanding State,
+    AccountLifeStage State,
     string? Suspended,
     ResetView? Reset,
     long ReplacedAccounts,
@@ -33,18 +33,18 @@ internal sealed record AccountView(
         AccountHead head = AccountTable.Find(sql, row);
         long suspendedMs = SuspensionColumn.Read(sql, row);
         AccountHead resumed = suspendedMs == 0 ? head : head.Resumed(suspendedMs, nowMs);
-        (long bytes, long attributes, long versions, long grants) = AccountUsage.Read(sql, head);
-        ILookup<SlotKind, string> slots = SlotTable.Read(sql, head.Holder);
+        (long bytes, long items, long versions, long grants) = AccountUsage.Read(sql, head);
+        ILookup<SlotKind, string> slots = SlotTable.Read(sql, head.LiveId);
         return new AccountView(
-            head.Holder == 0 ? AccountStanding.Deleted
-                : resumed.IsAside(nowMs) ? AccountStanding.SetAside
-                : AccountStanding.Active,
+            head.LiveId == 0 ? AccountLifeStage.Deleted
+                : resumed.IsAside(nowMs) ? AccountLifeStage.SetAside
+                : AccountLifeStage.Active,
             suspendedMs == 0 ? null : Restoration.FormatTime(suspendedMs),
             head.ResetMs == 0 ? null : ResetView.Of(resumed.ResetMs),
-            AccountTable.ReadOfPerson(sql, row).Count(other => other.IsReplaced && other.Holder != 0),
+            AccountTable.ReadOfPerson(sql, row).Count(other => other.IsReplaced && other.LiveId != 0),
             bytes,
             quotas.AccountBytes,
-            attributes,
+            items,
             quotas.Attributes,
             versions,
             sql.Number("SELECT count(*) FROM uploads WHERE row = ?1", row),
@@ -59,7 +59,7 @@ internal sealed record AccountView(
 
     internal void WriteTo(TextWriter text)
     {
-        string state = State == AccountStanding.SetAside ? "set aside by a reset" : State.ToString().ToLowerInvariant();
+        string state = State == AccountLifeStage.SetAside ? "set aside by a reset" : State.ToString().ToLowerInvariant();
         Line("account", Suspended is null ? state : $"SUSPENDED since {Suspended}; otherwise {state}");
         Line("reset", Reset?.Describe(State, isStopped: Suspended is not null) ?? "none");
         Line("former", $"{Quantity.Of(ReplacedAccounts, "account")} that a reset has replaced");
@@ -77,7 +77,7 @@ internal sealed record AccountView(
 }
 
 /// <summary>What has become of a person's newest account, whether or not it is suspended.</summary>
-internal enum AccountStanding
+internal enum AccountLifeStage
 {
     Active,
     SetAside,
@@ -90,7 +90,7 @@ internal sealed record ResetView(string SetAside, string Deleted)
     internal static ResetView Of(long resetMs) =>
         new(Restoration.FormatTime(resetMs), Restoration.FormatTime(resetMs + (long)AccountHead.AsideTime.TotalMilliseconds));
 
-    internal string Describe(AccountStanding state, bool isStopped) =>
+    internal string Describe(AccountLifeStage state, bool isStopped) =>
         (isStopped ? "its clock is stopped; if you resume now, " : "")
-        + (state == AccountStanding.SetAside ? $"the account is deleted at {Deleted}" : $"the account is set aside at {SetAside}");
+        + (state == AccountLifeStage.SetAside ? $"the account is deleted at {Deleted}" : $"the account is set aside at {SetAside}");
 }

@@ -22,7 +22,7 @@ internal static class DoctorCommand
     /// <summary>If a commit takes longer than this, a few people who use the vault at once already wait for each other.</summary>
     private static readonly TimeSpan SlowCommit = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>One thing that a vault needs.</summary>
+    /// <summary>One requirement of a vault.</summary>
     /// <param name="IsSure">False if the part could not be checked. It then counts as good.</param>
     internal sealed record Part(string Needed, bool IsGood, string Found, bool IsSure = true)
     {
@@ -188,7 +188,9 @@ internal static class DoctorCommand
         }
     }
 
-    /// <summary>After <c>init</c> or <c>move</c>, a replica must have the key of the log and the bucket that belong to its database.</summary>
+    /// <summary>
+    /// After <c>init</c> or <c>move</c>, a replica must have the key of the log and the bucket that belong to its database.
+    /// </summary>
     internal static async Task<Part[]> CheckBelongingAsync(VaultConfiguration configuration, CancellationToken cancellation)
     {
         const string Needed = "this vault's key and bucket";

@@ -9,7 +9,7 @@ namespace Custodian.Vault.Service.Commands;
 /// <summary>What an erasure has left for later.</summary>
 /// <param name="WaitingFiles">Files of contents, of any account, that the vault still has to delete. 0 with a bucket.</param>
 /// <param name="LogIsErased">Whether SQLite's write-ahead log no longer has the rows.</param>
-internal sealed record ErasureRest(long WaitingFiles, bool LogIsErased);
+internal sealed record ErasureRemainder(long WaitingFiles, bool LogIsErased);
 
 /// <summary>One person's accounts, opened by an operator's command. The vault may be serving meanwhile.</summary>
 internal sealed class OperatedAccount : IAsyncDisposable
@@ -66,7 +66,7 @@ internal sealed class OperatedAccount : IAsyncDisposable
     /// A crash before the first commit leaves everything. After it, nobody can read the accounts, and tables list the rows and files
     /// that are left. The vault's housekeeping goes on with those, and so does a second run.
     /// </remarks>
-    internal async Task<ErasureRest> DestroyAsync(CancellationToken cancellation)
+    internal async Task<ErasureRemainder> DestroyAsync(CancellationToken cancellation)
     {
         _store.Contents.Spare.ReleaseIfNeeded();
         List<long> accounts = await WriteAsync((_, writer) => Require(writer.HasRemains) ? writer.Destroy() : [], cancellation);
@@ -77,7 +77,7 @@ internal sealed class OperatedAccount : IAsyncDisposable
         }
 
         // Only the leading replica deletes in a bucket.
-        return _configuration.S3 is null ? await DeleteFilesAsync(cancellation) : new ErasureRest(WaitingFiles: 0, LogIsErased: true);
+        return _configuration.S3 is null ? await DeleteFilesAsync(cancellation) : new ErasureRemainder(WaitingFiles: 0, LogIsErased: true);
     }
 
     public ValueTask DisposeAsync() => _store.DisposeAsync();
@@ -105,11 +105,11 @@ internal sealed class OperatedAccount : IAsyncDisposable
             ? true
             : throw new OperatorException($"the vault holds no account of this user; {LoginOptions.CheckNames}", ExitCode.NotFound);
 
-    private async Task<ErasureRest> DeleteFilesAsync(CancellationToken cancellation)
+    private async Task<ErasureRemainder> DeleteFilesAsync(CancellationToken cancellation)
     {
         using var files = new FileRemoval(_store);
         await files.RunAsync();
-        return new ErasureRest(
+        return new ErasureRemainder(
             await _store.Database.ReadAsync(sql => sql.Number("SELECT count(*) FROM removals"), cancellation),
             await _store.Database.TryEraseAsync(cancellation)
         );

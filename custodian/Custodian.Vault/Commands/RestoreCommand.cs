@@ -66,7 +66,7 @@ internal static class RestoreCommand
     {
         configuration.RequireDatabase();
         DatabaseOptions database = configuration.Database;
-        await using ServiceHold hold = await ServiceHold.TakeAsync(database, cancellation);
+        await using StoppedServiceLock hold = await StoppedServiceLock.TakeAsync(database, cancellation);
         using Sql sql = database.OpenWriter();
         sql.AdmitsMark = database.IsShared;
         VaultIdentity identity = VaultDatabase.ReadIdentity(sql);

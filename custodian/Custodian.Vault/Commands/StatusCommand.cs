@@ -34,7 +34,7 @@ internal static class StatusCommand
         IReadOnlyList<string> LogKeys,
         WitnessReport Witnesses,
         RestorationReport? Restored,
-        IReadOnlyList<IssuerLook> Issuers
+        IReadOnlyList<IssuerKeyProbe> Issuers
     );
 
     internal static Command Build()
@@ -62,7 +62,9 @@ internal static class StatusCommand
     {
         configuration.RequireDatabase();
         ReadyAnswer serving = await ReadyProbe.AskAsync(configuration, TimeProvider.System, cancellation);
-        IssuerLook[] issuers = await Task.WhenAll(configuration.Issuers.Select(issuer => IssuerLook.TakeAsync(issuer, cancellation)));
+        IssuerKeyProbe[] issuers = await Task.WhenAll(
+            configuration.Issuers.Select(issuer => IssuerKeyProbe.TakeAsync(issuer, cancellation))
+        );
         Status status = Read(configuration, serving, [.. startProblems.Prepend(serving.Warning).OfType<string>()], issuers);
         Terminal.Print(json, status, text => Write(status, text));
         return serving.IsReady == true ? ExitCode.Done : ExitCode.NotReady;
@@ -72,7 +74,7 @@ internal static class StatusCommand
         VaultConfiguration configuration,
         ReadyAnswer serving,
         IReadOnlyList<string> warnings,
-        IReadOnlyList<IssuerLook> issuers
+        IReadOnlyList<IssuerKeyProbe> issuers
     )
     {
         DatabaseOptions database = configuration.Database;
@@ -140,7 +142,7 @@ internal static class StatusCommand
                 ? $"tls       the certificate ends at {end:u}"
                 : "tls       the certificate's files cannot be used; 'custodian-vault serve' says why"
         );
-        foreach (IssuerLook issuer in status.Issuers)
+        foreach (IssuerKeyProbe issuer in status.Issuers)
         {
             text.WriteLine($"issuer    {issuer.Issuer}: {issuer.Text}");
         }

@@ -10,7 +10,7 @@ using Custodian.Vault.Service.Verify;
 namespace Custodian.Vault.Service.Commands;
 
 /// <summary><c>custodian-vault move</c>. Besides its tables, a vault has its contents to move, and the key of its log.</summary>
-internal sealed class VaultMove(VaultConfiguration configuration, MoveOrder order) : MoveFlow(order, "log")
+internal sealed class VaultMove(VaultConfiguration configuration, MoveRequest order) : MoveFlow(order, "log")
 {
     private readonly ContentFolder _folder = new(configuration.DataFolder);
 

@@ -31,7 +31,7 @@ internal sealed class ArrivingContent : IAsyncDisposable
         await written;
         if (_willBeSynced && _file is FileStream onDisk)
         {
-            EarlyWriting.Appended(onDisk, data.Length);
+            EarlyWriteback.Appended(onDisk, data.Length);
         }
     }
 

@@ -18,7 +18,7 @@ internal sealed class ContentFolder(string data) : IWholeContents
 
     internal string Aside { get; } = Path.Combine(data, "aside");
 
-    internal SpareRoom Spare { get; } = new(data);
+    internal ReservedDiskSpace Spare { get; } = new(data);
 
     public string Place => Content;
 

@@ -10,9 +10,9 @@ namespace Custodian.Vault.Service.Host;
 /// leader does this, and only while the database is known to be as new as it was.
 /// </summary>
 /// <remarks>
-/// An object first gets a row in <see cref="UnnamedObjectTable"/>. When its time is over, a write finds that it is still unnamed. Then the
-/// object is deleted, and last that row. After a crash at any step, the next run repeats the step. A second leader does the same to the same
-/// objects.
+/// An object first gets a row in <see cref="UnreferencedObjectTable"/>. When its time is over, a write finds that it is still unnamed. Then
+/// the object is deleted, and last that row. After a crash at any step, the next run repeats the step. A second leader does the same to the
+/// same objects.
 /// </remarks>
 internal sealed partial class BucketHousekeeping(
     VaultStore store,
@@ -44,13 +44,13 @@ internal sealed partial class BucketHousekeeping(
     /// <summary>Begins the time of the objects whose rows were deleted, and deletes the objects whose time is over.</summary>
     internal async Task TidyAsync(CancellationToken stop = default)
     {
-        while (MayWork && await store.Database.ReadAsync(UnnamedObjectTable.HasRemovals, stop))
+        while (MayWork && await store.Database.ReadAsync(UnreferencedObjectTable.HasRemovals, stop))
         {
-            await store.Database.WriteAsync(sql => UnnamedObjectTable.TakeRemovals(sql, NowMs), WriteTurn.Patient, stop);
+            await store.Database.WriteAsync(sql => UnreferencedObjectTable.TakeRemovals(sql, NowMs), WriteTurn.Patient, stop);
         }
 
         long sinceMs = NowMs - (long)bucket.Settings.KeepDeleted.TotalMilliseconds;
-        while (MayWork && await store.Database.ReadAsync(sql => UnnamedObjectTable.ReadDue(sql, sinceMs).Count > 0, stop))
+        while (MayWork && await store.Database.ReadAsync(sql => UnreferencedObjectTable.ReadDue(sql, sinceMs).Count > 0, stop))
         {
             await BucketClaim.RequireAsync(bucket, store.Identity, stop);
             await DeleteSomeAsync(sinceMs, stop);
@@ -68,7 +68,7 @@ internal sealed partial class BucketHousekeeping(
         long count = 0;
         await foreach (string[] files in bucket.ListAsync(stop).Chunk(ListedAtOnce))
         {
-            count += await store.Database.ReadAsync(sql => UnnamedObjectTable.CountStrays(sql, files), stop);
+            count += await store.Database.ReadAsync(sql => UnreferencedObjectTable.CountStrays(sql, files), stop);
         }
 
         _listed = time.GetTimestamp();
@@ -124,14 +124,14 @@ internal sealed partial class BucketHousekeeping(
     /// <remarks>That write may be the first on a new connection, to an older database. So it asks again whether it may work.</remarks>
     private async Task DeleteSomeAsync(long sinceMs, CancellationToken stop)
     {
-        List<DueObject> due = await store.Database.WriteAsync(sql => MayWork ? UnnamedObjectTable.ReadDue(sql, sinceMs) : [], stop);
+        List<DueObject> due = await store.Database.WriteAsync(sql => MayWork ? UnreferencedObjectTable.ReadDue(sql, sinceMs) : [], stop);
         await Parallel.ForEachAsync(
             due.Where(each => !each.IsNamed && ContentFolder.IsName(each.File)),
             new ParallelOptions { MaxDegreeOfParallelism = DeletionsAtOnce, CancellationToken = stop },
             async (each, end) => await bucket.DeleteAsync(each.File, end)
         );
         await store.Database.WriteAsync(
-            sql => due.ForEach(each => UnnamedObjectTable.Forget(sql, each.File, sinceMs)),
+            sql => due.ForEach(each => UnreferencedObjectTable.Forget(sql, each.File, sinceMs)),
             WriteTurn.Patient,
             stop
         );

@@ -21,7 +21,7 @@ internal sealed class SteadyClock(TimeProvider time, TimeProvider machine)
     internal bool DiffersFromMachine => (time.GetUtcNow() - machine.GetUtcNow()).Duration() > Tolerance;
 
     /// <summary>
-    /// Whether the date has moved on with the time for three days. After a start or a jump, they begin anew. So call this often.
+    /// Whether the date has moved on with the time for three days. After a start or a jump, they begin again. So call this often.
     /// </summary>
     internal bool IsSteady()
     {

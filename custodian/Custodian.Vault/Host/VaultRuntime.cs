@@ -47,7 +47,7 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
         }
 
         // SQLite needs room to open its file.
-        new SpareRoom(configuration.DataFolder).ReleaseIfNeeded();
+        new ReservedDiskSpace(configuration.DataFolder).ReleaseIfNeeded();
         var store = new VaultStore(options, new StoreMetrics(Meter), options.Clock, logger, bucket);
         opened.Defer(store.DisposeAsync);
         store.NoticeWays = configuration.Notices.Ways;
@@ -109,7 +109,9 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
         );
     }
 
-    /// <summary>The vault starts anyway: on a database that cannot store checkpoints, owners can still read what they have stored.</summary>
+    /// <summary>
+    /// The vault starts anyway: on a database that cannot store checkpoints, owners can still read what they have stored.
+    /// </summary>
     private static void TryDatabase(DatabaseOptions database, ILogger logger)
     {
         try

@@ -22,10 +22,10 @@ internal sealed record AccountHead(long Id, byte[] Row, long Counter, ObjectHash
     internal bool IsReplaced { get; init; }
 
     /// <summary>
-    /// The key under which to read its rows in other tables; 0 if it has no keys. Then it was deleted, and nobody may read the rows that are
-    /// left.
+    /// The key under which to read its rows in other tables; 0 if it has no keys. Then it was deleted, and nobody may read the rows that
+    /// are left.
     /// </summary>
-    internal long Holder => Keys.Length == 0 ? 0 : Id;
+    internal long LiveId => Keys.Length == 0 ? 0 : Id;
 
     /// <summary>The key that signs its Changes; null if the next Change brings it.</summary>
     internal PublicJwk? Signing => Keys.Length == 0 ? null : AccountKeys.Verify(Encoding.UTF8.GetString(Keys)).Signing;

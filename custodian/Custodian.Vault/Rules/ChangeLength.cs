@@ -2,7 +2,7 @@ namespace Custodian.Vault.Service.Rules;
 
 /// <summary>
 /// Limits the length of a Change by the number of its items. The vault keeps every Change forever, and JSON may contain any number of
-/// blanks. A Change must also name each thing only once, because the vault reads the thing for each item that names it.
+/// blanks. A Change must also name each object only once, because the vault reads the object for each entry that names it.
 /// </summary>
 internal static class ChangeLength
 {

@@ -5,7 +5,7 @@ namespace Custodian.Vault.Service.Rules;
 /// <summary>How much an account may have in the vault.</summary>
 /// <param name="VersionBytes">The largest content of one version, as ciphertext. Default 256 MiB.</param>
 /// <param name="AccountBytes">All contents and objects of an account. Default 5 GiB.</param>
-/// <param name="Attributes">How many attributes an account may have. Default 10,000.</param>
+/// <param name="Attributes">How many items an account may have. Default 10,000.</param>
 /// <param name="ReserveBytes">
 /// When the disk has less free space than this, the vault refuses uploads, and Changes that store or share more. So the database can still
 /// be written on a disk that filled up. Default 1 GiB.
@@ -20,7 +20,7 @@ internal sealed record Quotas(long VersionBytes, long AccountBytes, int Attribut
 
     /// <summary>
     /// The most that the objects of an account's versions may have in the database, in bytes, and the most for its grants. One Change can
-    /// give each version a new key, and withdraw each grant. Then SQLite writes all these rows anew, and keeps the former ones in memory
+    /// give each version a new key, and withdraw each grant. Then SQLite writes all these rows again, and keeps the former ones in memory
     /// until the Change ends. With the SDK, 15,000 versions have less than half of this.
     /// </summary>
     internal const long ReplaceableBytes = 256 << 20;

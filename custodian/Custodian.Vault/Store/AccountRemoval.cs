@@ -74,7 +74,8 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     }
 
     /// <summary>
-    /// The same, for a call that does not need it. If the database fails, the next hourly run goes on, and no new account begins until then.
+    /// The same, for a call that does not need it. If the database fails, the next hourly run goes on, and no new account begins until
+    /// then.
     /// </summary>
     internal async Task TryRunAsync(byte[] row, CancellationToken stop)
     {
@@ -96,7 +97,7 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     /// <summary>One step. Returns false if it was the last one.</summary>
     private bool DeleteSome(Sql sql, GrantEventWriter events, long account)
     {
-        // Somebody else may have finished it. Then the person may have begun anew under the same key.
+        // Somebody else may have finished it. Then the person may have begun again under the same key.
         if (!IsGoingOn(sql, account))
         {
             return false;

@@ -25,18 +25,18 @@ internal static class AccountUsage
         """;
 
     /// <inheritdoc cref="Bytes"/>
-    internal static long BytesOf(Sql sql, AccountHead head) => sql.Number($"SELECT {Bytes}", head.Holder, head.Row);
+    internal static long BytesOf(Sql sql, AccountHead head) => sql.Number($"SELECT {Bytes}", head.LiveId, head.Row);
 
-    /// <summary>Its size, and how many attributes, versions and grants it has. Withdrawn grants count only for the size.</summary>
+    /// <summary>Its size, and how many items, versions and grants it has. Withdrawn grants count only for the size.</summary>
     internal static (long Bytes, long Attributes, long Versions, long Grants) Read(Sql sql, AccountHead head) =>
-        sql.ReadAll(Counts, found => (found.Number(0), found.Number(1), found.Number(2), found.Number(3)), head.Holder, head.Row)[0];
+        sql.ReadAll(Counts, found => (found.Number(0), found.Number(1), found.Number(2), found.Number(3)), head.LiveId, head.Row)[0];
 
     /// <summary>Whether the account has more than it may have.</summary>
     internal static bool Exceeds(Sql sql, AccountHead head, Quotas quotas)
     {
-        (long bytes, long attributes, long versions, long grants) = Read(sql, head);
+        (long bytes, long items, long versions, long grants) = Read(sql, head);
         return bytes > quotas.AccountBytes
-            || attributes > quotas.Attributes
+            || items > quotas.Attributes
             || versions > ChangeLength.MostVersions
             || grants > ChangeLength.MostGrants
             || (bytes > Quotas.ReplaceableBytes && sql.Finds(FindIrreplaceable, head.Id, Quotas.ReplaceableBytes));

@@ -14,7 +14,7 @@ internal sealed record ReadyChange(AcceptedChange Accepted, byte[] Signed, Accou
 /// <summary>Applies one Change inside the writer's transaction. If it throws, the whole Change is undone.</summary>
 /// <remarks>
 /// It takes the items page by page (<see cref="Paging"/>). So it neither waits for the database at each item, nor leaves the transaction
-/// idle for long. <see cref="ChangeLength"/> has checked that the Change names each thing once, so no item reads what another one wrote.
+/// idle for long. <see cref="ChangeLength"/> has checked that the Change names each object once, so no entry reads what another one wrote.
 /// </remarks>
 /// <param name="quotas">How much an account may have.</param>
 /// <param name="login">The access token's digest.</param>
@@ -229,7 +229,7 @@ internal sealed class ChangeWriter(
             Key = ready.Brought.Resolve(item.Key, stored.Key),
         };
 
-        // After a theft, every key can be wrapped anew whatever the quota says. Nothing else needs to grow then.
+        // After a theft, every key can be wrapped again whatever the quota says. Nothing else needs to grow then.
         _adds |=
             replaced.Bytes - replaced.Key.Length > stored.Bytes - stored.Key.Length
             || (ready.Change.Keys is null && replaced.Bytes > stored.Bytes);
@@ -295,8 +295,8 @@ internal sealed class ChangeWriter(
         store.Contents.RequireReserve(quotas.ReserveBytes);
     }
 
-    private static LoggedEvent About(VaultEvent kind, ObjectHash signed, AttributeId attribute, uint version) =>
-        new(kind, signed) { Attribute = attribute, Version = version };
+    private static LoggedEvent About(VaultEvent kind, ObjectHash signed, AttributeId itemId, uint version) =>
+        new(kind, signed) { Attribute = itemId, Version = version };
 
     private long Log(AccountHead head, LoggedEvent about)
     {

@@ -109,7 +109,7 @@ internal sealed class GrantEventWriter
         List<(byte[] Reader, ObjectHash Hash)> grants = _sql.ReadAll(
             $"SELECT reader, hash FROM grants WHERE account = ?1 AND withdrawn_counter = 0 AND {which} ORDER BY counter",
             found => (found.Blob(0), GrantTable.HashOf(found.Blob(1))),
-            owner.Holder
+            owner.LiveId
         );
         grants.ForEach(grant => Tell(grant.Reader, new NewGrantEvent(kind, grant.Hash, timeMs)));
     }

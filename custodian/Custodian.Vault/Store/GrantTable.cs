@@ -7,7 +7,7 @@ namespace Custodian.Vault.Service.Store;
 /// <param name="Account">The key of the owner's row.</param>
 /// <param name="Counter">The counter of the Change that brought it.</param>
 /// <param name="Reader">The name of the reader's row.</param>
-/// <param name="Key">The attribute's key for the reader; empty once the grant is withdrawn.</param>
+/// <param name="Key">The item's key for the reader; empty once the grant is withdrawn.</param>
 /// <param name="Withdrawal">The withdrawal's JWS; empty while the grant is not withdrawn.</param>
 internal sealed record StoredGrant(long Id, long Account, long Counter, byte[] Reader, byte[] Signed, byte[] Key, byte[] Withdrawal)
 {
@@ -31,7 +31,8 @@ internal sealed record OwnCopies(byte[] Consent, byte[] Answer);
 internal static class GrantTable
 {
     /// <summary>
-    /// SQL's condition that the owner's account was not deleted. The first part keeps SQLite from reading the row of each grant that it skips.
+    /// SQL's condition that the owner's account was not deleted. The first part keeps SQLite from reading the row of each grant that it
+    /// skips.
     /// </summary>
     internal const string IsKept =
         "(NOT EXISTS (SELECT 1 FROM removed_accounts) OR NOT EXISTS (SELECT 1 FROM removed_accounts WHERE removed_accounts.id = account))";
@@ -87,12 +88,12 @@ internal static class GrantTable
     internal static ObjectHash HashOf(byte[] column) => ObjectHash.TryRead(column, out ObjectHash hash) ? hash : default;
 
     /// <summary>Announces <see cref="ReadHeld"/>.</summary>
-    internal static void ExpectHeld(Sql sql, long account, AttributeId attribute, uint version) =>
-        sql.Expect(FindHeld, account, attribute.ToArray(), (long)version);
+    internal static void ExpectHeld(Sql sql, long account, AttributeId itemId, uint version) =>
+        sql.Expect(FindHeld, account, itemId.ToArray(), (long)version);
 
     /// <summary>The grants of a version that are not withdrawn.</summary>
-    internal static List<ObjectHash> ReadHeld(Sql sql, long account, AttributeId attribute, uint version) =>
-        sql.ReadAll(FindHeld, found => HashOf(found.Blob(0)), account, attribute.ToArray(), (long)version);
+    internal static List<ObjectHash> ReadHeld(Sql sql, long account, AttributeId itemId, uint version) =>
+        sql.ReadAll(FindHeld, found => HashOf(found.Blob(0)), account, itemId.ToArray(), (long)version);
 
     internal static void Insert(Sql sql, long account, long counter, byte[] reader, Grant grant, ObjectHash hash, GrantObjects objects)
     {

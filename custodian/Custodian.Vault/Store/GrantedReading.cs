@@ -1,7 +1,7 @@
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>A version that the caller may read.</summary>
-/// <param name="Key">The attribute's key, wrapped for the caller.</param>
+/// <param name="Key">The item's key, wrapped for the caller.</param>
 internal sealed record ReadableVersion(StoredVersion Stored, byte[] Key)
 {
     /// <summary>The name of the owner's row; null if the caller is the owner.</summary>
@@ -19,7 +19,7 @@ internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
 
     /// <summary>Finds what a grant allows to read now.</summary>
     /// <exception cref="RefusedException">There is no such grant to the reader, or it has ended.</exception>
-    internal ReadableVersion Find(byte[] reader, GrantedRead read, AttributeId attribute, uint version)
+    internal ReadableVersion Find(byte[] reader, GrantedRead read, AttributeId itemId, uint version)
     {
         if (Math.Abs(nowMs - read.Time) > Freshness.TotalMilliseconds)
         {
@@ -33,14 +33,14 @@ internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
         }
 
         Grant grant = stored.Read();
-        if (grant.Attribute != attribute || grant.Version != version)
+        if (grant.Attribute != itemId || grant.Version != version)
         {
             throw new RefusedException(RefusalReason.NotGranted);
         }
 
-        VersionTable.Expect(sql, stored.Account, attribute, version);
+        VersionTable.Expect(sql, stored.Account, itemId, version);
         (byte[] owner, bool grantsCount) = FindOwner(stored.Account);
-        StoredVersion? found = VersionTable.Find(sql, stored.Account, attribute, version);
+        StoredVersion? found = VersionTable.Find(sql, stored.Account, itemId, version);
         bool isInForce = !stored.IsWithdrawn && grant.HoldsAt(nowMs);
         return grantsCount && isInForce && found is not null && ObjectHash.Of(found.Manifest) == grant.Manifest
             ? new ReadableVersion(found, stored.Key) { Owner = owner }

@@ -1,6 +1,6 @@
 namespace Custodian.Vault.Service.Store;
 
-/// <summary>What an account has of the things that a Change names. The items of the Change are looked up together.</summary>
+/// <summary>What an account has of the objects that a Change names. The entries of the Change are looked up together.</summary>
 /// <remarks>It keeps no objects of versions, because an account can have hundreds of megabytes of them.</remarks>
 internal sealed class NamedContents
 {
@@ -29,7 +29,7 @@ internal sealed class NamedContents
     /// <summary>The contents of those versions, and the whole uploads for the versions that the Change adds.</summary>
     internal HashSet<ObjectHash> Contents { get; } = [];
 
-    /// <summary>The newest version of each attribute to which the Change adds one; 0 for a new attribute.</summary>
+    /// <summary>The newest version of each item to which the Change adds one; 0 for a new item.</summary>
     internal Dictionary<AttributeId, uint> Newest { get; } = [];
 
     /// <summary>Those grants that the Change gives or withdraws, and that the account holds.</summary>
@@ -39,15 +39,15 @@ internal sealed class NamedContents
     internal Dictionary<(AttributeId, uint), List<ObjectHash>> GrantsOf { get; } = [];
 
     /// <summary>Only the signed grant names its version, so a version that the Change merely grants is read now.</summary>
-    internal HeldVersion? FindVersion(AttributeId attribute, uint version) =>
-        _versions.TryGetValue((attribute, version), out HeldVersion? held)
+    internal HeldVersion? FindVersion(AttributeId itemId, uint version) =>
+        _versions.TryGetValue((itemId, version), out HeldVersion? held)
             ? held
-            : _versions[(attribute, version)] = Describe(Read(attribute, version));
+            : _versions[(itemId, version)] = Describe(Read(itemId, version));
 
     private static HeldVersion? Describe(StoredVersion? found) =>
         found is null ? null : new HeldVersion(ObjectHash.Of(found.Manifest), found.Content);
 
-    private StoredVersion? Read(AttributeId attribute, uint version) => VersionTable.Find(_sql, _account, attribute, version);
+    private StoredVersion? Read(AttributeId itemId, uint version) => VersionTable.Find(_sql, _account, itemId, version);
 
     private void LoadKeyring(bool isFormer)
     {
@@ -138,10 +138,10 @@ internal sealed class NamedContents
             .Select(item => (item.Attribute, item.Version))
             .Concat(change.Remove.Select(item => (item.Attribute, item.Version)));
         foreach (
-            (AttributeId attribute, uint version) in ending.Announced(of => GrantTable.ExpectHeld(_sql, _account, of.Attribute, of.Version))
+            (AttributeId itemId, uint version) in ending.Announced(of => GrantTable.ExpectHeld(_sql, _account, of.Attribute, of.Version))
         )
         {
-            GrantsOf[(attribute, version)] = GrantTable.ReadHeld(_sql, _account, attribute, version);
+            GrantsOf[(itemId, version)] = GrantTable.ReadHeld(_sql, _account, itemId, version);
         }
     }
 }

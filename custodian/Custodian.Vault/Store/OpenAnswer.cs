@@ -32,7 +32,7 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
             send(new OpenResponse { Older = Describe(older) });
         }
 
-        if (ConfirmationTable.Find(sql, head.Holder) is { } confirmations)
+        if (ConfirmationTable.Find(sql, head.LiveId) is { } confirmations)
         {
             send(new OpenResponse { Confirmations = confirmations });
         }
@@ -42,7 +42,7 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
             "SELECT ask_id, ask, asked_ms FROM asks WHERE owner = ?1 AND ?2 <> 0 ORDER BY id",
             found => send(new OpenResponse { Ask = ReadAsk(found) }),
             head.Row,
-            head.Holder
+            head.LiveId
         );
     }
 
@@ -55,7 +55,7 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
         send(new OpenResponse { State = state });
 
         foreach (
-            (long counter, byte[] signed) in ChangeTable.Read(sql, head.Holder, since, each => ChangeObjects.Expect(sql, head.Id, each))
+            (long counter, byte[] signed) in ChangeTable.Read(sql, head.LiveId, since, each => ChangeObjects.Expect(sql, head.Id, each))
         )
         {
             WriteChange(counter, signed);
@@ -145,8 +145,8 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
 
     private IEnumerable<byte[]> KeyringsOf(AccountHead account)
     {
-        byte[]? present = KeyringTable.Newest(sql, account.Holder, isFormer: false);
-        byte[]? former = KeyringTable.Newest(sql, account.Holder, isFormer: true);
+        byte[]? present = KeyringTable.Newest(sql, account.LiveId, isFormer: false);
+        byte[]? former = KeyringTable.Newest(sql, account.LiveId, isFormer: true);
         return new[] { present, former }.OfType<byte[]>();
     }
 

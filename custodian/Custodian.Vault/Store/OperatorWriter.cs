@@ -13,7 +13,7 @@ internal sealed class OperatorWriter(Sql sql, VaultStore store, GrantEventWriter
     private readonly List<AccountHead> _accounts = AccountTable.ReadOfPerson(sql, row);
 
     /// <summary>Whether the person has an account, or one that a reset has set aside.</summary>
-    internal bool HasAccount => _accounts.Exists(head => head.Holder != 0);
+    internal bool HasAccount => _accounts.Exists(head => head.LiveId != 0);
 
     /// <summary>Whether there is anything to erase. A deleted account may have left addresses or rows.</summary>
     internal bool HasRemains =>
@@ -75,7 +75,7 @@ internal sealed class OperatorWriter(Sql sql, VaultStore store, GrantEventWriter
             AccountTable.Remove(sql, head);
         }
 
-        if (_accounts.Find(head => head.Holder != 0) is { } named)
+        if (_accounts.Find(head => head.LiveId != 0) is { } named)
         {
             new VaultNotices(sql, store, nowMs).Tell(named, NoticeKind.VaultDeleted);
         }

@@ -36,14 +36,14 @@ internal sealed class ReceivedAnswer
         _from = cursor is null || IsRestored ? ReceivedCursor.Start(epoch) : cursor.Value;
     }
 
-    /// <summary>Whether the cursor does not hold, so that the events begin anew.</summary>
+    /// <summary>Whether the cursor does not hold, so that the events begin again.</summary>
     internal bool IsRestored { get; }
 
     /// <summary>The key of the newest entry of the log that the written events name; 0 if they name none.</summary>
     internal long NewestEntry { get; private set; }
 
     /// <summary>Whether the reader has anything to learn.</summary>
-    internal bool HasNews =>
+    internal bool HasEvents =>
         IsRestored || _sql.Finds("SELECT 1 FROM grant_events WHERE reader = ?1 AND number > ?2 LIMIT 1", _reader, _from.Number);
 
     /// <summary>Writes whole groups, each with its cursor. If there are none, it writes only a cursor.</summary>

@@ -13,7 +13,7 @@ internal sealed record ReceivedChangeObjects(IReadOnlyDictionary<ObjectHash, byt
 
     /// <summary>
     /// The largest withdrawal, and the largest key that is wrapped for the owner, in bytes. They have a few short fields. Withdrawing and
-    /// wrapping keys anew is possible beyond the quota, so nothing else bounds them.
+    /// wrapping keys again is possible beyond the quota, so nothing else bounds them.
     /// </summary>
     private const int MaxFreeBytes = 4096;
 

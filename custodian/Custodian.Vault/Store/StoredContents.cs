@@ -27,13 +27,13 @@ internal sealed class StoredContents(Sql sql, AccountHead head, PublicJwk? signi
 
     public bool HasContent(ObjectHash hash) => Named.Contents.Contains(hash) || VersionTable.HasContent(sql, head.Id, hash);
 
-    public HeldVersion? FindVersion(AttributeId attribute, uint version) => Named.FindVersion(attribute, version);
+    public HeldVersion? FindVersion(AttributeId itemId, uint version) => Named.FindVersion(itemId, version);
 
-    public uint NewestVersion(AttributeId attribute) => Named.Newest[attribute];
+    public uint NewestVersion(AttributeId itemId) => Named.Newest[itemId];
 
     public bool HasGrant(ObjectHash grant) => Named.Grants.Contains(grant);
 
-    public IEnumerable<ObjectHash> GrantsOf(AttributeId attribute, uint version) => Named.GrantsOf[(attribute, version)];
+    public IEnumerable<ObjectHash> GrantsOf(AttributeId itemId, uint version) => Named.GrantsOf[(itemId, version)];
 
     /// <summary>
     /// Finds an object that the account has. New keys are always brought, so they are not searched for: <see cref="ChangeRule"/> needs them

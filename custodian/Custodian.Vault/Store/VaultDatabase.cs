@@ -11,7 +11,7 @@ internal sealed record VaultIdentity(VaultId Vault, byte[] RowKey, long CreatedM
 /// <summary>Makes a vault's database, and reads which vault it belongs to.</summary>
 internal static class VaultDatabase
 {
-    /// <summary>How many connections serve reads. <see cref="Calls.LongReads"/> shares them out.</summary>
+    /// <summary>How many connections serve reads. <see cref="Calls.LongReadLimit"/> shares them out.</summary>
     internal const int Readers = 8;
 
     internal static DatabaseOptions Options(string dataFolder) =>

@@ -5,11 +5,11 @@ namespace Custodian.Vault.Service.Store;
 
 /// <summary>The tables of a vault in PostgreSQL. <see cref="VaultSchema"/> explains their columns.</summary>
 /// <remarks>
-/// <para>They have the same columns as in SQLite. Only <see cref="LogKeyTable"/> and <see cref="UnnamedObjectTable"/> are new.</para>
+/// <para>They have the same columns as in SQLite. Only <see cref="LogKeyTable"/> and <see cref="UnreferencedObjectTable"/> are new.</para>
 /// <para>There are more indexes. PostgreSQL does not end each index with the row's key, as SQLite does. And a search through a whole table
 /// would keep all replicas waiting for the lock.</para>
 /// <para>Most accounts have few rows. So any index that begins with the account seems as good to the planner as the right one, and each
-/// item of a large account would read all its rows. Two things prevent that. A condition <c>IS NOT NULL</c> keeps an index from queries
+/// item of a large account would read all its rows. Two measures prevent that. A condition <c>IS NOT NULL</c> keeps an index from queries
 /// that do not compare this column. And <c>n_distinct</c> makes the planner expect a hundred rows for each value, or one in the log.</para>
 /// </remarks>
 internal static class VaultPostgresTables

@@ -1,12 +1,12 @@
 namespace Custodian.Vault.Service.Store;
 
-/// <summary>One version of an attribute as it is stored.</summary>
+/// <summary>One version of an item as it is stored.</summary>
 /// <param name="Id">The key of its row.</param>
 /// <param name="Size">The length of its content in bytes.</param>
 /// <param name="Content">SHA-256 of its content.</param>
 /// <param name="File">The name of the content's file.</param>
 /// <param name="Manifest">The owner's JWS.</param>
-/// <param name="Key">The attribute's key as JWE, wrapped for the owner.</param>
+/// <param name="Key">The item's key as JWE, wrapped for the owner.</param>
 internal sealed record StoredVersion(long Id, long Size, ObjectHash Content, string File, byte[] Manifest, byte[] Card, byte[] Key)
 {
     /// <summary>The size that the version counts for the quota, in bytes.</summary>
@@ -16,7 +16,7 @@ internal sealed record StoredVersion(long Id, long Size, ObjectHash Content, str
     internal long ObjectBytes => Manifest.Length + Card.Length + Key.Length;
 }
 
-/// <summary>The rows of attributes' versions.</summary>
+/// <summary>The rows of items' versions.</summary>
 internal static class VersionTable
 {
     private const string FindOne =
@@ -30,10 +30,10 @@ internal static class VersionTable
         """;
 
     /// <summary>Announces <see cref="Find"/>.</summary>
-    internal static void Expect(Sql sql, long account, AttributeId attribute, uint version) =>
-        sql.Expect(FindOne, account, attribute.ToArray(), (long)version);
+    internal static void Expect(Sql sql, long account, AttributeId itemId, uint version) =>
+        sql.Expect(FindOne, account, itemId.ToArray(), (long)version);
 
-    internal static StoredVersion? Find(Sql sql, long account, AttributeId attribute, uint version) =>
+    internal static StoredVersion? Find(Sql sql, long account, AttributeId itemId, uint version) =>
         sql.ReadFirst(
             FindOne,
             found =>
@@ -49,7 +49,7 @@ internal static class VersionTable
                     )
                     : null,
             account,
-            attribute.ToArray(),
+            itemId.ToArray(),
             (long)version
         );
 
@@ -58,16 +58,16 @@ internal static class VersionTable
         sql.Finds("SELECT 1 FROM versions WHERE account = ?1 AND content = ?2 LIMIT 1", account, content.ToArray());
 
     /// <summary>Announces <see cref="Newest"/>.</summary>
-    internal static void ExpectNewest(Sql sql, long account, AttributeId attribute) => sql.Expect(FindNewest, account, attribute.ToArray());
+    internal static void ExpectNewest(Sql sql, long account, AttributeId itemId) => sql.Expect(FindNewest, account, itemId.ToArray());
 
-    /// <summary>The newest version of an attribute; 0 if there is none.</summary>
-    internal static uint Newest(Sql sql, long account, AttributeId attribute) => (uint)sql.Number(FindNewest, account, attribute.ToArray());
+    /// <summary>The newest version of an item; 0 if there is none.</summary>
+    internal static uint Newest(Sql sql, long account, AttributeId itemId) => (uint)sql.Number(FindNewest, account, itemId.ToArray());
 
-    internal static void Insert(Sql sql, long account, AttributeId attribute, uint version, long counter, StoredVersion row) =>
+    internal static void Insert(Sql sql, long account, AttributeId itemId, uint version, long counter, StoredVersion row) =>
         sql.Write(
             InsertOne,
             account,
-            attribute.ToArray(),
+            itemId.ToArray(),
             (long)version,
             counter,
             row.Bytes,

@@ -37,7 +37,7 @@ internal sealed class DeviceWithVault : IAsyncDisposable
     /// <summary>The files of the state folder that match.</summary>
     internal string[] State(string pattern) => Directory.GetFiles(Folder["state"], pattern, SearchOption.AllDirectories);
 
-    /// <summary>Leaves what a version before the marks of keys has written.</summary>
+    /// <summary>Leaves what a version before the MACs of keys has written.</summary>
     internal void ForgetMarks() => Array.ForEach([.. State("*.key-mark"), .. State("vault-roots.json")], File.Delete);
 
     /// <summary>Enrols a key under the secret "secret", and begins a vault under it.</summary>

@@ -53,7 +53,7 @@ public sealed class FailuresTests
             { new InvalidOperationException("Something else."), ExitCode.Failed, "failed" },
         };
 
-    /// <summary>Somebody with neither the secret nor the owner key can only start over.</summary>
+    /// <summary>Somebody with neither the secret nor the owner key can only make a fresh start.</summary>
     [Fact]
     public void NoOwnerKeyHere_Hint_NamesEveryWayOut() =>
         Assert.Matches("--owner-key FILE.*custody recover.*custody start-over FILE", Failures.NoOwnerKeyHere().Hint);
@@ -121,7 +121,7 @@ public sealed class FailuresTests
     }
 
     [Fact]
-    public void Of_WeakSecret_SaysHowToTakeItAllTheSame() =>
+    public void Of_WeakSecret_SaysHowToTakeItAnyway() =>
         Assert.Contains(
             "--allow-weak-secret",
             Failures.Of(new UnsupportedSecretException(SecretProblem.Sequence)).Hint,

@@ -137,7 +137,7 @@ public sealed class KitTests : IDisposable
             variables: [("XDG_STATE_HOME", _home.Folder["state"])]
         );
         Reporter reporter = new(environment, json: false, quiet: false);
-        KeptFiles files = new(environment, reporter, SavedSetup.Find(environment)!);
+        KitAndReminderFiles files = new(environment, reporter, SavedSetup.Find(environment)!);
 
         Task asking = new KitAndReminderQuestion(environment, reporter, files).AskAsync(CancellationToken.None);
         foreach (string answer in (string[])["paper codes\n", "nope\n"])

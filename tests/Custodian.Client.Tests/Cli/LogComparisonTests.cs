@@ -29,7 +29,7 @@ public sealed class LogComparisonTests
         Assert.DoesNotContain(Warning, again, StringComparison.Ordinal);
     }
 
-    /// <summary>Without the keys, a custodian can link the others of its events anew, and make up a checkpoint.</summary>
+    /// <summary>Without the keys, a custodian can link the others of its events again, and make up a checkpoint.</summary>
     [Fact]
     public async Task History_WithoutTheKeysOfTheLogs_SaysThatEventsMayBeMissing()
     {

@@ -1,4 +1,4 @@
-using Custodian.Cli.Commands.Vault.Things;
+using Custodian.Cli.Commands.Vault.Items;
 using Custodian.Vault;
 
 namespace Custodian.Client.Tests.Cli;
@@ -57,7 +57,7 @@ public sealed class ProgressLinesTests : IDisposable
 
     /// <summary>A device waits for the vault's answers one after another.</summary>
     [Fact]
-    public void Wait_SeveralLongOnesForOneThing_NamesItOnce()
+    public void Wait_SeveralLongOnesForOneServer_NamesItOnce()
     {
         Reporter reporter = new(_console.CommandEnvironment(time: _clock), json: false, quiet: false);
         reporter.Wait("a server that answers").Dispose();

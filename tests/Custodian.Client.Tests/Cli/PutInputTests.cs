@@ -1,6 +1,6 @@
 using Custodian.Cli;
 using Custodian.Cli.Commands.Running;
-using Custodian.Cli.Commands.Vault.Things;
+using Custodian.Cli.Commands.Vault.Items;
 using Custodian.Cli.Files;
 
 namespace Custodian.Client.Tests.Cli;

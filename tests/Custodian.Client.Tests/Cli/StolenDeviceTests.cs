@@ -207,7 +207,7 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
         Assert.DoesNotContain("your vault", after.Messages + check.Messages, StringComparison.Ordinal);
     }
 
-    /// <summary>With the owner key, only the mark tells which key the custodians keep.</summary>
+    /// <summary>With the owner key, only the MAC tells which key the custodians keep.</summary>
     [Fact]
     public async Task ChangeSecret_WithTheOwnerKey_TakesTheVaultsKeyAndElseIsRefused()
     {

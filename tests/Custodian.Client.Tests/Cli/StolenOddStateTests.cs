@@ -11,14 +11,14 @@ public sealed class StolenOddStateTests : DeviceWithVaultTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Stolen_FindsAMarkUnderTheFormerSecret_ReplacesKeyAndSecret(bool isScript)
+    public async Task Stolen_FindsATagUnderTheFormerSecret_ReplacesKeyAndSecret(bool isScript)
     {
         await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
         CustodianClient thief = Device.Custodians.Set.NewClient();
         using (RecoverResult first = await thief.RecoverAsync("secret"))
         {
             await first.Settlement;
-            RecordMark mark = new(first.Record.Id, HasVault: false, WasMade: false);
+            ReplacementTag mark = new(first.Record.Id, HasVault: false, WasMade: false);
             EnrollOptions marked = new() { ContentType = mark.ContentType, KeepFormerRecord = true };
             (await thief.ReplaceAsync(first, Encoding.UTF8.GetBytes(SampleKey.Of("thief")), "secret", marked)).Dispose();
         }

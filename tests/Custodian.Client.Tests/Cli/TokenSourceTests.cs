@@ -31,7 +31,7 @@ public sealed class TokenSourceTests : IDisposable
     }
 
     [Fact]
-    public async Task FileTokens_File_IsReadAnewAndTrimmed()
+    public async Task FileTokens_File_IsReadAgainAndTrimmed()
     {
         FileTokens tokens = new(NodeFilePattern.Parse(_folder.Path));
         _folder.Write("node-1.eu-west.jwt", "first\n");

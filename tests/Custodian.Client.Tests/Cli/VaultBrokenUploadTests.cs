@@ -31,7 +31,7 @@ public sealed class VaultBrokenUploadTests : CustodyVaultTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Resume_OfAFileThatWasStoredAgain_MakesNoSecondThingOfItsName(bool breaksAgain)
+    public async Task Resume_OfAFileThatWasStoredAgain_MakesNoSecondItemOfItsName(bool breaksAgain)
     {
         await BreakAsync("wrong");
         await (breaksAgain ? BreakAsync(Birth) : PutBirthAsync());

@@ -172,7 +172,7 @@ public sealed class VaultCommandsTests : CustodyVaultTests
 
     /// <summary>The person did that, so the message must not only accuse the vault.</summary>
     [Fact]
-    public async Task AnyCommand_AfterAnotherDeviceDeletedTheVaultAndBeganAnew_SaysTheWayOn()
+    public async Task AnyCommand_AfterAnotherDeviceDeletedTheVaultAndBeganAgain_SaysTheWayOn()
     {
         await PutBirthAsync();
         using CustodyWithVault laptop = new(_vault.OptionsFor("anna"), "anna");

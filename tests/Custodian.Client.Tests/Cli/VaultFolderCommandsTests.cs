@@ -7,7 +7,7 @@ namespace Custodian.Client.Tests.Cli;
 public sealed class VaultFolderCommandsTests : CustodyVaultTests
 {
     [Fact]
-    public async Task Things_InFolders_AreFoundByNameOrPath_AndMoveWithoutAnUpload()
+    public async Task Items_InFolders_AreFoundByNameOrPath_AndMoveWithoutAnUpload()
     {
         await PutAsync("Return", "first", "Taxes/2025");
         Assert.Equal("Taxes/2026/Return is in your vault (a fact)\n", await PutAsync("Return", "second", " /taxes/ 2026/"));
@@ -35,7 +35,7 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
 
     [Fact]
     [Trait("Effort", "All")]
-    public async Task Trash_OfASharedThing_EndsItsGrant_AndCanBeUndoneUntilItIsEmptied()
+    public async Task Trash_OfASharedItem_EndsItsGrant_AndCanBeUndoneUntilItIsEmptied()
     {
         await _anna.MeetAsync(_bank);
         await PutAsync("Birth", Birth, "Personal");
@@ -98,7 +98,7 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
 
     [Fact]
     [Trait("Effort", "All")]
-    public async Task Commands_WithoutAnIndexThatCanBeRead_StillShowEveryThing()
+    public async Task Commands_WithoutAnIndexThatCanBeRead_StillShowEveryItem()
     {
         await PutAsync("Note", "a", "A");
         _vault.Memory.Account(new VaultAccount(_vault.Memory.Id, TestTokens.Issuer, "anna")).Folders = "damaged";

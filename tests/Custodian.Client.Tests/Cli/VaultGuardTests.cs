@@ -245,7 +245,7 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
         Assert.Equal(ExitCode.NeedsYou, (await StatusAsync()).Status);
     }
 
-    /// <summary>This device's mark is of a record that is gone, so it must not let the former root be the only one again.</summary>
+    /// <summary>This device's MAC is of a record that is gone, so it must not let the former root be the only one again.</summary>
     [Fact]
     public async Task Finish_AnotherDeviceGaveTheCustodiansTheNewKey_AsksAPersonForTheSecret()
     {

@@ -2,11 +2,11 @@ using Custodian.Vault;
 
 namespace Custodian.Client.Tests.Cli;
 
-/// <summary>Two devices stored a thing under one name at the same time.</summary>
+/// <summary>Two devices stored an item under one name at the same time.</summary>
 public sealed class VaultSameNamesTests : CustodyVaultTests
 {
     [Fact]
-    public async Task Put_SeveralThingsHaveTheName_AsksAPersonForTheIdAndWarnsAScript()
+    public async Task Put_SeveralItemsHaveTheName_AsksAPersonForTheIdAndWarnsAScript()
     {
         using (
             VaultClient device = await VaultClient.OpenAsync(
@@ -34,7 +34,7 @@ public sealed class VaultSameNamesTests : CustodyVaultTests
         Assert.Equal(2, (await _anna.DoAsync("list")).GetProperty("old_versions").GetArrayLength());
     }
 
-    /// <summary>Only the id tells two things of one name apart, and one id in 64 begins so.</summary>
+    /// <summary>Only the id tells two items of one name apart, and one id in 64 begins so.</summary>
     [Fact]
     public async Task Get_IdBeginsWithAHyphen_IsLookedFor() =>
         Assert.Equal(7, (await _anna.SayAsync(["get", "-xAAAAAAAAAAAAAAAAAAAA"])).Status);

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Custodian.Client.Tests.Cli;
 
-/// <summary><c>custody vault</c> asks the custodians for the key that opens the vault, and the user has started over.</summary>
+/// <summary><c>custody vault</c> asks the custodians for the key that opens the vault, and the user has made a fresh start.</summary>
 public sealed class VaultSecretTests : IAsyncLifetime, IDisposable
 {
     private readonly CustodyAtHome _home = new();
@@ -28,8 +28,8 @@ public sealed class VaultSecretTests : IAsyncLifetime, IDisposable
     [Theory]
     [InlineData("first secret", 0)]
     [InlineData("second secret", 1)]
-    public async Task List_RightSecretOfTheNamedKey_OpensTheVault(string secret, int startedOver) =>
-        Assert.Equal(ExitCode.Done, (await ListAsync(secret, "--started-over", $"{startedOver}")).Status);
+    public async Task List_RightSecretOfTheNamedKey_OpensTheVault(string secret, int freshStart) =>
+        Assert.Equal(ExitCode.Done, (await ListAsync(secret, "--started-over", $"{freshStart}")).Status);
 
     [Fact]
     public async Task List_WrongSecretOfTheNamedKey_DoesNotSayThatTheDeviceChoseIt()

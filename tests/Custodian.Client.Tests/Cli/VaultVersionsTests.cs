@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Custodian.Client.Tests.Cli;
 
-/// <summary>A person stores new versions of a thing, and removes old ones.</summary>
+/// <summary>A person stores new versions of an item, and removes old ones.</summary>
 public sealed class VaultVersionsTests : CustodyVaultTests
 {
     /// <summary>The program before the pipe has failed.</summary>

@@ -34,7 +34,7 @@ public sealed class WordingTests
     [InlineData(0, "0 attempts")]
     [InlineData(1, "1 attempt")]
     [InlineData(9, "9 attempts")]
-    public void Count_Number_AgreesWithTheThing(int number, string expected) => Assert.Equal(expected, Wording.Count(number, "attempt"));
+    public void Count_Number_AgreesWithTheNoun(int number, string expected) => Assert.Equal(expected, Wording.Count(number, "attempt"));
 
     [Theory]
     [InlineData(30, "in 30 s (at 14:05:30)")]

@@ -121,7 +121,7 @@ public sealed class ChangeTests
     }
 
     [Fact]
-    public async Task ChangeSecret_AnswersToADepositLost_PutsItIntoEffectThereAllTheSame()
+    public async Task ChangeSecret_AnswersToADepositLost_PutsItIntoEffectThereAnyway()
     {
         await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old");
         set[4].Script.LosesAnswer = method => method == "Deposit";

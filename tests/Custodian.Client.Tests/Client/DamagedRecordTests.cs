@@ -34,9 +34,9 @@ public sealed class DamagedRecordTests
         Assert.True(chosen.HasUnreadableRecord);
         await Assert.ThrowsAsync<DamagedRecordException>(() => client.ChangeSecretAsync("secret", "newest"));
         await Assert.ThrowsAsync<DamagedRecordException>(() => client.RecoverAndRenewAsync("secret"));
-        using EnrollResult mended = await client.ReplaceAsync(chosen, ScriptedSet.Key, "secret");
+        using EnrollResult repaired = await client.ReplaceAsync(chosen, ScriptedSet.Key, "secret");
 
-        Assert.True(mended.IsComplete);
+        Assert.True(repaired.IsComplete);
         Assert.All(All, n => Assert.Equal(3UL, Assert.Single(set.At(n).Records).Header.Generation));
     }
 

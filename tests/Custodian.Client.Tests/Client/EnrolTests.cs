@@ -43,7 +43,7 @@ public sealed class EnrolTests
     }
 
     [Fact]
-    public async Task Enrol_SecretInAnotherUnicodeForm_RecoversAllTheSame()
+    public async Task Enrol_SecretInAnotherUnicodeForm_RecoversAnyway()
     {
         await using ScriptedSet set = await ScriptedSet.EnrolledAsync("caf\u00e9 \u2460");
 

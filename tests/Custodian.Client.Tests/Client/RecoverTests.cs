@@ -179,7 +179,7 @@ public sealed class RecoverTests
     }
 
     [Fact]
-    public async Task Recover_ProgressThrows_RecoversAllTheSame()
+    public async Task Recover_ProgressThrows_RecoversAnyway()
     {
         await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.ExpectedWarnings.Add("progress failed: InvalidTimeZoneException");

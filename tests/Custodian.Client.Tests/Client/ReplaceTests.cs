@@ -76,7 +76,7 @@ public sealed class ReplaceTests
     }
 
     [Fact]
-    public async Task Replace_AfterARecoveryWithSomeThingsNamed_KeepsTheOthers()
+    public async Task Replace_AfterARecoveryWithSomeItemsNamed_KeepsTheOthers()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         EnrollOptions beside = new() { Label = "my key", ContentType = "application/pem" };

@@ -3,7 +3,7 @@ using Google.Protobuf;
 namespace Custodian.Client.Tests;
 
 /// <summary>
-/// A change of the key was reported as failed, and the nodes keep the new record all the same. The app may go on with either key, so none
+/// A change of the key was reported as failed, and the nodes keep the new record anyway. The app may go on with either key, so none
 /// is removed before it has chosen.
 /// </summary>
 public sealed class SeveralKeysTests

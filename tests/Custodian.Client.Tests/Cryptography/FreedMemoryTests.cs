@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace Custodian.Cryptography.Tests;
 
 /// <summary>
-/// Checks that the platform's cryptography leaves no key in freed memory. A thread gets the memory that it has freed when it allocates
+/// Checks that the runtime's cryptography leaves no key in freed memory. A thread gets the memory that it has freed when it allocates
 /// again.
 /// </summary>
 public sealed class FreedMemoryTests

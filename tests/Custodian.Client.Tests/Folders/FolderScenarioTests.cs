@@ -47,7 +47,7 @@ public sealed class FolderScenarioTests
     [Fact]
     public void Layout_EachScenario_GivesItsView() => Assert.All(Rows("views"), row =>
         {
-            Layout layout = LayoutOf(row);
+            FolderLayout layout = LayoutOf(row);
             Assert.Equal(row["expect"]!["folders"]!.AsArray().Select(path => (string?)path), layout.Folders);
             Assert.Equal(
                 row["expect"]!["items"]!
@@ -60,7 +60,7 @@ public sealed class FolderScenarioTests
     [Fact]
     public void Edits_EachScenario_GiveTheirIndex() => Assert.All(Rows("edits"), row =>
         {
-            Layout layout = LayoutOf(row);
+            FolderLayout layout = LayoutOf(row);
             Exception? refusal = Record.Exception(() =>
                 row["edits"]!.AsArray().ToList().ForEach(edit => EditOf(edit!).Apply(layout, (long)Scenarios["now"]!))
             );
@@ -77,7 +77,7 @@ public sealed class FolderScenarioTests
     {
         Draws draws = new("edits");
         VaultItem[] items = ItemsOf(Scenarios);
-        Layout layout = new(FolderIndex.Empty, items);
+        FolderLayout layout = new(FolderIndex.Empty, items);
         foreach (int round in Effort.Rounds(400, 100_000))
         {
             string id = draws.Pick(items).Id.ToString();
@@ -95,7 +95,7 @@ public sealed class FolderScenarioTests
                 Assert.StartsWith("a folder cannot move into itself", refusal.Message, StringComparison.Ordinal);
             }
 
-            Layout read = new(FolderIndex.Parse(layout.ToIndex(Counter).ToJson()).Index, items);
+            FolderLayout read = new(FolderIndex.Parse(layout.ToIndex(Counter).ToJson()).Index, items);
             Assert.Equal(layout.Places.Values, read.Places.Values);
             Assert.Equal(layout.Folders, read.Folders.DistinctBy(FolderPath.Fold));
         }
@@ -121,11 +121,11 @@ public sealed class FolderScenarioTests
                 .Select(item => new VaultItem(IdOf(item!["id"]), (uint)item["version"]!, new VaultCard((string)item["card"]!), 0, default)),
         ];
 
-    private static Layout LayoutOf(JsonNode scenario)
+    private static FolderLayout LayoutOf(JsonNode scenario)
     {
         (FoldersState state, FolderIndex index) = FolderIndex.Parse(Encoding.UTF8.GetBytes(scenario["index"]!.ToJsonString()));
         Assert.Equal(FoldersState.Ready, state);
-        return new Layout(index, ItemsOf(scenario));
+        return new FolderLayout(index, ItemsOf(scenario));
     }
 
     private static FolderEdit EditOf(JsonNode edit)

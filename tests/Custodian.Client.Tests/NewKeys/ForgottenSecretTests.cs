@@ -71,9 +71,9 @@ public sealed class ForgottenSecretTests
     [Trait("Effort", "All")]
     [InlineData(RootHolder.Service, true)]
     [InlineData(RootHolder.Custodians, false)]
-    public async Task KeepOwnerKey_ARootThatNoClientMadeForCustodians_StoresNothing(RootHolder holder, bool isMade)
+    public async Task KeepOwnerKey_ARootThatNoClientMadeForCustodians_StoresNothing(RootHolder level, bool isMade)
     {
-        await using Walker anna = await Walker.StartAsync(holder, isMade ? null : Draws.Bytes("own key", 32));
+        await using Walker anna = await Walker.StartAsync(level, isMade ? null : Draws.Bytes("own key", 32));
         UserServers device = anna.NewDevice();
         using RecoverResult recovered = await (
             isMade ? device.Service!.RecoverAsync() : device.Custodians!.RecoverAsync(Walker.FormerSecret)

@@ -84,7 +84,7 @@ public sealed class FormerKeyTests
     }
 
     [Fact]
-    public async Task DestroyFormerKey_TheHolderKeepsThePresentKey_LeavesIt()
+    public async Task DestroyFormerKey_TheLevelKeepsThePresentKey_LeavesIt()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Service);
 

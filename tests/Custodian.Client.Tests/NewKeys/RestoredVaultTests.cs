@@ -16,11 +16,11 @@ public sealed class RestoredVaultTests
     [InlineData(Service, Service, Theft)]
     [InlineData(Service, Own, Finish)]
     [InlineData(Own, Own, Theft)]
-    public async Task Open_WithTheNewKey_OnlyReadsUntilTheNextWalk(RootHolder holder, RootHolder next, NewKeyGoal again)
+    public async Task Open_WithTheNewKey_OnlyReadsUntilTheNextWalk(RootHolder level, RootHolder next, NewKeyGoal again)
     {
-        await using Walker anna = await Walker.StartAsync(holder);
+        await using Walker anna = await Walker.StartAsync(level);
         anna.SavesKeys = false;
-        byte[] key = await anna.WalkAsync(holder == next ? Theft : Move, holder, next, holder == Own ? anna.Root : null);
+        byte[] key = await anna.WalkAsync(level == next ? Theft : Move, level, next, level == Own ? anna.Root : null);
         string invitation = await GoBackAsync(anna, key);
 
         using VaultClient restored = await VaultClient.OpenAsync(key, anna.Login);

@@ -16,7 +16,10 @@ public sealed class WalkRuleTests
 
     private static readonly RecordId Former = RecordId.Read(Draws.Bytes("former record", RecordId.Size));
     private static readonly bool[] Both = [false, true];
-    private static readonly RecordMark[] Marks = [.. from vault in Both from made in Both select new RecordMark(Former, vault, made)];
+    private static readonly ReplacementTag[] Tags =
+    [
+        .. from vault in Both from made in Both select new ReplacementTag(Former, vault, made),
+    ];
 
     public static TheoryData<string> Scenarios => [.. Shared["scenarios"]!.AsArray().Select(scenario => (string)scenario!["name"]!)];
 
@@ -26,7 +29,7 @@ public sealed class WalkRuleTests
     {
         JsonNode scenario = Shared["scenarios"]!.AsArray().Single(one => (string)one!["name"]! == name)!;
 
-        Plan plan = WalkRule.Decide(Read(scenario));
+        WalkPlan plan = WalkRule.Decide(Read(scenario));
 
         JsonObject decided = new()
         {
@@ -47,61 +50,63 @@ public sealed class WalkRuleTests
         );
 
     [Fact]
-    public void Parse_MarksOfReleasedClients_StayAsTheyAre() => Assert.All(Shared["marks"]!.AsArray(), shared =>
+    public void Parse_TagsOfReleasedClients_StayAsTheyAre() => Assert.All(Shared["marks"]!.AsArray(), shared =>
         {
             string text = (string)shared!["text"]!;
-            RecordMark? mark = shared["mark"] is { } known
-                ? ReadMark(known) with
+            ReplacementTag? tag = shared["mark"] is { } known
+                ? ReadTag(known) with
                 {
                     Former = RecordId.Read(Convert.FromHexString((string)known["former"]!)),
                 }
                 : null;
-            Assert.Equal((mark, text), (RecordMark.Parse(text), mark?.ContentType ?? text));
+            Assert.Equal((tag, text), (ReplacementTag.Parse(text), tag?.ContentType ?? text));
         });
 
     [Fact]
-    public void Parse_AMarkOrAMutantOfIt_GivesTheSameTextOrNothing() => Assert.All(Marks, mark =>
+    public void Parse_ATagOrAMutantOfIt_GivesTheSameTextOrNothing() => Assert.All(Tags, tag =>
         {
-            string text = mark.ContentType;
-            Assert.Equal(mark, RecordMark.Parse(text));
+            string text = tag.ContentType;
+            Assert.Equal(tag, ReplacementTag.Parse(text));
             IEnumerable<string> mutants =
                 from i in Enumerable.Range(0, text.Length)
                 from other in (string[])["", "0", "A", "g", "ü", "; "]
                 from mutant in (string[])[text[..i] + other, text[..i] + other + text[(i + 1)..]]
                 select mutant;
-            Assert.All(mutants, mutant => Assert.Equal(mutant, RecordMark.Parse(mutant)?.ContentType ?? mutant));
+            Assert.All(mutants, mutant => Assert.Equal(mutant, ReplacementTag.Parse(mutant)?.ContentType ?? mutant));
         });
 
     [Fact]
     public void Steps_ForEveryFinding_RetireLastAndLoseNoKey() =>
         Assert.All(
-            from mark in Marks.Append(null)
+            from tag in Tags.Append(null)
             from vault in Enum.GetValues<VaultFinding>()
-            from older in Enum.GetValues<Fit>()
+            from older in Enum.GetValues<KeyMatch>()
             from isOwn in Both
             from isMade in Both
-            select new KeyFindings(vault, older, mark) { IsOwnWalk = isOwn, IsMade = isMade },
+            select new KeyFindings(vault, older, tag) { IsOwnWalk = isOwn, IsMade = isMade },
             key =>
             {
-                Plan plan = WalkRule.Decide(
+                WalkPlan plan = WalkRule.Decide(
                     new(NewKeyGoal.Theft, RootHolder.Custodians, RootHolder.Custodians) { IsEveryNodeReady = true, Key = key }
                 );
-                bool goesOn = key is { Mark: not null, IsOwnWalk: true };
-                bool isVaultMissing = goesOn && key is { Mark.HasVault: true, Vault: VaultFinding.None };
+                bool goesOn = key is { Tag: not null, IsOwnWalk: true };
+                bool isVaultMissing = goesOn && key is { Tag.HasVault: true, Vault: VaultFinding.None };
                 Assert.Equal(key.Vault == VaultFinding.Closed || isVaultMissing, plan.Steps.IsEmpty);
                 if (!plan.Steps.IsEmpty)
                 {
-                    bool isOnlyForVault = goesOn ? key.Mark is { HasVault: true, WasMade: true } : key is { IsMade: true, HasVault: true };
+                    bool isOnlyForVault = goesOn ? key.Tag is { HasVault: true, WasMade: true } : key is { IsMade: true, HasVault: true };
                     Assert.Equal(NewKeyStep.DestroyFormer, plan.Steps[^1]);
                     Assert.Equal(!goesOn, plan.Steps.Contains(NewKeyStep.Deposit));
                     Assert.Equal(key.HasVault, plan.Steps is [.., NewKeyStep.Settle, NewKeyStep.ReplaceKeys, _]);
-                    Assert.True(plan.Questions.Contains(Question.RequireFormerKey) || (isOnlyForVault && key.OlderVault != Fit.Opened));
+                    Assert.True(
+                        plan.Questions.Contains(WalkQuestion.RequireFormerKey) || (isOnlyForVault && key.OlderVault != KeyMatch.Opened)
+                    );
                 }
             }
         );
 
     [Fact]
-    public void Unfinished_FewerThanThresholdShowTheFormerRecord_IsNoMark()
+    public void Unfinished_FewerThanThresholdShowTheFormerRecord_IsNoTag()
     {
         LeftoverRecord former = new()
         {
@@ -113,8 +118,8 @@ public sealed class WalkRuleTests
             Nodes = [],
         };
 
-        Assert.Equal(Marks[0], RecordMark.Unfinished(Marks[0].ContentType, [former]));
-        Assert.Null(RecordMark.Unfinished(Marks[0].ContentType, [former with { IsHeld = false }]));
+        Assert.Equal(Tags[0], ReplacementTag.Unfinished(Tags[0].ContentType, [former]));
+        Assert.Null(ReplacementTag.Unfinished(Tags[0].ContentType, [former with { IsHeld = false }]));
     }
 
     private static JsonNode Name<T>(T value)
@@ -123,9 +128,9 @@ public sealed class WalkRuleTests
     private static T Parse<T>(JsonNode? name)
         where T : struct, Enum => Enum.Parse<T>((string)name!, ignoreCase: true);
 
-    private static RecordMark ReadMark(JsonNode mark) => new(Former, (bool)mark["hasVault"]!, (bool)mark["wasMade"]!);
+    private static ReplacementTag ReadTag(JsonNode tag) => new(Former, (bool)tag["hasVault"]!, (bool)tag["wasMade"]!);
 
-    private static Findings Read(JsonNode scenario)
+    private static WalkFindings Read(JsonNode scenario)
     {
         return new(Parse<NewKeyGoal>(Found("goal")), Parse<RootHolder>(Found("holder")), Parse<RootHolder>(Found("newHolder")))
         {
@@ -137,10 +142,10 @@ public sealed class WalkRuleTests
             IsServiceLocked = (bool)Found("isServiceLocked")!,
             Key = scenario["key"] is null
                 ? null
-                : new(Parse<VaultFinding>(Key("vault")), Parse<Fit>(Key("olderVault")), Key("mark") is { } mark ? ReadMark(mark) : null)
+                : new(Parse<VaultFinding>(Key("vault")), Parse<KeyMatch>(Key("olderVault")), Key("mark") is { } tag ? ReadTag(tag) : null)
                 {
                     HasFormerKeys = (bool)Key("hasFormerKeys")!,
-                    IsFromHolder = (bool)Key("isFromHolder")!,
+                    IsFromLevel = (bool)Key("isFromHolder")!,
                     IsMade = (bool)Key("isMade")!,
                     IsOwnWalk = (bool?)Key("isOwnWalk"),
                     HasOthers = (bool)Key("hasOthers")!,

@@ -4,10 +4,10 @@ using static Custodian.Vault.RootHolder;
 
 namespace Custodian.Client.Tests.NewKeys;
 
-/// <summary>Walks to a new key with each holder, also after the device has died before each step.</summary>
+/// <summary>Walks to a new key at each level, also after the device has died before each step.</summary>
 public sealed class WalkTests
 {
-    public static TheoryData<RootHolder, RootHolder> Holders =>
+    public static TheoryData<RootHolder, RootHolder> Levels =>
         new()
         {
             { Custodians, Custodians },
@@ -22,9 +22,9 @@ public sealed class WalkTests
         get
         {
             TheoryData<RootHolder, RootHolder, NewKeyStep> all = [];
-            foreach (object[] holders in Holders)
+            foreach (object[] levels in Levels)
             {
-                Array.ForEach(Enum.GetValues<NewKeyStep>(), step => all.Add((RootHolder)holders[0], (RootHolder)holders[1], step));
+                Array.ForEach(Enum.GetValues<NewKeyStep>(), step => all.Add((RootHolder)levels[0], (RootHolder)levels[1], step));
             }
 
             return all;
@@ -33,14 +33,14 @@ public sealed class WalkTests
 
     [Theory]
     [Trait("Effort", "All")]
-    [MemberData(nameof(Holders))]
-    public async Task ReplaceKey_WithEachHolder_LeavesTheFormerRootNothing(RootHolder holder, RootHolder next)
+    [MemberData(nameof(Levels))]
+    public async Task ReplaceKey_WithEachLevel_LeavesTheFormerRootNothing(RootHolder level, RootHolder next)
     {
-        await using Walker anna = await Walker.StartAsync(holder);
+        await using Walker anna = await Walker.StartAsync(level);
         Assert.True(await anna.IsSharedAsync());
         List<NewKeyStep> steps = [];
 
-        byte[] key = await anna.WalkAsync(holder == next ? Theft : Move, holder, next, holder == Own ? anna.Root : null, steps.Add);
+        byte[] key = await anna.WalkAsync(level == next ? Theft : Move, level, next, level == Own ? anna.Root : null, steps.Add);
 
         Assert.Equal(Enum.GetValues<NewKeyStep>(), steps);
         Assert.Equal(next, VaultRoots.MadeFor(key));
@@ -51,20 +51,20 @@ public sealed class WalkTests
     [Theory]
     [MemberData(nameof(Breaks))]
     [Trait("Effort", "All")]
-    public async Task ReplaceKey_BrokenOffBeforeEachStep_GoesOnOnAnotherDevice(RootHolder holder, RootHolder next, NewKeyStep step)
+    public async Task ReplaceKey_BrokenOffBeforeEachStep_GoesOnOnAnotherDevice(RootHolder level, RootHolder next, NewKeyStep step)
     {
-        await using Walker anna = await Walker.StartAsync(holder);
-        NewKeyGoal goal = holder == next ? Theft : Move;
-        await anna.BreakOffAsync(step, goal, holder, next);
+        await using Walker anna = await Walker.StartAsync(level);
+        NewKeyGoal goal = level == next ? Theft : Move;
+        await anna.BreakOffAsync(step, goal, level, next);
         bool isDeposited = step > NewKeyStep.Deposit;
         anna.Secret = isDeposited && next == Custodians ? Walker.NewSecret : Walker.FormerSecret;
 
         byte[] key = !isDeposited
-            ? await anna.WalkAsync(goal, holder, next, holder == Own ? anna.Root : null)
+            ? await anna.WalkAsync(goal, level, next, level == Own ? anna.Root : null)
             : await anna.WalkAsync(goal == Theft && next != Own ? Theft : Finish, next, root: anna.File);
         if (goal == Move)
         {
-            Assert.True(await anna.NewDevice().DestroyFormerKeyAsync(holder, anna.Questions));
+            Assert.True(await anna.NewDevice().DestroyFormerKeyAsync(level, anna.Questions));
         }
 
         await anna.AssertOverAsync(key, next);
@@ -135,7 +135,7 @@ public sealed class WalkTests
 
     [Fact]
     [Trait("Effort", "All")]
-    public async Task ReplaceKey_AThiefHasLockedTheServicesRecord_GoesToAnotherHolderWithTheSpareKey()
+    public async Task ReplaceKey_AThiefHasLockedTheServicesRecord_GoesToAnotherLevelWithTheSpareKey()
     {
         await using Walker anna = await Walker.StartAsync(Service);
         UserServers thief = anna.NewDevice();
@@ -194,12 +194,12 @@ public sealed class WalkTests
     [InlineData(Theft, Service, Service, "Service")]
     [InlineData(Theft, Custodians, Own, "Ask.NewFile")]
     [InlineData(Theft, Custodians, Custodians, "Custodians")]
-    public async Task ReplaceKey_OptionsThatDoNotFit_AreRefusedByName(NewKeyGoal goal, RootHolder holder, RootHolder next, string name)
+    public async Task ReplaceKey_OptionsThatDoNotFit_AreRefusedByName(NewKeyGoal goal, RootHolder level, RootHolder next, string name)
     {
         NewKeyOptions options = new()
         {
             Goal = goal,
-            Holder = holder,
+            Holder = level,
             NewHolder = next,
             Ask = new() { SaveKey = (_, _) => Task.FromResult(true) },
         };

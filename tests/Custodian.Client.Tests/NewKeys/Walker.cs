@@ -81,10 +81,10 @@ internal sealed class Walker : IAsyncDisposable
             GiveUpOthers = (_, _) => Task.FromResult(true),
         };
 
-    /// <param name="root">Null for one that a client has made for the holder.</param>
-    internal static async Task<Walker> StartAsync(RootHolder holder, byte[]? root = null)
+    /// <param name="root">Null for one that a client has made for the level.</param>
+    internal static async Task<Walker> StartAsync(RootHolder level, byte[]? root = null)
     {
-        using SecretBytes made = VaultRoots.Make(holder);
+        using SecretBytes made = VaultRoots.Make(level);
         Walker anna = new(
             await TestCustodians.StartAsync(nodes: 3, threshold: 2),
             await TestCustodians.StartAsync(nodes: 2, threshold: 2),
@@ -93,8 +93,8 @@ internal sealed class Walker : IAsyncDisposable
         );
         UserServers first = anna.NewDevice();
         using EnrollResult? enrolled =
-            holder == RootHolder.Custodians ? await first.Custodians!.EnrollAsync(anna.Root, FormerSecret)
-            : holder == RootHolder.Service ? await first.Service!.EnrollAsync(anna.Root)
+            level == RootHolder.Custodians ? await first.Custodians!.EnrollAsync(anna.Root, FormerSecret)
+            : level == RootHolder.Service ? await first.Service!.EnrollAsync(anna.Root)
             : null;
         anna.Thief = await VaultClient.OpenAsync(anna.Root, anna.Vault.OptionsFor("anna"));
         anna._accomplice = await VaultClient.OpenAsync(Draws.Bytes("accomplice", 32), anna.Vault.OptionsFor("accomplice"));
@@ -127,8 +127,8 @@ internal sealed class Walker : IAsyncDisposable
     /// <param name="onStep">Runs before each step.</param>
     internal async Task<byte[]> WalkAsync(
         NewKeyGoal goal,
-        RootHolder holder,
-        RootHolder? newHolder = null,
+        RootHolder level,
+        RootHolder? newLevel = null,
         byte[]? root = null,
         Action<NewKeyStep>? onStep = null,
         bool hasVault = true
@@ -138,8 +138,8 @@ internal sealed class Walker : IAsyncDisposable
         NewKeyOptions options = new()
         {
             Goal = goal,
-            Holder = holder,
-            NewHolder = newHolder,
+            Holder = level,
+            NewHolder = newLevel,
             Root = held,
             Ask = Questions,
             OnLockOut = safe => LockOut = safe,
@@ -150,9 +150,9 @@ internal sealed class Walker : IAsyncDisposable
     }
 
     /// <summary>Walks until the device dies before a step.</summary>
-    internal Task BreakOffAsync(NewKeyStep before, NewKeyGoal goal, RootHolder holder, RootHolder? newHolder = null) =>
+    internal Task BreakOffAsync(NewKeyStep before, NewKeyGoal goal, RootHolder level, RootHolder? newLevel = null) =>
         Assert.ThrowsAsync<TimeoutException>(() =>
-            WalkAsync(goal, holder, newHolder, holder == RootHolder.Own ? Root : null, step =>
+            WalkAsync(goal, level, newLevel, level == RootHolder.Own ? Root : null, step =>
                 _ = step == before ? throw new TimeoutException() : 0
             )
         );
@@ -179,9 +179,9 @@ internal sealed class Walker : IAsyncDisposable
     }
 
     /// <summary>
-    /// Only this key opens the vault, which has the item and new keys. Only this holder keeps a record, and it has this key.
+    /// Only this key opens the vault, which has the item and new keys. Only this level keeps a record, and it has this key.
     /// </summary>
-    internal async Task AssertOverAsync(byte[] key, RootHolder holder)
+    internal async Task AssertOverAsync(byte[] key, RootHolder level)
     {
         using VaultClient vault = await VaultClient.OpenAsync(key, Login);
         using MemoryStream content = new();
@@ -192,14 +192,14 @@ internal sealed class Walker : IAsyncDisposable
 
         UserServers device = NewDevice();
         Assert.All((await device.Custodians!.DescribeAsync()).AtNodes.Values, at =>
-            Assert.Equal(holder == RootHolder.Custodians ? 1 : 0, at.Length)
+            Assert.Equal(level == RootHolder.Custodians ? 1 : 0, at.Length)
         );
         Assert.All((await device.Service!.DescribeAsync()).AtNodes.Values, at =>
-            Assert.Equal(holder == RootHolder.Service ? 1 : 0, at.Length)
+            Assert.Equal(level == RootHolder.Service ? 1 : 0, at.Length)
         );
         using RecoverResult? kept =
-            holder == RootHolder.Custodians ? await device.Custodians.RecoverAsync(NewSecret)
-            : holder == RootHolder.Service ? await device.Service.RecoverAsync()
+            level == RootHolder.Custodians ? await device.Custodians.RecoverAsync(NewSecret)
+            : level == RootHolder.Service ? await device.Service.RecoverAsync()
             : null;
         Assert.Equal(key, kept?.PrivateKey.Span.ToArray() ?? File);
     }

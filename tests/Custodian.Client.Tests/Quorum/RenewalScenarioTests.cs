@@ -33,7 +33,7 @@ public sealed class RenewalScenarioTests
         {
             return new()
             {
-                ["found"] = Absence.Explain(set, view) switch
+                ["found"] = MissingRecordReason.Explain(set, view) switch
                 {
                     RecordNotFoundException => "notFound",
                     RecordLostException => "lost",
@@ -44,7 +44,7 @@ public sealed class RenewalScenarioTests
         }
 
         var sameKey = (scenario["same_key"]?.AsArray() ?? []).Select(name => records[(string)name!].Header.RecordId);
-        Situation now = new Situation(Goal.Recovery, view, chosen.Header)
+        RetirementFacts now = new RetirementFacts(RetirementGoal.Recovery, view, chosen.Header)
         {
             Tries = [new(chosen.Header, TryResult.SameKey, [.. sameKey])],
         }.ActiveAsShown();
@@ -61,7 +61,7 @@ public sealed class RenewalScenarioTests
             {
                 OutdatedSetException => "outdatedSet",
                 not null => "tooFewNodes",
-                null => RetirementRule.Decide(now with { Goal = Goal.Change }).IsRefused ? "severalKeys" : "goesOn",
+                null => RetirementRule.Decide(now with { Goal = RetirementGoal.Change }).IsRefused ? "severalKeys" : "goesOn",
             },
         };
 

@@ -32,7 +32,7 @@ public sealed class RetirementScenarioTests
     {
         Scenario scenario = Scenarios[name];
         Dictionary<string, SampleRecord> records = scenario.Records.ToDictionary(r => r.Key, r => Make(r.Value));
-        Situation now = SituationOf(scenario, records);
+        RetirementFacts now = SituationOf(scenario, records);
 
         Verdict verdict = RetirementRule.Decide(now);
 
@@ -65,9 +65,9 @@ public sealed class RetirementScenarioTests
         return made;
     }
 
-    private static Situation SituationOf(Scenario scenario, Dictionary<string, SampleRecord> records)
+    private static RetirementFacts SituationOf(Scenario scenario, Dictionary<string, SampleRecord> records)
     {
-        Situation now = new(Parse<Goal>(scenario.Goal), ViewOf(scenario, records), records[scenario.Present].Header)
+        RetirementFacts now = new(Parse<RetirementGoal>(scenario.Goal), ViewOf(scenario, records), records[scenario.Present].Header)
         {
             Tries = [.. scenario.Tries.Select(t => new RecordTry(records[t.Record].Header, Parse<TryResult>(t.Result), Ids(t.Names)))],
             GivenUp = Ids(scenario.GivenUp),

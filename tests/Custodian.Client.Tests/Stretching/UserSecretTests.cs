@@ -117,7 +117,7 @@ public sealed class UserSecretTests
     }
 
     /// <summary>
-    /// The platform's real behaviour decides, not a setting. With ICU, normalisation works. In invariant mode, the probe must notice that
+    /// The runtime's real behaviour decides, not a setting. With ICU, normalisation works. In invariant mode, the probe must notice that
     /// it does not.
     /// </summary>
     [Fact]

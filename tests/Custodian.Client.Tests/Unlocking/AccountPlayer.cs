@@ -275,7 +275,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             new NewKeyOptions
             {
                 Goal = Enum.Parse<NewKeyGoal>((string)step["goal"]!, ignoreCase: true),
-                NewHolder = step["newHolder"] is { } holder ? Enum.Parse<RootHolder>((string)holder!, ignoreCase: true) : null,
+                NewHolder = step["newHolder"] is { } level ? Enum.Parse<RootHolder>((string)level!, ignoreCase: true) : null,
                 Ask = new()
                 {
                     Secret = (which, _) => Task.FromResult(((string?)step[which == WhichSecret.New ? "newSecret" : "secret"]).AsMemory()),

@@ -20,7 +20,7 @@ public sealed class LiesBesideAnOlderRecordTests(AttackedNodes nodes)
     [Trait("Effort", "All")]
     [InlineData("records.replace_signature")]
     [LongData("records.replaces_record_id")]
-    public async Task Recover_OneNodeLiesInWhoLetTheNewerRecordReplace_TheNewerIsChosenAllTheSame(string field)
+    public async Task Recover_OneNodeLiesInWhoLetTheNewerRecordReplace_TheNewerIsChosenAnyway(string field)
     {
         LyingNode[] fronts = await Task.WhenAll(Realm.Nodes.Select(n => LyingNode.StartAsync(Realm, n)));
         try

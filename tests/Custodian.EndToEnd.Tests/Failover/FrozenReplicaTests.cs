@@ -49,14 +49,14 @@ public sealed class FrozenReplicaTests(ITestOutputHelper output)
             frozen.Freeze();
         }
 
-        await other.MendAsync();
+        await other.RepairAsync();
         await UntilSignedAsync(primary, server, toOther, next.Call);
 
         region.Tell($"{other} has written and signed while {frozen} is frozen");
         Assert.Contains(primary.Lines, line =>
             line.Contains($"[{session}] FATAL:  terminating connection due to idle-in-transaction", StringComparison.Ordinal)
         );
-        await frozen.MendAsync();
+        await frozen.RepairAsync();
         await waiting;
     }
 

@@ -75,7 +75,7 @@ public sealed class MissingStandbyTests(ITestOutputHelper output)
             () => "the replicas do not answer"
         );
         await again;
-        await region.MendAsync();
+        await region.RepairAsync();
         await user.Line.SendAsync(call);
 
         async Task SendAgainAsync()

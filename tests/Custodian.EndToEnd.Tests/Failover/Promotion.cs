@@ -43,7 +43,7 @@ internal sealed class Promotion
         if (database.Standbys.Count == 1)
         {
             // Without another standby, no commit ends before the old primary has become one.
-            await database.MendAsync();
+            await database.RepairAsync();
         }
 
         TimeSpan[] times = await Task.WhenAll(
@@ -58,7 +58,7 @@ internal sealed class Promotion
                     return time;
                 })
         );
-        await database.MendAsync();
+        await database.RepairAsync();
         return times.Max();
     }
 }

@@ -39,7 +39,7 @@ public sealed class PromotionTests(ITestOutputHelper output)
 
     /// <summary>
     /// A replica gives its primary up after 10 s of silence, and the promotion comes then. A further time-out follows when the replica
-    /// connects anew. That leaves too little room for a bound, so the times are only in the output.
+    /// reconnects. That leaves too little room for a bound, so the times are only in the output.
     /// </summary>
     [RegionFact]
     [Trait("Effort", "Long")]
@@ -85,7 +85,7 @@ public sealed class PromotionTests(ITestOutputHelper output)
         VaultUser owner = await ledger.NewVaultUser().BeginAsync();
         await owner.Line.SendAsync(owner.Upload([1]));
         await owner.Line.SendAsync(owner.Put([1]));
-        await region.MendAsync();
+        await region.RepairAsync();
         await region.Database.Standbys[0].KillAsync();
         await guesser.Line.SendAsync(guesser.Evaluate());
         await ledger.NewNodeUser().EnrolAsync();
@@ -97,7 +97,7 @@ public sealed class PromotionTests(ITestOutputHelper output)
         PostgresServer[] standbys = await region.Database.StopAndCompareAsync();
         await region.Database.DiscardAsync(standbys[0]);
         await region.Database.PromoteAsync(standbys[1]);
-        await region.MendAsync();
+        await region.RepairAsync();
 
         await Task.WhenAll(region.Servers.Select(server => server.UntilSaysAsync(ReplicatedServer.AwaitsOperator)));
         List<Finding> findings = await ledger.FindOperatorsWorkAsync();

@@ -30,7 +30,7 @@ public sealed class PutBackTests(ITestOutputHelper output)
             {
                 await Task.WhenAll(region.Replicas.Select(replica => replica.KillAsync()));
                 await region.Database.PutBackAsync(backup);
-                await region.MendAsync();
+                await region.RepairAsync();
             }
         );
 

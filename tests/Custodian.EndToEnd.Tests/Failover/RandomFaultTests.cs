@@ -38,7 +38,7 @@ public sealed class RandomFaultTests(ITestOutputHelper output)
                 times.Add(await promotion.RunAsync());
             }
 
-            await region.MendAsync();
+            await region.RepairAsync();
             region.Tell("all servers run");
         }
 

@@ -77,7 +77,7 @@ public sealed class SlowNodeTests(FaultyNodes faulty, ITestOutputHelper output)
     /// The time from the secret to the key on a new device, including the connection. Afterwards the node is repaired, so that the recovery
     /// can settle.
     /// </summary>
-    private async Task<TimeSpan> TimedAsync(string subject, Action mend)
+    private async Task<TimeSpan> TimedAsync(string subject, Action repair)
     {
         await using CustodianClient device = Realm.Client(subject);
         try
@@ -88,7 +88,7 @@ public sealed class SlowNodeTests(FaultyNodes faulty, ITestOutputHelper output)
         }
         finally
         {
-            mend();
+            repair();
         }
     }
 

@@ -48,7 +48,7 @@ public sealed class StartTests(SingleNode one)
     }
 
     [Fact]
-    public async Task Serve_PinThatOthersMayRead_IsRefusedWithTheCommandThatMendsIt()
+    public async Task Serve_PinThatOthersMayRead_IsRefusedWithTheCommandThatFixesIt()
     {
         string pin = Path.Combine(one.Node.Folder, "open-pin");
         File.Copy(Path.Combine(one.Node.Folder, "pin"), pin);

@@ -179,7 +179,7 @@ public sealed class DeliveryTests(ITestOutputHelper output)
         region.Expected.Add(NotDelivered);
         realm.Nodes[0].Reconfigure(settings => Apply(settings, [.. mail.Settings, .. webhook.SettingsOfNode]));
         await Task.WhenAll(first.KillAsync(), second.KillAsync());
-        await first.MendAsync();
+        await first.RepairAsync();
         realm.Route(realm.Nodes[0], first.Address);
         await WitnessedNodes.UntilSaysAsync(first.Address, "ready\n");
         using SoloUser anna = await SoloUser.EnrolAsync(realm, realm.Nodes[0]);
@@ -187,13 +187,13 @@ public sealed class DeliveryTests(ITestOutputHelper output)
 
         // Only the leader tries, so this shows that the first one leads.
         await Eventually.HoldsAsync(() => first.Lines.Any(line => line.Contains(NotDelivered, StringComparison.Ordinal)));
-        await second.MendAsync();
+        await second.RepairAsync();
         await first.KillAsync();
         await Task.WhenAll(mail.StartAsync(), webhook.StartAsync());
         await Task.WhenAll(mail.UntilAsync(all => Different(all) == 2), webhook.UntilAsync("key.attempts"));
 
         // The first one comes back, takes the calls, and does not lead.
-        await first.MendAsync();
+        await first.RepairAsync();
         await region.ReadyAsync();
         using SoloUser ben = await SoloUser.EnrolAsync(realm, realm.Nodes[0]);
         await GuessAsync(realm, ben, "ben@example.com");

@@ -52,7 +52,7 @@ public sealed class SecondReleaseTests : IAsyncLifetime
         Assert.Equal((2, 5, 0), ((int)verified["accounts"]!, (int)verified["contents"]!, verified["findings"]!.AsArray().Count));
     }
 
-    /// <summary>A device that cannot read its state begins anew without a word. It would then trust an empty vault.</summary>
+    /// <summary>A device that cannot read its state begins again without a word. It would then trust an empty vault.</summary>
     [FakeClockFact]
     [Trait("Effort", "All")]
     public async Task Device_OfTheSecondRelease_NoticesThatTheVaultLostItsAccount()

@@ -62,7 +62,7 @@ public sealed class ScannerTests(SingleNode one)
         Assert.Equal(HelloAnswer.Refused, compressed);
     }
 
-    /// <summary>A node accepts the hybrid group if its platform supports it. Otherwise it refuses the hello.</summary>
+    /// <summary>A node accepts the hybrid group if its system supports it. Otherwise it refuses the hello.</summary>
     [Fact]
     public async Task Hello_OfferingTheHybridGroupAlone_IsTakenWhereThePlatformHasIt()
     {

@@ -27,7 +27,9 @@ public static class Lacks
         var part = found.Parts.First(p => p.Fitness == Fitness.Unfit);
         Assert.Equal(ability, part.Needed);
         Assert.Equal(
-            ability is Ability.RawEcdh or Ability.KeyWrap ? EvaluationModeCheck.RefusedInTheHsm : EvaluationModeCheck.Refused,
+            ability is ModuleCapability.RawEcdh or ModuleCapability.KeyWrap
+                ? EvaluationModeCheck.RefusedInTheHsm
+                : EvaluationModeCheck.Refused,
             part.Meaning
         );
         if (code != 0x70 || ability[0] != 'w')

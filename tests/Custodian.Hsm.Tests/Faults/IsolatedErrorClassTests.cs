@@ -101,7 +101,7 @@ public sealed class IsolatedErrorClassTests : HostTests
             if (failure is not null && failure.Class is not (HsmErrorClass.Data or HsmErrorClass.Pin))
             {
                 // The canary is already running. Without this wait it would meet the next injected fault.
-                Assert.Equal(failure.Class, (await events.NextAsync<HostCleared>()).Suspicion.Class);
+                Assert.Equal(failure.Class, (await events.NextAsync<HostPassedCanary>()).Suspicion.Class);
             }
             await record.EvaluateAsync(hsm);
             await hsm.ProbeAsync(CancellationToken.None);
@@ -202,7 +202,7 @@ public sealed class IsolatedErrorClassTests : HostTests
 
         Order(new ModuleOrder(Enum.Parse<Function>(at), code, Times: 1, losesLogin));
         await Assert.ThrowsAsync<HsmException>(() => child.TrySendAsync(new ProbeOperation())!);
-        await events.NextAsync<HostCleared>();
+        await events.NextAsync<HostPassedCanary>();
 
         Assert.Equal(losesLogin, assignment.Unexplained.Pause == TimeSpan.Zero);
         await child.RetireAsync();

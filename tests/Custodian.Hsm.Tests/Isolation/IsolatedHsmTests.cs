@@ -178,7 +178,7 @@ public sealed class IsolatedHsmTests : HostTests
 
     [Fact]
     [Trait("Effort", "All")]
-    public async Task Token_AwayAndBack_IsServedAgainWithoutOpeningAnew()
+    public async Task Token_AwayAndBack_IsServedAgainWithoutReopening()
     {
         await using var hsm = await OpenAsync();
         var record = await KnownRecord.MakeAsync(hsm);

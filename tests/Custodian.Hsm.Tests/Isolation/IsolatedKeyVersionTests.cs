@@ -39,7 +39,7 @@ public sealed class IsolatedKeyVersionTests(OpenIsolatedHsm fixture) : KeyVersio
     /// <summary>The successor of a recycled process must know the keys that its predecessor was given.</summary>
     [Fact]
     [Trait("Effort", "All")]
-    public async Task Host_RecycledWhileAVersionIsTakenUp_TheSuccessorMakesNewThingsUnderIt()
+    public async Task Host_RecycledWhileAVersionIsTakenUp_TheSuccessorMakesNewBlobsUnderIt()
     {
         var events = new SeenEvents();
         using var token = new SoftHsmToken();

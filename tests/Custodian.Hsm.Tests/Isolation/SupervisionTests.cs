@@ -7,7 +7,7 @@ namespace Custodian.Hsm.Tests.Isolation;
 public sealed class SupervisionTests
 {
     [Fact]
-    public void Pause_FailureAfterFailure_GrowsToTenSecondsAndStartsOverOnceAProcessLived()
+    public void Pause_FailureAfterFailure_GrowsToTenSecondsAndIsResetOnceAProcessLived()
     {
         var pause = new RestartPause();
 

@@ -126,7 +126,7 @@ public sealed class KmsServingTests : IAsyncLifetime, IDisposable
         account.Moto.Fault = _ => KmsFault.Throttled;
 
         await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => AssertUnavailableAsync("throttles", () => EvaluateAsync(isolated))));
-        await events.NextAsync<HostCleared>();
+        await events.NextAsync<HostPassedCanary>();
 
         account.Moto.Fault = _ => null;
         Assert.Equal(Share, (await EvaluateAsync(isolated)).MaskedShare);

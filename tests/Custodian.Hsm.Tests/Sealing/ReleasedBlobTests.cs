@@ -70,7 +70,7 @@ public sealed class ReleasedBlobTests(SoftHsmToken token) : IClassFixture<SoftHs
         using var connection = TokenConnection.Open(token.Options());
         using var session = connection.OpenSession();
         var seal = new SealKey(1, 0, Known(session, 0x51, cipher: true));
-        var wrap = new FitKey(new TokenKey(KeyPurpose.Wrap, 1, ""), Known(session, 0x52, cipher: false));
+        var wrap = new UsableKey(new TokenKey(KeyPurpose.Wrap, 1, ""), Known(session, 0x52, cipher: false));
         var module = mode == EvaluationMode.Hsm ? new WrapAbility(CKM_AES_KEY_WRAP_PAD, RecordKeyTemplates.UnwrappedBy(connection)) : null;
         var used = new UsedKeys(seal, wrap, wrap);
         use(new TokenSession(session, new TokenKeySet([], null, [seal], [wrap], used, new KeyInventory([], []), IvOrigin.Caller, module)));

@@ -158,7 +158,7 @@ public sealed class TpmUseTests : TpmMachine
 
         await AssertFailsAsync(HsmErrorClass.Fatal, "owner hierarchy has a password", () => CreateKeysAsync());
 
-        Assert.Equal([EmulatorTurn.FileName], Folder.Names());
+        Assert.Equal([EmulatorLock.FileName], Folder.Names());
         Assert.Empty(await Tpm.PersistentAsync());
     }
 

@@ -40,7 +40,7 @@ public sealed class IvOriginTests : IDisposable
     [InlineData(Written, Appended)]
     [InlineData(Appended, Caller)]
     [InlineData(Appended, Written)]
-    public async Task Seal_ModuleThatChangedItsWay_FailsUntilItIsOpenedAnewAndAllOpens(string before, string after)
+    public async Task Seal_ModuleThatChangedItsWay_FailsUntilItIsReopenedAndAllOpens(string before, string after)
     {
         VendorModule.BehaveAs(token.ModulePath, before);
         await token.CreateKeysAsync(EvaluationMode.Memory);

@@ -35,7 +35,7 @@ internal sealed partial class ClientModel
             case Operation.Choose:
                 return Plan(stage, at);
             case Operation.Retire:
-                Verdict verdict = RetirementRule.Decide(SituationOf(Goal.Removal, stage, at).NamingTheKey().ActiveAsShown());
+                Verdict verdict = RetirementRule.Decide(SituationOf(RetirementGoal.Removal, stage, at).NamingTheKey().ActiveAsShown());
                 return Destroy(stage with { Step = Step.Removing, GivesUpKey = !verdict.Calls.IsEmpty }, at, verdict, stage.Given);
             default:
                 bool isShown = stage.Operation == Operation.Delete || RecordChoice.Shown(view.Nodes).Any(r => Of(r) == stage.Given);
@@ -46,7 +46,7 @@ internal sealed partial class ClientModel
     /// <summary>Mirrors ChangeFlow.PermitAsync. It leaves out tries of the new secret that cannot succeed: they change nothing.</summary>
     private (Stage Stage, Memory[] At) Permit(Stage stage, Memory[] at)
     {
-        Situation now = SituationOf(Goal.Change, stage, at);
+        RetirementFacts now = SituationOf(RetirementGoal.Change, stage, at);
         Verdict verdict = RetirementRule.Decide(
             rules.GivesUpUnopened ? now with { GivenUp = [.. now.Others.Select(Of).Except(stage.Opened).Select(r => r.Id)] } : now
         );
@@ -217,16 +217,16 @@ internal sealed partial class ClientModel
         }
 
         // The change was let begin, so every other record may go.
-        Goal goal = stage.Operation == Operation.NewKeyBesideFormer ? Goal.ChangeKeepingFormer : Goal.Change;
+        RetirementGoal goal = stage.Operation == Operation.NewKeyBesideFormer ? RetirementGoal.ChangeKeepingFormer : RetirementGoal.Change;
         Verdict verdict = RetirementRule.Decide(SituationOf(goal, stage, at).NamingTheKey());
-        bool givesUpKey = goal == Goal.Change && IsOfNewKey(stage.Operation) && !verdict.Calls.IsEmpty;
+        bool givesUpKey = goal == RetirementGoal.Change && IsOfNewKey(stage.Operation) && !verdict.Calls.IsEmpty;
         return Destroy(after with { GivesUpKey = givesUpKey }, at, verdict, stage.Mine);
     }
 
     /// <summary>Mirrors ClientFlows.DeleteAsync: a former secret first replaces the newer record.</summary>
     private (Stage Stage, Memory[] At) Remove(Stage stage, Memory[] at)
     {
-        Verdict verdict = RetirementRule.Decide(SituationOf(Goal.Deletion, stage, at));
+        Verdict verdict = RetirementRule.Decide(SituationOf(RetirementGoal.Deletion, stage, at));
         Stage deleting = stage with { Deletes = true, IsOlderRecord = false };
         return !stage.IsOlderRecord || verdict.Kept.IsEmpty ? Destroy(deleting with { Step = Step.Removing }, at, verdict, active: null)
             : View(at).ToTry.Any(r => Of(r) == stage.Given) ? Plan(deleting with { NewSecret = stage.Given!.Secret }, at)

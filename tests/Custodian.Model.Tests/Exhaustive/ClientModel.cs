@@ -17,7 +17,7 @@ namespace Custodian.Model.Tests.Exhaustive;
 /// model with the real client.
 /// </summary>
 /// <remarks>
-/// The model omits three things. It sends no Prepare if every node is needed, because a Prepare changes nothing and a failed one ends the
+/// The model omits three details. It sends no Prepare if every node is needed, because a Prepare changes nothing and a failed one ends the
 /// enrolment. It has no timeouts, because a late node behaves as a lost one. And no node lies: a false evaluation makes a try
 /// fail as lost answers do, and a failed try is no input to any decision.
 /// </remarks>
@@ -201,7 +201,7 @@ internal sealed partial class ClientModel(World world, ClientRules rules, int er
         return Confirms(confirming, at, p => p == main);
     }
 
-    /// <summary>Mirrors KeyProof: a record with the same key is put into effect.</summary>
+    /// <summary>Mirrors NewSecretTrial: a record with the same key is put into effect.</summary>
     private (Stage Stage, Memory[] At) ConfirmProof(Stage stage, Memory[] at) =>
         at.Any(m => !m.Charged.IsEmpty) ? Confirms(stage, at, p => p.Key == stage.Given!.Key) : Fail(stage, at);
 
@@ -220,14 +220,15 @@ internal sealed partial class ClientModel(World world, ClientRules rules, int er
     /// <summary>Mirrors SettlementFlow.RetireAsync.</summary>
     private (Stage Stage, Memory[] At) Confirmed(Stage stage, Memory[] at)
     {
-        Situation now = SituationOf(Goal.Recovery, stage, at);
+        RetirementFacts now = SituationOf(RetirementGoal.Recovery, stage, at);
         Verdict verdict = RetirementRule.Decide(rules.RetiresOtherKeys ? now.NamingTheKey() : now);
         bool needsTries = stage.Operation is Operation.Change or Operation.Unlock;
         Stage retiring = stage with { Step = Step.RetiringAfterRecovery, Opened = needsTries ? stage.Opened : [] };
         return Destroy(retiring, at, verdict, stage.Given);
     }
 
-    private RenewalTime RenewalDue(Stage stage, Memory[] at) => RenewalRule.Decide(Set, SituationOf(Goal.Recovery, stage, at), Now).When;
+    private RenewalTime RenewalDue(Stage stage, Memory[] at) =>
+        RenewalRule.Decide(Set, SituationOf(RetirementGoal.Recovery, stage, at), Now).When;
 
     private (Stage Stage, Memory[] At) Unlocked(Stage stage, Memory[] at, RenewalTime due) =>
         (stage with { Step = Step.Succeeded, Due = MayRenew(due) ? RenewalTime.Now : due }, at);
@@ -240,7 +241,7 @@ internal sealed partial class ClientModel(World world, ClientRules rules, int er
             : (stage with { Step = Step.AccountQuery }, DescribeAll());
 
     /// <summary>The input of the client's own rule.</summary>
-    private Situation SituationOf(Goal goal, Stage stage, Memory[] at) =>
+    private RetirementFacts SituationOf(RetirementGoal goal, Stage stage, Memory[] at) =>
         new(goal, View(at), stage.Given!.Header)
         {
             Tries =

@@ -50,7 +50,7 @@ internal sealed class Explorer(World world, ClientModel client)
     private const int Bits = Interned.Bits;
     private const uint Mask = (1 << Bits) - 1;
 
-    private readonly int _alike = world.History.Staying;
+    private readonly int _alike = world.History.UnchangedNodes;
     private readonly PossibleOutcomes _possible = new(world, client);
     private readonly Interned<Stage> _stages = new(s => s.Key);
     private readonly Interned<Memory> _memories = new(m => m.Key);

@@ -52,7 +52,7 @@ internal sealed class Holdings(World world, int[] accounts)
         string Copy(StoredRecord r) =>
             $"{Numbers([world.RecordOf(r.Id)])}{r.State}{Numbers(r.Replacement is { } by ? [world.RecordOf(by.Replaced)] : [])}";
         string[] nodes = [.. accounts.Select(a => string.Join(' ', world.At(a).Records.Select(Copy).Order(StringComparer.Ordinal)))];
-        Array.Sort(nodes, 0, world.History.Staying, StringComparer.Ordinal);
+        Array.Sort(nodes, 0, world.History.UnchangedNodes, StringComparer.Ordinal);
         IEnumerable<string> shapes = records.Select(r => $"{Rank(r)}{r.Secret}{r.Key}{r.Era}+{Numbers(r.Carried)}={Numbers(r.KeptIn)}");
         return string.Join('|', [.. shapes, .. nodes, .. groups.Select(group => Numbers(group))]);
     }

@@ -45,7 +45,7 @@ internal sealed class SetHistory
     internal CustodianSet Everyone { get; }
 
     /// <summary>How many nodes are present in every set. Only these are interchangeable.</summary>
-    internal int Staying => _present - _changes.Length;
+    internal int UnchangedNodes => _present - _changes.Length;
 
     /// <summary>A node's entry in a set.</summary>
     internal static CustodianNode Entry(NodeId id, Standing standing) =>

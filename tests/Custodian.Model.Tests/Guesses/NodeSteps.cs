@@ -2,7 +2,7 @@ using static Custodian.Model.Tests.Guesses.SignedCalls;
 
 namespace Custodian.Model.Tests.Guesses;
 
-/// <summary>One thing that happens at a node, and the state after it.</summary>
+/// <summary>One event at a node, and the state after it.</summary>
 internal readonly record struct NodeStep(string Name, NodeState Next);
 
 /// <summary>

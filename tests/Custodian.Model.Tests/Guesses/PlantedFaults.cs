@@ -68,7 +68,7 @@ internal static class PlantedFaults
 
     private static Account AcceptOwnerKey(Account account, ClientRecord record, ConfirmCall call)
     {
-        var place = new SignedPlace(ClientRecord.Node, record.Account, record.Id);
+        var place = new SignatureTarget(ClientRecord.Node, record.Account, record.Id);
         byte[] body = SignatureBody.Confirm(call.Attempt, call.Sequence);
         bool isByOwner = place.IsSigned(SignaturePurpose.Confirm, record.Header.OwnerPublicKey, body, call.Signature);
         return s_real.Confirm(account, record, isByOwner ? record.Confirm(call.Attempt, call.Sequence) : call);

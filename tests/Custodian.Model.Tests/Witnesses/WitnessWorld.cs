@@ -31,7 +31,7 @@ internal sealed record WitnessScenario(int Peers)
 /// <param name="Log">The committed log.</param>
 /// <param name="Awaits">Whether the database awaits its operator.</param>
 /// <param name="Answered">The peers that have answered since the start, as bits.</param>
-/// <param name="Lost">The lost epoch of <see cref="LogStanding"/>.</param>
+/// <param name="Lost">The lost epoch of <see cref="PeerCheckState"/>.</param>
 /// <param name="Signed">The newest log that this process has signed; empty if there is none.</param>
 /// <param name="Held">The log that each peer holds; empty if it holds none.</param>
 internal sealed record WitnessWorld(string Log, bool Awaits, int Answered, long Lost, string Signed, string Held)
@@ -66,7 +66,7 @@ internal sealed record WitnessWorld(string Log, bool Awaits, int Answered, long 
 
     internal string[] Peers => Held.Split(Between);
 
-    internal LogStanding Standing(WitnessScenario scenario) =>
+    internal PeerCheckState Standing(WitnessScenario scenario) =>
         new(scenario.AnswersNeeded, [.. Names.Where((_, i) => (Answered & (1 << i)) != 0)], Lost);
 
     internal bool Evaluates(WitnessScenario scenario) => Standing(scenario).IsChecked && !Awaits;
@@ -186,7 +186,7 @@ internal sealed record WitnessWorld(string Log, bool Awaits, int Answered, long 
     {
         Checkpoint? checkpoint = shown.Length == 0 ? null : Of(shown);
         long epoch = EpochOf(Log);
-        LogStanding standing = Standing(scenario).Hear(Names[peer], checkpoint, epoch, Log.StartsWith(shown, StringComparison.Ordinal));
+        PeerCheckState standing = Standing(scenario).Hear(Names[peer], checkpoint, epoch, Log.StartsWith(shown, StringComparison.Ordinal));
         WitnessWorld heard = this with { Answered = Answered | (1 << peer), Lost = standing.LostEpoch };
         return standing.MustMark(epoch, Awaits) ? heard.Continue(standing.LostEpoch) with { Awaits = true } : heard;
     }

@@ -60,11 +60,11 @@ public sealed class ProviderKeysTests : IDisposable
         // The ask that began in the constructor must be over before the provider fails.
         await _keys.AskAsync();
         IssuerSettings issuer = _provider.Issuer;
-        IssuerLook found = await IssuerLook.TakeAsync(issuer, CancellationToken.None);
-        Assert.Equal((new IssuerLook(_provider.Address, 1, null), "1 usable key"), (found, found.Text));
+        IssuerKeyProbe found = await IssuerKeyProbe.TakeAsync(issuer, CancellationToken.None);
+        Assert.Equal((new IssuerKeyProbe(_provider.Address, 1, null), "1 usable key"), (found, found.Text));
 
         _provider.Keys = null;
-        IssuerLook failed = await IssuerLook.TakeAsync(issuer, CancellationToken.None);
+        IssuerKeyProbe failed = await IssuerKeyProbe.TakeAsync(issuer, CancellationToken.None);
         Assert.Equal(0, failed.Keys);
         Assert.NotNull(failed.Problem);
     }
@@ -81,7 +81,7 @@ public sealed class ProviderKeysTests : IDisposable
         await PassAsync(TimeSpan.FromMinutes(10));
 
         Assert.Contains(cause, Assert.Single(_log.TakeWarnings()), StringComparison.Ordinal);
-        Assert.Contains(cause, (await IssuerLook.TakeAsync(_provider.Issuer, CancellationToken.None)).Text, StringComparison.Ordinal);
+        Assert.Contains(cause, (await IssuerKeyProbe.TakeAsync(_provider.Issuer, CancellationToken.None)).Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -108,7 +108,7 @@ public sealed class ProviderKeysTests : IDisposable
 
         Assert.Equal(["b"], await KeyIdsAsync());
         Assert.Contains(words, Assert.Single(_log.TakeWarnings()), StringComparison.Ordinal);
-        Assert.Contains(words, (await IssuerLook.TakeAsync(_provider.Issuer, CancellationToken.None)).Text, StringComparison.Ordinal);
+        Assert.Contains(words, (await IssuerKeyProbe.TakeAsync(_provider.Issuer, CancellationToken.None)).Text, StringComparison.Ordinal);
     }
 
     [Fact]

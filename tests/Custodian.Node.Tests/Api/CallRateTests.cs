@@ -103,7 +103,7 @@ public abstract class CallRateTests(Carrier carrier)
     }
 
     [Fact]
-    public async Task Health_CallsAreRefused_IsAnsweredAllTheSame()
+    public async Task Health_CallsAreRefused_IsAnsweredAnyway()
     {
         await using Limited limited = await Limited.StartAsync(
             carrier,
@@ -167,7 +167,7 @@ public abstract class CallRateTests(Carrier carrier)
         await user.EnrolAsync();
     }
 
-    /// <summary>A user has an account for each set_id, also for those under which users start over. The limits are of the user.</summary>
+    /// <summary>A user has an account for each set_id, also for those of fresh starts. The limits are of the user.</summary>
     [Fact]
     public async Task Deposit_UnderAnotherSetId_IsHeldToTheSameRateOfWrites()
     {

@@ -83,7 +83,7 @@ public sealed class RequestParserTests
         ClientRecord record = new(1);
         AttemptId attempt = AttemptId.Draw();
 
-        PointedEvaluate parsed = RequestParser.Evaluate(record.Evaluate(attempt));
+        ParsedEvaluate parsed = RequestParser.Evaluate(record.Evaluate(attempt));
 
         byte[] digest = System.Security.Cryptography.SHA256.HashData(ClientRequests.Blinded.Span);
         Assert.Equal((record.Id, attempt), (parsed.Call.Record, parsed.Call.Attempt));

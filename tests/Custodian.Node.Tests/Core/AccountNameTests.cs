@@ -6,7 +6,7 @@ public sealed class AccountNameTests
     [InlineData("acme", false)]
     [InlineData("acme.again-2", false)]
     [InlineData("acme.sheet-3", true)]
-    public void Family_OfAnyAccountOfALogin_IsTheMainOneThenItsStartOversAndSheets(string set, bool isOfSheet)
+    public void Family_OfAnyAccountOfALogin_IsTheMainOneThenItsFreshStartsAndSheets(string set, bool isOfSheet)
     {
         AccountName name = new(SetId.Parse(set), "issuer", "subject");
         int[] numbers = [.. Enumerable.Range(1, 9)];

@@ -30,7 +30,7 @@ public sealed class MergedMailTests() : DeliveryTests(isMail: true)
         Assert.Equal((0, 0), await BacklogAsync(loop));
         Sent mail = Assert.Single(await MailsAfterAsync(loop, Moment));
 
-        Assert.Equal((Made, MailLetter.ThreadOf(NoticeKind.SheetMade, Anna, made)), (mail.Subject, mail.Thread));
+        Assert.Equal((Made, OutgoingMail.ThreadOf(NoticeKind.SheetMade, Anna, made)), (mail.Subject, mail.Thread));
         Assert.Matches("(?s)Sheet 1: .*Sheet 2: .*Sheet 3: .*An address for email alerts", mail.Body);
         Assert.Empty(await MailsAfterAsync(loop, DeliveryPace.Day));
         Assert.Equal(0, _folder.Number("SELECT count(*) FROM notice_mails"));
@@ -52,7 +52,7 @@ public sealed class MergedMailTests() : DeliveryTests(isMail: true)
         }
 
         Assert.Equal(
-            atOnce.Select(type => MailLetter.ThreadOf(kinds.Single(kind => kind.TypeName == type), Anna, _clock.GetUtcNow())).ToHashSet(),
+            atOnce.Select(type => OutgoingMail.ThreadOf(kinds.Single(kind => kind.TypeName == type), Anna, _clock.GetUtcNow())).ToHashSet(),
             [.. (await MailsAfterAsync(loop, TimeSpan.Zero)).Select(mail => mail.Thread)]
         );
         Sent merged = Assert.Single(await MailsAfterAsync(loop, Merge));

@@ -5,7 +5,9 @@ using Custodian.Server.Notices;
 
 namespace Custodian.Node.Tests.Host;
 
-/// <summary><c>account destroy --all</c>. A login has records in two sets, has started over, and has a sheet and an address.</summary>
+/// <summary>
+/// <c>account destroy --all</c>. A login has records in two sets, has made a fresh start, and has a sheet and an address.
+/// </summary>
 [Trait("Database", "Both")]
 public sealed class DestroyAllTests : IAsyncLifetime, IDisposable
 {

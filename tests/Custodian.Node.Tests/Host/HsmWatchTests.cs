@@ -35,8 +35,8 @@ public sealed class HsmWatchTests : IDisposable
             new HostFailed(5, HostEndCause.Hung, "", 137, 2),
             new HostNotStarted(Failure, TimeSpan.FromSeconds(1)),
             new HostNotStarted(Failure, null),
-            new HostSaid(6, "a word"),
-            new HostCleared(6, Failure),
+            new HostOutputLine(6, "a word"),
+            new HostPassedCanary(6, Failure),
         ];
 
         Array.ForEach(happened, watch.See);

@@ -168,7 +168,7 @@ public sealed class RefusedPinTests : IDisposable
             watch.See(new HostLoginFailed(2, new HsmException(HsmErrorClass.Fatal, 5, Pkcs11Session.LoginFunction, "no")));
         }
 
-        watch.See(new HostCleared(1, new HsmException(HsmErrorClass.Fatal, 5, failed, "once")));
+        watch.See(new HostPassedCanary(1, new HsmException(HsmErrorClass.Fatal, 5, failed, "once")));
 
         Assert.Equal(isNoted, File.Exists(Path.Combine(_node.DataFolder, "refused-pin")));
     }

@@ -13,7 +13,7 @@ public sealed class ServiceLinksTests : IDisposable
     [InlineData("CUSTODIAN")]
     [InlineData("CUSTODIAN_NODE_1")]
     [InlineData("CUSTODIAN_HSM")]
-    public void Load_KubernetesNamesAService_StartsAllTheSame(string service)
+    public void Load_KubernetesNamesAService_StartsAnyway(string service)
     {
         Dictionary<string, string> variables = new()
         {

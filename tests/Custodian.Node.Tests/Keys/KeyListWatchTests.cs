@@ -109,7 +109,7 @@ public sealed class KeyListWatchTests : SealedNodeTests
     [InlineData(EvaluationMode.Memory)]
     public async Task Open_DatabaseWithoutList_ListsItsFirstKeysInTheUpgradeOnly(EvaluationMode mode)
     {
-        await OpenAnewAsync(mode);
+        await ReopenAsync(mode);
         SealedRecord record = await _node.AddAsync();
         _node.Tamper(StoreFolder.BackTo(2));
 
@@ -189,7 +189,7 @@ public sealed class KeyListWatchTests : SealedNodeTests
     [Fact]
     public async Task Read_WrapKeyThatSomebodyPlanted_IsNamedAndNothingIsUnderIt()
     {
-        await OpenAnewAsync(EvaluationMode.Memory);
+        await ReopenAsync(EvaluationMode.Memory);
         TokenVersions.MakeInSoftHsm(KeyPurpose.Wrap, 1);
 
         KeyStatus status = await _node.StatusAsync();

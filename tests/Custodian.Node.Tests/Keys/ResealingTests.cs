@@ -6,7 +6,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Keys;
 
-/// <summary>Moving records and the node's secrets to a new seal key, while other things happen.</summary>
+/// <summary>Moving records and the node's secrets to a new seal key, during other work.</summary>
 [Trait("Database", "Both")]
 public sealed class ResealingTests : SealedNodeTests
 {
@@ -15,7 +15,7 @@ public sealed class ResealingTests : SealedNodeTests
     [InlineData(EvaluationMode.Memory)]
     public async Task Watch_NewSealKey_MovesRecordsAndSecretsAndKeepsTheirContent(EvaluationMode mode)
     {
-        await OpenAnewAsync(mode);
+        await ReopenAsync(mode);
         List<SealedRecord> records = await _node.AddAsync(12);
         await _node.Store.EvaluateAsync(records[0].Account, records[0].Record.Id);
         StoredRecord charged = (await _node.Store.ReadAsync(records[0].Account)).Records[0];

@@ -15,7 +15,7 @@ public abstract class SealedNodeTests : IAsyncLifetime
     }
 
     /// <summary>Takes another node. A process can open only one SoftHSM token at a time.</summary>
-    private protected async Task OpenAnewAsync(EvaluationMode mode)
+    private protected async Task ReopenAsync(EvaluationMode mode)
     {
         await _node.DisposeAsync();
         _node = await SealedNode.OpenAsync(mode);

@@ -113,7 +113,7 @@ public sealed class AddressCallTests(TestNode node) : NoticedNodeTests(node)
         await SetAsync(_at[2]);
         Pass(days: 29);
 
-        await StartOverAsync();
+        await FreshStartAsync();
 
         Assert.Equal([Listed(_at[1], removedUntil: NowMs + Days(1)), Listed(_at[2])], (await GetAsync()).Addresses);
     }
@@ -121,7 +121,7 @@ public sealed class AddressCallTests(TestNode node) : NoticedNodeTests(node)
     [Fact]
     public async Task Addresses_AfterTheLoginsLastRecordIsGone_GetNoticesForThirtyMoreDays()
     {
-        (ClientRecord main, ClientRecord again) = (await _user.EnrolAsync(), await StartOverAsync());
+        (ClientRecord main, ClientRecord again) = (await _user.EnrolAsync(), await FreshStartAsync());
         await SetAsync(_at[0]);
 
         await DeleteAsync(main);

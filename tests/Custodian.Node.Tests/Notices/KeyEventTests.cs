@@ -76,11 +76,11 @@ public sealed class KeyEventTests(TestNode node) : NoticedNodeTests(node)
     }
 
     [Fact]
-    public async Task Activate_InAnAccountOfStartingOver_TellsTheMainAccount()
+    public async Task Activate_InAnAccountOfAFreshStart_TellsTheMainAccount()
     {
         await EnrolAsync();
 
-        await StartOverAsync();
+        await FreshStartAsync();
 
         Assert.Equal([$"{_at[0]} key.started_over"], await TakeMailsAsync());
         JsonNode data = Assert.Single(await _node.Store.TakeWebhooksAsync())["data"]!;

@@ -7,7 +7,7 @@ namespace Custodian.Node.Tests.Notices;
 public abstract class NoticedNodeTests : IClassFixture<TestNode>, IAsyncLifetime
 {
     private protected static readonly NoticeWays BothWays = new(Mail: true, [ClientRecord.Set.Value]);
-    private protected static readonly SetId Again = ClientRecord.Set.StartOver(2)!.Value;
+    private protected static readonly SetId Again = ClientRecord.Set.FreshStart(2)!.Value;
 
     private protected readonly TestNode _node;
     private protected readonly TestUser _user;
@@ -44,7 +44,7 @@ public abstract class NoticedNodeTests : IClassFixture<TestNode>, IAsyncLifetime
     private protected async Task<List<long>> EndsAsync() => [.. (await GetAsync()).Addresses.Select(address => address.EndsUnixMs)];
 
     /// <summary>Enrols the user in the account <see cref="Again"/>.</summary>
-    private protected async Task<ClientRecord> StartOverAsync()
+    private protected async Task<ClientRecord> FreshStartAsync()
     {
         ClientRecord record = _user.NewRecordIn(Again);
         (PrepareRequest prepare, ActivateRequest activate) = (record.Prepare(), record.ActivateMessage());

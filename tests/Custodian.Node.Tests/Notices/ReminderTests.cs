@@ -21,7 +21,7 @@ public sealed class ReminderTests : NoticedNodeTests
     public async Task Round_RecordFreshStartAndSheetNameARetiredNode_RemindsTheMainAccountOfEachAndLogsNoEvent()
     {
         await EnrolAsync();
-        await StartOverAsync();
+        await FreshStartAsync();
         await TestSheet.Of(_node, _user).DepositAsync();
         await _node.Store.ForgetNoticesAsync();
         long entries = (await _node.Store.ReadStatusAsync(CancellationToken.None)).AuditEntries;
@@ -116,7 +116,7 @@ public sealed class ReminderTests : NoticedNodeTests
         Assert.Equal(0, await RemindedAsync(days: -1, B));
     }
 
-    private static Departures Retired(params string[] nodes) => new(ClientRecord.Set, [.. nodes.Select(NodeId.Parse)], []);
+    private static DepartedNodes Retired(params string[] nodes) => new(ClientRecord.Set, [.. nodes.Select(NodeId.Parse)], []);
 
     private async Task<ClientRecord> EnrolAsync()
     {
@@ -143,12 +143,12 @@ public sealed class ReminderTests : NoticedNodeTests
             select $"{body["type"]} {data["started_over"]}{data["sheet"]}".TrimEnd(),
         ];
 
-    private async Task RunAsync(Departures departures)
+    private async Task RunAsync(DepartedNodes departures)
     {
         while (await StepAsync(departures, Leadership.Sole) == TimeSpan.Zero) { }
     }
 
-    private async Task<TimeSpan> StepAsync(Departures departures, Leadership leadership)
+    private async Task<TimeSpan> StepAsync(DepartedNodes departures, Leadership leadership)
     {
         await using ReminderLoop loop = ActivatorUtilities.CreateInstance<ReminderLoop>(_node.Services, departures, leadership);
         return await loop.StepAsync(CancellationToken.None);

@@ -96,7 +96,7 @@ public sealed class StoredNoticeTests : StoreTests
 
         foreach (bool toPostgres in (bool[])[true, false])
         {
-            await new StoreMove(_folder, new MoveOrder(_folder.Options.OnPostgres(), toPostgres, false, _ => { })).RunAsync(
+            await new StoreMove(_folder, new MoveRequest(_folder.Options.OnPostgres(), toPostgres, false, _ => { })).RunAsync(
                 CancellationToken.None
             );
         }

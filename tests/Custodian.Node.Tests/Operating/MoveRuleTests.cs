@@ -19,7 +19,7 @@ public sealed class MoveRuleTests
     [InlineData("serving", "missing", "Copy")]
     [InlineData("serving", "disabled", "Copy")]
     [InlineData("serving", "unfinished", "Copy")]
-    [InlineData("disabled", "unfinished", "StartOver")]
+    [InlineData("disabled", "unfinished", "FromBeginning")]
     [InlineData("disabled", "serving", "Done")]
     [InlineData("unfinished", "serving", "Done")]
     public void Decide_OwnSides_Begins(string source, string target, string start) =>

@@ -267,5 +267,5 @@ public sealed class MoveTests : StoreTests
         Assert.ThrowsAsync<TimeoutException>(() => MoveAsync(toPostgres, At(step, () => throw new TimeoutException())));
 
     private Task<long?> MoveAsync(bool toPostgres, Action<string>? say = null, bool withFindings = false) =>
-        new StoreMove(_folder, new MoveOrder(Shared, toPostgres, withFindings, say ?? (_ => { }))).RunAsync(CancellationToken.None);
+        new StoreMove(_folder, new MoveRequest(Shared, toPostgres, withFindings, say ?? (_ => { }))).RunAsync(CancellationToken.None);
 }

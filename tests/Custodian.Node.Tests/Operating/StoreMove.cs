@@ -6,7 +6,7 @@ using Custodian.Server.Operating;
 namespace Custodian.Node.Tests.Operating;
 
 /// <summary>Moves the database of a <see cref="StoreFolder"/>, whose secrets need no HSM.</summary>
-internal sealed class StoreMove(StoreFolder folder, MoveOrder order) : MoveFlow(order, "audit")
+internal sealed class StoreMove(StoreFolder folder, MoveRequest order) : MoveFlow(order, "audit")
 {
     internal override IEnumerable<string> Advice => [];
 

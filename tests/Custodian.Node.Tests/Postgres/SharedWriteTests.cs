@@ -30,7 +30,7 @@ public sealed class SharedWriteTests : IDisposable
     }
 
     [Fact]
-    public async Task Write_ThatChangesNothing_IsCommittedAllTheSame()
+    public async Task Write_ThatChangesNothing_IsCommittedAnyway()
     {
         await using Database database = _small.Open();
         long before = (long)_small.Ask("SELECT writes FROM log_head")!;
@@ -123,7 +123,7 @@ public sealed class SharedWriteTests : IDisposable
     }
 
     [Fact]
-    public async Task AnyCall_ConnectionEndedWhileIdle_ConnectsAnewAndSucceeds()
+    public async Task AnyCall_ConnectionEndedWhileIdle_ReconnectsAndSucceeds()
     {
         await using Database database = _small.Open();
         _small.End(await database.WriteAsync(sql => sql.Number(Session), CancellationToken.None));

@@ -142,7 +142,7 @@ public sealed class SharedLogTests : IAsyncLifetime, IDisposable
     public async Task Hear_AnswerFromBeforeANewConnection_DoesNotCount()
     {
         using var log = new OwnLog(_first, new LogPeers(Count: 1, AnswersNeeded: 1), TimeProvider.System);
-        LogStanding asked = await log.PrepareQuestionAsync(CancellationToken.None);
+        PeerCheckState asked = await log.PrepareQuestionAsync(CancellationToken.None);
         await log.HearAsync(Peer, shown: null, asked, CancellationToken.None);
         await _first.Database.BreakWriterAsync();
         Assert.True(log.IsWhole);

@@ -88,7 +88,7 @@ public sealed class BehindTests : StoreTests
     }
 
     [Fact]
-    public async Task MarkBehind_AnotherLossAfterAnAcceptance_WaitsForTheOperatorAnew()
+    public async Task MarkBehind_AnotherLossAfterAnAcceptance_WaitsForTheOperatorAgain()
     {
         await using NodeStore store = _folder.Open();
         await store.Restore.MarkBehindAsync(0, CancellationToken.None);

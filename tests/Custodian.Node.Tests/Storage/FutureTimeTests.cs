@@ -43,7 +43,7 @@ public sealed class FutureTimeTests : StoreTests
     }
 
     [Fact]
-    public async Task ReadCorrected_DatabaseThatTakesNoWrites_AnswersAllTheSame()
+    public async Task ReadCorrected_DatabaseThatTakesNoWrites_AnswersAnyway()
     {
         await using NodeStore store = _folder.Open(_folder.Options with { QueueLength = 1 });
         await store.AddAsync(_account, _record with { State = RecordState.Pending, StoredMs = _start + Year });

@@ -20,7 +20,7 @@ public sealed class SqlTests : IDisposable
     }
 
     [Fact]
-    public void Query_AfterARunThatThrew_BeginsAnew()
+    public void Query_AfterARunThatThrew_BeginsAgain()
     {
         Assert.Throws<InvalidCastException>(() => _sql.ReadAll(Above, found => found.Blob(0), 0L));
 

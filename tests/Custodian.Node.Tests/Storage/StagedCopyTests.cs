@@ -132,7 +132,7 @@ public sealed class StagedCopyTests : StoreTests
     }
 
     [Fact]
-    public async Task Take_CopyMadeWithoutTheBackupCommand_IsMarkedAllTheSame()
+    public async Task Take_CopyMadeWithoutTheBackupCommand_IsMarkedAnyway()
     {
         await FillAsync();
         DatabaseOptions raw;

@@ -67,7 +67,7 @@ public sealed class VerificationTests : StoreTests
     [InlineData("UPDATE records SET slot = 2 WHERE id = 1", "slot", "two record rows point to the same sealed part")]
     [InlineData("CREATE TRIGGER undo AFTER UPDATE ON records BEGIN SELECT 1; END", "schema", "are not those that this program makes")]
     [InlineData("UPDATE accounts SET row = x'01' WHERE id = 1", "account", "is no name that the node makes")]
-    public async Task Verify_OneThingWrong_SaysWhat(string edit, string part, string what)
+    public async Task Verify_OneFault_SaysWhat(string edit, string part, string what)
     {
         await FillAsync();
         _folder.Tamper(edit);
@@ -77,7 +77,7 @@ public sealed class VerificationTests : StoreTests
     }
 
     /// <summary>
-    /// After a log was mended on a full disk, thousands of pages may belong to nothing. SQLite names them before damaged rows.
+    /// After a log was repaired on a full disk, thousands of pages may belong to nothing. SQLite names them before damaged rows.
     /// </summary>
     [Fact]
     public async Task Verify_ManyUnusedPages_StillShowsDamageInTheFile()

@@ -269,7 +269,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
             _log,
             _checkpoints,
             _cosignatures,
-            new SelfProof(_log, signer),
+            new OwnCheckpointProof(_log, signer),
             signer,
             Leadership.Sole,
             _clock,

@@ -76,7 +76,7 @@ public sealed class BusinessPageTests : BusinessTests
 
     private static void LogFailure(Exception failure) => Assert.Fail(failure.Message);
 
-    /// <summary>Stops the news after the first page.</summary>
+    /// <summary>Stops the events after the first page.</summary>
     private sealed class Database(CancellationTokenSource stopping)
     {
         private readonly List<BusinessEvent> _events = [];

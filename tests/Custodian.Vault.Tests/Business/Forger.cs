@@ -70,7 +70,7 @@ internal sealed class Forger(SignedRequest request, PublicJwk reader) : IDisposa
     private ReceivedGrant Give(int item, Edit edit)
     {
         string[] asked = request.Jws.Split('.');
-        JsonNode draft = JsonNode.Parse(Protocol.Answer.Make(request, item, [0, 1], _signing.Public, _code, KeyHolder.User).Json)!;
+        JsonNode draft = JsonNode.Parse(Protocol.Answer.Make(request, item, [0, 1], _signing.Public, _code, StatedLevel.User).Json)!;
         draft["request"] = $"{asked[0]}.{Base64Text.Encode(edit("request", Payload(request.Jws)))}.{asked[2]}";
         byte[] answer = edit("answer", Encoding.UTF8.GetBytes(draft.ToJsonString()));
         long now = request.Request.Time;

@@ -26,7 +26,7 @@ public sealed class LyingCustomerTests : BusinessTests
 
     [Fact]
     [Trait("Effort", "All")]
-    public async Task News_ALieInEachField_IsSkippedAndCountedAndTheNextAnswerArrives()
+    public async Task ReadNews_ALieInEachField_IsSkippedAndCountedAndTheNextAnswerArrives()
     {
         using Forger forger = await ForgerAsync();
         List<(string Name, ReceivedGrant[] Grants)> lies = [];
@@ -52,7 +52,7 @@ public sealed class LyingCustomerTests : BusinessTests
     }
 
     [Fact]
-    public async Task News_DamagedBytesInGrantOrConsent_AreSkippedAndTheNextAnswerArrives()
+    public async Task ReadNews_DamagedBytesInGrantOrConsent_AreSkippedAndTheNextAnswerArrives()
     {
         using Forger forger = await ForgerAsync();
         ReceivedGrant[] good = forger.Answer();
@@ -77,7 +77,7 @@ public sealed class LyingCustomerTests : BusinessTests
     }
 
     [Fact]
-    public async Task News_AnswerThatIsLateHalfSplitOrHasAnItemTwice_IsSkipped()
+    public async Task ReadNews_AnswerThatIsLateHalfSplitOrHasAnItemTwice_IsSkipped()
     {
         using Forger forger = await ForgerAsync();
         ReceivedGrant[] late = forger.Answer();

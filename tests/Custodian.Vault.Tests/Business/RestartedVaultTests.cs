@@ -4,7 +4,7 @@ using Custodian.Vault.Tests.Service;
 
 namespace Custodian.Vault.Tests.Business;
 
-/// <summary>A business follows the news of the real service, while the operator stops it, starts it and restores a backup.</summary>
+/// <summary>A business follows the events of the real service, while the operator stops it, starts it and restores a backup.</summary>
 public sealed class RestartedVaultTests : IDisposable
 {
     private readonly VaultFolder _folder = new();
@@ -45,11 +45,11 @@ public sealed class RestartedVaultTests : IDisposable
         Assert.Equal(first, await WhileAwayAsync(_ => Task.CompletedTask));
         Assert.True(pages.Current.BeganAgain);
 
-        // Waits for news while the vault is away, starts it, and stops it again after the next event.
+        // Waits for events while the vault is away, starts it, and stops it again after the next event.
         async Task<BusinessEvent> WhileAwayAsync(Func<ServedVault, Task> work)
         {
             int before = failures;
-            Task<BusinessEvent[]> waiting = NewsTests.NextAsync(pages);
+            Task<BusinessEvent[]> waiting = BusinessEventTests.NextAsync(pages);
             await Eventually.HoldsAsync(() => Volatile.Read(ref failures) > before || waiting.IsCompleted);
             await using ServedVault vault = await StartAsync();
             await work(vault);

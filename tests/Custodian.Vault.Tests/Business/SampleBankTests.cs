@@ -74,7 +74,7 @@ public sealed class SampleBankTests
     }
 
     [Fact]
-    public async Task Pages_CodeBeforeTheNewsAndMarkupInEachItem_OpenTheAccountAndShowOnlyTextToStaffAlone()
+    public async Task Pages_CodeBeforeTheEventAndMarkupInEachItem_OpenTheAccountAndShowOnlyTextToStaffAlone()
     {
         await using TestVault vault = await TestVault.StartAsync();
         await using SampleBank bank = await StartAsync(vault);

@@ -3,7 +3,9 @@ using Custodian.Vault.Accounts;
 
 namespace Custodian.Vault.Tests.Client;
 
-/// <summary>A business with an account and a website. It signs whatever request a test wants, and no call to the site leaves the process.</summary>
+/// <summary>
+/// A business with an account and a website. It signs whatever request a test wants, and no call to the site leaves the process.
+/// </summary>
 internal sealed class AskingSite : IDisposable
 {
     internal const string Domain = "bank.example";
@@ -27,7 +29,7 @@ internal sealed class AskingSite : IDisposable
     internal static async Task<AskingSite> StartAsync(VaultOptions options, string user) =>
         new(
             await VaultClient.OpenAsync(People.RootOf(user), options),
-            await Opening.OpenAsync(People.RootOf(user), options with { Store = new MemoryVaultStore() }, default)
+            await AccountOpening.OpenAsync(People.RootOf(user), options with { Store = new MemoryVaultStore() }, default)
         );
 
     internal static HttpResponseMessage Page(string text) => new(HttpStatusCode.OK) { Content = new StringContent(text) };

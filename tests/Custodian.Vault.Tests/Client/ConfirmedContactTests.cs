@@ -155,7 +155,8 @@ public sealed class ConfirmedContactTests : VaultUserTests
         Assert.True(_anna.IsKnownTo(_theBank));
     }
 
-    private Task<VaultSession> OpenSessionAsync() => Opening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default);
+    private Task<VaultSession> OpenSessionAsync() =>
+        AccountOpening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default);
 
     private async Task EditContactsAsync(Func<Contact, Contact> edit)
     {

@@ -32,12 +32,12 @@ public sealed class ContactTests : VaultUserTests
         Assert.Single(await _bank.SharedWithMeAsync());
     }
 
-    /// <summary>The formats have times long after the year 9999, such as for "no end". The platform has none.</summary>
+    /// <summary>The formats have times long after the year 9999, such as for "no end". The runtime has none.</summary>
     [Fact]
     public async Task List_WithTimesThatThePlatformDoesNotHave_HasEverything()
     {
         Consent words = People.Words.At(JsonFields.MaxNumber) with { KeptUntil = JsonFields.MaxNumber };
-        using (VaultSession anna = await Opening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default))
+        using (VaultSession anna = await AccountOpening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default))
         {
             PublicJwk reader = await ReadingKeyAsync(anna, "bank");
             await GrantAsync(reader, words.Write(new byte[Consent.SaltSize]), until: JsonFields.MaxNumber);
@@ -178,8 +178,8 @@ public sealed class ContactTests : VaultUserTests
     /// <summary>Anna lets the bank read the passport, with an app that does not check what it signs.</summary>
     private async Task GrantAsync(PublicJwk reader, byte[] consent, long until)
     {
-        using VaultSession session = await Opening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default);
-        using AttributeKey key = AttributeKey.Draw();
+        using VaultSession session = await AccountOpening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default);
+        using ItemKey key = ItemKey.Draw();
         var grant = new Grant(
             GrantId.Draw(),
             session.Account,
@@ -198,7 +198,7 @@ public sealed class ContactTests : VaultUserTests
     /// <summary>Adds contacts with names of this length until there is no room for another one.</summary>
     private async Task FillKeyringAsync(int nameLength)
     {
-        using VaultSession session = await Opening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default);
+        using VaultSession session = await AccountOpening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default);
         for (int number = 1024; number > 0; number /= 2)
         {
             IEnumerable<Contact> more = Enumerable

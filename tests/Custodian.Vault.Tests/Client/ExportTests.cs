@@ -38,8 +38,8 @@ public sealed class ExportTests
     /// <summary>One Change with many grants.</summary>
     private static async Task ShareAsync(People people, VaultItem item)
     {
-        using VaultSession session = await Opening.OpenAsync(People.RootOf("anna"), people.Vault.OptionsFor("anna"), default);
-        using AttributeKey key = AttributeKey.Draw();
+        using VaultSession session = await AccountOpening.OpenAsync(People.RootOf("anna"), people.Vault.OptionsFor("anna"), default);
+        using ItemKey key = ItemKey.Draw();
         using PrivateJwk reader = PrivateJwk.GenerateReading(0);
         byte[] consent = People.Words.At(session.NowMs).Write(RandomNumberGenerator.GetBytes(Consent.SaltSize));
         await session.ChangeAsync(

@@ -8,7 +8,7 @@ namespace Custodian.Vault.Tests.Client;
 public sealed class HostileVaultTests : VaultUserTests
 {
     [Fact]
-    public async Task Get_OfAnotherAttributesKeyAndManifest_IsNoticed()
+    public async Task Get_OfAnotherItemsKeyAndManifest_IsNoticed()
     {
         VaultItem passport = await People.PutAsync(_anna, "Passport", "P123");
         await People.PutAsync(_anna, "Diary", "secret");
@@ -29,10 +29,10 @@ public sealed class HostileVaultTests : VaultUserTests
     }
 
     /// <summary>
-    /// Sharing wraps the attribute's key again for the reader. With a wrong key, the reader could open another attribute.
+    /// Sharing wraps the item's key again for the reader. With a wrong key, the reader could open another item.
     /// </summary>
     [Fact]
-    public async Task Share_WithAnotherAttributesKeyFromTheVault_IsNoticed()
+    public async Task Share_WithAnotherItemsKeyFromTheVault_IsNoticed()
     {
         (_, VaultContact asReader) = await People.IntroduceAsync(_anna, await _people.DeviceOf("bank"));
         VaultItem passport = await People.PutAsync(_anna, "Passport", "P123");

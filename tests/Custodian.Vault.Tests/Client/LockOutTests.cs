@@ -15,8 +15,8 @@ public sealed class LockOutTests : VaultUserTests
     public async Task Card_ThatBreaksTheFormat_IsListedWithoutNameAndCanBeReadAndRemoved()
     {
         VaultItem passport = await People.PutAsync(_anna, "Passport", "P123");
-        using (VaultSession session = await Opening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default))
-        using (AttributeKey key = AttributeKey.Draw())
+        using (VaultSession session = await AccountOpening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default))
+        using (ItemKey key = ItemKey.Draw())
         {
             using var ciphertext = new MemoryStream();
             EncryptedContent content = await Content.EncryptAsync(
@@ -47,7 +47,7 @@ public sealed class LockOutTests : VaultUserTests
     [Fact]
     public async Task ReadingKeys_BeyondTheMost_AreRefusedAndATheftIsStillAnswered()
     {
-        using (VaultSession session = await Opening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default))
+        using (VaultSession session = await AccountOpening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default))
         {
             await session.ChangeAsync(
                 draft =>
@@ -93,7 +93,7 @@ public sealed class LockOutTests : VaultUserTests
     }
 
     [Fact]
-    public async Task Open_AfterAnotherDeviceDeletedTheAccount_BeginsAnewWithDiscardStore()
+    public async Task Open_AfterAnotherDeviceDeletedTheAccount_BeginsAgainWithDiscardStore()
     {
         var store = new MemoryVaultStore();
         await _people.DeviceOf("anna", store);
@@ -101,8 +101,8 @@ public sealed class LockOutTests : VaultUserTests
         VaultException gone = await Assert.ThrowsAsync<VaultException>(() => _people.DeviceOf("anna", store));
         Assert.Equal(VaultFailure.AccountGone, gone.Failure);
         VaultOptions options = _people.Vault.OptionsFor("anna") with { Store = store, DiscardStore = true };
-        using VaultClient anew = await VaultClient.OpenAsync(People.RootOf("anna"), options);
-        Assert.Empty(anew.List());
+        using VaultClient successor = await VaultClient.OpenAsync(People.RootOf("anna"), options);
+        Assert.Empty(successor.List());
     }
 
     /// <summary>Copies Anna's contents and her first Changes to another vault, as a restored backup would have them.</summary>

@@ -16,7 +16,7 @@ public sealed class LostAnswerTests : VaultUserTests
         _people.Vault.Script.LostChanges = MoreThanRetries;
     }
 
-    /// <summary>If it seemed to fail, the user would drop the idea, and the contact could read all the same.</summary>
+    /// <summary>If it seemed to fail, the user would drop the idea, and the contact could read anyway.</summary>
     [Fact]
     public async Task Share_WhoseAnswerIsLost_IsReturned()
     {

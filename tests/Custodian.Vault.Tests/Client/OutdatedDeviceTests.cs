@@ -45,7 +45,7 @@ public sealed class OutdatedDeviceTests : VaultUserTests
     }
 
     [Fact]
-    public async Task Remove_AfterAnotherThingWasStored_RemovesOnlyWhatIsMeant()
+    public async Task Remove_AfterAnotherItemWasStored_RemovesOnlyWhatIsMeant()
     {
         await People.PutAsync(_phone, "Address", "1 New Road");
         await _anna.RemoveAsync(_passport.Id);

@@ -24,7 +24,7 @@ public sealed class OutdatedUploadTests : VaultUserTests, IDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    /// <summary>In March, the app finds an upload from Monday. On Tuesday, the user stored a corrected file, or removed the thing.</summary>
+    /// <summary>In March, the app finds an upload from Monday. On Tuesday, the user stored a corrected file, or removed the item.</summary>
     [Theory]
     [InlineData(UploadState.Superseded, "2: corrected")]
     [InlineData(UploadState.Removed, "")]
@@ -65,7 +65,7 @@ public sealed class OutdatedUploadTests : VaultUserTests, IDisposable
 
     /// <summary>The connection was bad all day.</summary>
     [Fact]
-    public async Task Resume_OfTwoVersionsOfOneThing_StoresTheLaterOneAndKeepsTheOtherUntilItIsDropped()
+    public async Task Resume_OfTwoVersionsOfOneItem_StoresTheLaterOneAndKeepsTheOtherUntilItIsDropped()
     {
         await BreakAsync(await BreakVersionAsync(), "corrected");
 
@@ -100,7 +100,7 @@ public sealed class OutdatedUploadTests : VaultUserTests, IDisposable
         }
 
         string file = Assert.Single(Directory.GetFiles(_folder, "*.put"));
-        using (VaultSession session = await Opening.OpenAsync(People.RootOf("anna"), _options, default))
+        using (VaultSession session = await AccountOpening.OpenAsync(People.RootOf("anna"), _options, default))
         using (PendingPut put = PendingPut.Open(await File.ReadAllTextAsync(file), session)!)
         {
             await File.WriteAllTextAsync(file, (put with { Newest = 0 }).Seal(session));

@@ -38,7 +38,7 @@ public sealed class PendingUploadTests : IAsyncLifetime, IDisposable
     [Theory]
     [InlineData(3, 1)]
     [InlineData(4, 0)]
-    public async Task Put_WhoseUploadIsDeleted_BeginsItAnewSomeTimes(int deletions, int stored)
+    public async Task Put_WhoseUploadIsDeleted_BeginsItAgainSomeTimes(int deletions, int stored)
     {
         Enumerable.Repeat(RefusalReason.Changed, deletions).ToList().ForEach(_people.Vault.Script.RefuseUploads.Enqueue);
         VaultException? failure = (VaultException?)await Record.ExceptionAsync(() => People.PutAsync(_anna, "Film", "long"));

@@ -97,7 +97,7 @@ public sealed class AnswerRuleTests
     [InlineData(0, "answer.items", 0, 1, 3)]
     [InlineData(2, "answer.item", 0, 1)]
     public void Answer_WithoutARequiredItemOrWithAWrongIndex_IsRefused(int item, string field, params int[] items) =>
-        Assert.Equal(field, FieldOf(() => Answer.Make(Signed, item, items, Anna.Signing.Public, Code, KeyHolder.User)));
+        Assert.Equal(field, FieldOf(() => Answer.Make(Signed, item, items, Anna.Signing.Public, Code, StatedLevel.User)));
 
     [Fact]
     public void Take_WithoutExactlyOneGrantForEachItem_GivesNoAnswer()
@@ -112,8 +112,14 @@ public sealed class AnswerRuleTests
     public void Take_OfGrantsThatDisagreeAboutTheirAnswer_RefusesThem()
     {
         AnsweredGrant name = Checked(Anna, AnswerOf(Anna, 0));
-        Assert.Equal((0, 0, 2), Counts(name, Checked(Anna, Answer.Make(Signed, 2, [0, 1, 2], Anna.Signing.Public, Code, KeyHolder.User))));
-        Assert.Equal((0, 0, 2), Counts(name, Checked(Anna, Answer.Make(Signed, 1, [0, 1], Anna.Signing.Public, Code, KeyHolder.Platform))));
+        Assert.Equal(
+            (0, 0, 2),
+            Counts(name, Checked(Anna, Answer.Make(Signed, 2, [0, 1, 2], Anna.Signing.Public, Code, StatedLevel.User)))
+        );
+        Assert.Equal(
+            (0, 0, 2),
+            Counts(name, Checked(Anna, Answer.Make(Signed, 1, [0, 1], Anna.Signing.Public, Code, StatedLevel.Service)))
+        );
     }
 
     [Fact]

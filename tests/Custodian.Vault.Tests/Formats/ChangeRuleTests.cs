@@ -136,18 +136,18 @@ public sealed class ChangeRuleTests
             Keyring = Keep("keyring"),
         };
 
-    private PutItem Put(uint version, AttributeId? attribute = null, ObjectHash? content = null)
+    private PutItem Put(uint version, AttributeId? itemId = null, ObjectHash? content = null)
     {
-        using var key = AttributeKey.Draw();
+        using var key = ItemKey.Draw();
         ObjectHash card = Keep("card");
-        Manifest manifest = Owner.Manifest(key, card, version, attribute) with { Content = content ?? ObjectHash.Of(Content) };
+        Manifest manifest = Owner.Manifest(key, card, version, itemId) with { Content = content ?? ObjectHash.Of(Content) };
         ObjectHash hash = Keep(manifest.Sign(Owner.Signing));
         return new PutItem(manifest.Attribute, version, hash, card, Keep("wrapped key"), manifest.Content);
     }
 
     private GrantItem GrantOf(PutItem put, Person? from = null)
     {
-        using var key = AttributeKey.Draw();
+        using var key = ItemKey.Draw();
         Manifest manifest = Owner.Manifest(key, put.Card, put.Version, put.Attribute);
         Grant grant = (from ?? Owner).GrantTo(Reader, manifest, "", Person.Hash("consent")) with { Manifest = put.Manifest };
         return new GrantItem(Keep(grant.Sign(Owner.Signing)), Keep("reader's key"), Keep("reader's consent"), Keep("own consent"));

@@ -6,7 +6,7 @@ public sealed class ConfirmationsTests
     [Fact]
     public void Seal_OfTheContactInTheSpecification_HasItsMark()
     {
-        using var keyring = new Keyring(1, new byte[AttributeKey.Size], PrivateJwk.GeneratePoint(), [], [], default);
+        using var keyring = new Keyring(1, new byte[ItemKey.Size], PrivateJwk.GeneratePoint(), [], [], default);
         var contact = new Contact("Bén", new VaultAccount(Person.Vault, "https://login.example", "ben"), Signing: default, Counter: 7);
 
         byte[] padded = Jwe.Open("vault-confirmations+jwe", Confirmations.Seal([contact], keyring), keyring.Own);

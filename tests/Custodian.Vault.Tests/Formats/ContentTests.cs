@@ -5,7 +5,7 @@ public sealed class ContentTests
     // The length of the plaintext in the first segment.
     private const int First = (1 << 20) - 40 - 16;
 
-    private static readonly AttributeKey Key = AttributeKey.Of(new Draws("dek").Bytes(AttributeKey.Size));
+    private static readonly ItemKey Key = ItemKey.Of(new Draws("dek").Bytes(ItemKey.Size));
     private static readonly AttributeId Attribute = AttributeId.Draw();
 
     [Theory]
@@ -53,9 +53,9 @@ public sealed class ContentTests
             await Assert.ThrowsAsync<VaultFormatException>(() => DecryptAsync(bad));
         }
 
-        using var other = AttributeKey.Draw();
+        using var other = ItemKey.Draw();
         await Assert.ThrowsAsync<VaultFormatException>(() => DecryptAsync(good, other));
-        await Assert.ThrowsAsync<VaultFormatException>(() => DecryptAsync(good, attribute: AttributeId.Draw()));
+        await Assert.ThrowsAsync<VaultFormatException>(() => DecryptAsync(good, itemId: AttributeId.Draw()));
     }
 
     [Fact]
@@ -106,10 +106,10 @@ public sealed class ContentTests
         return (ciphertext.ToArray(), encrypted);
     }
 
-    private static async Task<byte[]> DecryptAsync(byte[] ciphertext, AttributeKey? key = null, AttributeId? attribute = null)
+    private static async Task<byte[]> DecryptAsync(byte[] ciphertext, ItemKey? key = null, AttributeId? itemId = null)
     {
         using var data = new MemoryStream();
-        await Content.DecryptAsync(new MemoryStream(ciphertext), data, key ?? Key, Person.Vault, attribute ?? Attribute);
+        await Content.DecryptAsync(new MemoryStream(ciphertext), data, key ?? Key, Person.Vault, itemId ?? Attribute);
         return data.ToArray();
     }
 

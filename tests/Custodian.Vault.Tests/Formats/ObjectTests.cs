@@ -11,7 +11,7 @@ public sealed class ObjectTests
     [Fact]
     public void Manifest_Signed_IsReadWhole()
     {
-        using var key = AttributeKey.Draw();
+        using var key = ItemKey.Draw();
         Manifest manifest = Owner.Manifest(key, Person.Hash("card"));
         string jws = manifest.Sign(Owner.Signing);
         Assert.Equal(manifest, Manifest.Verify(jws, Owner.Signing.Public));
@@ -19,28 +19,26 @@ public sealed class ObjectTests
     }
 
     [Fact]
-    public void AttributeKey_OfAnotherAttribute_IsRefusedByTheCommitment()
+    public void ItemKey_OfAnotherItem_IsRefusedByTheCommitment()
     {
-        using var key = AttributeKey.Draw();
-        using var other = AttributeKey.Draw();
+        using var key = ItemKey.Draw();
+        using var other = ItemKey.Draw();
         Manifest manifest = Owner.Manifest(key, Person.Hash("card"));
-        using AttributeKey unwrapped = AttributeKey.UnwrapOwn(key.WrapForOwner(Owner.Own), Owner.Own, manifest);
+        using ItemKey unwrapped = ItemKey.UnwrapOwn(key.WrapForOwner(Owner.Own), Owner.Own, manifest);
         Assert.Equal(key.Commitment, unwrapped.Commitment);
-        Assert.Throws<VaultFormatException>(() => AttributeKey.UnwrapOwn(other.WrapForOwner(Owner.Own), Owner.Own, manifest));
+        Assert.Throws<VaultFormatException>(() => ItemKey.UnwrapOwn(other.WrapForOwner(Owner.Own), Owner.Own, manifest));
     }
 
     [Fact]
-    public void AttributeKey_ForAReader_OpensForItsGrantAlone()
+    public void ItemKey_ForAReader_OpensForItsGrantAlone()
     {
-        using var key = AttributeKey.Draw();
+        using var key = ItemKey.Draw();
         Manifest manifest = Owner.Manifest(key, Person.Hash("card"));
         string jwe = key.WrapForReader(Reader.Reading.Public, Person.Hash("grant"));
-        using AttributeKey unwrapped = AttributeKey.UnwrapGranted(jwe, [Stranger.Reading, Reader.Reading], Person.Hash("grant"), manifest);
+        using ItemKey unwrapped = ItemKey.UnwrapGranted(jwe, [Stranger.Reading, Reader.Reading], Person.Hash("grant"), manifest);
         Assert.Equal(key.Commitment, unwrapped.Commitment);
-        Assert.Throws<VaultFormatException>(() =>
-            AttributeKey.UnwrapGranted(jwe, [Reader.Reading], Person.Hash("another grant"), manifest)
-        );
-        Assert.Throws<VaultFormatException>(() => AttributeKey.UnwrapGranted(jwe, [Stranger.Reading], Person.Hash("grant"), manifest));
+        Assert.Throws<VaultFormatException>(() => ItemKey.UnwrapGranted(jwe, [Reader.Reading], Person.Hash("another grant"), manifest));
+        Assert.Throws<VaultFormatException>(() => ItemKey.UnwrapGranted(jwe, [Stranger.Reading], Person.Hash("grant"), manifest));
     }
 
     /// <summary>The owner of a grant chooses this text, and the reader parses it.</summary>
@@ -48,14 +46,14 @@ public sealed class ObjectTests
     [InlineData("!AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA")]
     [InlineData("+AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA")]
     [InlineData("AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAB")]
-    public void AttributeKey_NotInBase64Url_IsRefusedWithItsField(string dek)
+    public void ItemKey_NotInBase64Url_IsRefusedWithItsField(string dek)
     {
-        using var key = AttributeKey.Draw();
+        using var key = ItemKey.Draw();
         byte[] payload = JsonText.Write(json => json.WriteString("dek", dek));
         string jwe = Jwe.SealFor("vault-key+jwe", payload, Reader.Reading.Public, Person.Hash("grant"));
 
         VaultFormatException refusal = Assert.Throws<VaultFormatException>(() =>
-            AttributeKey.UnwrapGranted(jwe, [Reader.Reading], Person.Hash("grant"), Owner.Manifest(key, default))
+            ItemKey.UnwrapGranted(jwe, [Reader.Reading], Person.Hash("grant"), Owner.Manifest(key, default))
         );
 
         Assert.Equal("vault-key+jwe.dek", refusal.Fault.Field);
@@ -64,7 +62,7 @@ public sealed class ObjectTests
     [Fact]
     public void Card_OfItsManifest_IsReadWhole()
     {
-        using var key = AttributeKey.Draw();
+        using var key = ItemKey.Draw();
         string jwe = Passport.Seal(key);
         Assert.Equal(Passport, Card.Open(jwe, key, Owner.Manifest(key, ObjectHash.Of(jwe))));
         string other = Passport.Seal(key);
@@ -74,7 +72,7 @@ public sealed class ObjectTests
     [Fact]
     public void Cards_OfDifferentNames_AreEquallyLong()
     {
-        using var key = AttributeKey.Draw();
+        using var key = ItemKey.Draw();
         Assert.Equal(Passport.Seal(key).Length, (Passport with { Name = new string('a', 900), File = null }).Seal(key).Length);
     }
 
@@ -156,9 +154,9 @@ public sealed class ObjectTests
         string jws = new Withdrawal(Person.Vault, default, 1).Sign(opened.Signing);
         Withdrawal.Verify(jws, keyring.Signing.Public);
 
-        using var attribute = AttributeKey.Draw();
-        string wrapped = attribute.WrapForReader(rsa.Public, default);
-        AttributeKey.UnwrapGranted(wrapped, opened.Reading, default(ObjectHash), Owner.Manifest(attribute, default)).Dispose();
+        using var itemId = ItemKey.Draw();
+        string wrapped = itemId.WrapForReader(rsa.Public, default);
+        ItemKey.UnwrapGranted(wrapped, opened.Reading, default(ObjectHash), Owner.Manifest(itemId, default)).Dispose();
 
         byte[] otherVault = Keyring.DeriveKey(new Draws("root").Bytes(32), VaultId.Parse("other.example"));
         Assert.Throws<VaultFormatException>(() => Keyring.Open(keyring.Seal(key), otherVault));
@@ -194,11 +192,11 @@ public sealed class ObjectTests
     [Fact]
     public void State_OfTheSameLinesInAnyOrder_IsTheSame()
     {
-        var attribute = AttributeId.Draw();
+        var itemId = AttributeId.Draw();
         string[] lines =
         [
-            Protocol.AccountState.Line(attribute, 2, Person.Hash("b")),
-            Protocol.AccountState.Line(attribute, 10, Person.Hash("c")),
+            Protocol.AccountState.Line(itemId, 2, Person.Hash("b")),
+            Protocol.AccountState.Line(itemId, 10, Person.Hash("c")),
             Protocol.AccountState.Line(GrantId.Draw(), Person.Hash("d")),
         ];
         Assert.Equal(Protocol.AccountState.Hash(lines), Protocol.AccountState.Hash(lines.Reverse()));
@@ -209,7 +207,7 @@ public sealed class ObjectTests
     [Fact]
     public void Parsing_OfMutants_RefusesByField()
     {
-        using var key = AttributeKey.Draw();
+        using var key = ItemKey.Draw();
         PublicJwk signing = Owner.Signing.Public;
         string manifest = Owner.Manifest(key, default).Sign(Owner.Signing);
         string keys = Owner.Keys.Sign(Owner.Signing);
@@ -218,7 +216,7 @@ public sealed class ObjectTests
         AssertOnlyRefused(manifest, text => Manifest.Verify(text, signing));
         AssertOnlyRefused(keys, text => AccountKeys.Verify(text));
         AssertOnlyRefused(wrapped, text =>
-            AttributeKey.UnwrapGranted(text, [Reader.Reading], default(ObjectHash), Owner.Manifest(key, default))
+            ItemKey.UnwrapGranted(text, [Reader.Reading], default(ObjectHash), Owner.Manifest(key, default))
         );
         AssertOnlyRefused(card, text => Card.Open(text, key, Owner.Manifest(key, ObjectHash.Of(text))));
     }
@@ -248,7 +246,7 @@ public sealed class ObjectTests
 
     private static Grant GrantWith(ObjectHash consent)
     {
-        using var key = AttributeKey.Of(RandomNumberGenerator.GetBytes(AttributeKey.Size));
+        using var key = ItemKey.Of(RandomNumberGenerator.GetBytes(ItemKey.Size));
         Manifest manifest = Owner.Manifest(key, default);
         return Owner.GrantTo(Reader, manifest, manifest.Sign(Owner.Signing), consent);
     }

@@ -11,14 +11,14 @@ internal sealed class Person(string name)
 
     internal PrivateJwk Reading { get; } = PrivateJwk.GeneratePoint();
 
-    internal byte[] Own { get; } = new Draws(name).Bytes(AttributeKey.Size);
+    internal byte[] Own { get; } = new Draws(name).Bytes(ItemKey.Size);
 
     internal AccountKeys Keys => new(Account, 1, Signing.Public, [Reading.Public]);
 
     internal Contact Contact => new(name, Account, Signing.Public.Thumbprint, 0);
 
-    internal Manifest Manifest(AttributeKey key, ObjectHash card, uint version = 1, AttributeId? attribute = null) =>
-        new(Account, attribute ?? AttributeId.Draw(), version, key.Commitment, Hash("content"), card, 1_700_000_000_000);
+    internal Manifest Manifest(ItemKey key, ObjectHash card, uint version = 1, AttributeId? itemId = null) =>
+        new(Account, itemId ?? AttributeId.Draw(), version, key.Commitment, Hash("content"), card, 1_700_000_000_000);
 
     internal Grant GrantTo(Person reader, Manifest manifest, string manifestJws, ObjectHash consent) =>
         new(

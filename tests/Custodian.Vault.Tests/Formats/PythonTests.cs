@@ -32,7 +32,7 @@ public sealed class PythonTests : IDisposable
         Assert.Equal(keyring.State, account.Index.State);
 
         Manifest manifest = Manifest.Verify(written.Text("manifest", "jws"), keyring.Signing.Public);
-        using AttributeKey key = AttributeKey.UnwrapOwn(written.Text("key", "own"), keyring.Own, manifest);
+        using ItemKey key = ItemKey.UnwrapOwn(written.Text("key", "own"), keyring.Own, manifest);
         Assert.Equal(5, Card.Open(written.Text("card", "jwe"), key, manifest).Size);
         using var data = new MemoryStream();
         await Content.DecryptAsync(new MemoryStream(ciphertext), data, key, manifest.Owner.Vault, manifest.Attribute);
@@ -40,7 +40,7 @@ public sealed class PythonTests : IDisposable
 
         Grant grant = Assert.Single(account.Index.Grants.Values).Grant;
         PrivateJwk[] reading = [written.Key("reader", "reading")];
-        AttributeKey.UnwrapGranted(written.Text("key", "reader"), reading, ObjectHash.Of(written.Text("grant", "jws")), manifest).Dispose();
+        ItemKey.UnwrapGranted(written.Text("key", "reader"), reading, ObjectHash.Of(written.Text("grant", "jws")), manifest).Dispose();
         Consent consent = Consent.OpenGranted(written.Text("consent", "reader"), reading, grant);
         Assert.Equal(consent, Consent.OpenOwn(written.Text("consent", "own"), keyring.ConsentKeys, grant));
         Assert.Equal("passport", Ask.Verify(Ask.Open(written.Text("ask", "jwe"), keyring.Reading).Jws, reader.Signing).Kind);

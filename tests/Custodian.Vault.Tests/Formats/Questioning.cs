@@ -34,7 +34,7 @@ internal static class Questioning
 
     /// <summary>By default, one of two items of an answer to <see cref="Signed"/> with <see cref="Code"/>.</summary>
     internal static Answer AnswerOf(Person owner, int item, ReturnCode? code = null, SignedRequest? request = null) =>
-        Answer.Make(request ?? Signed, item, [0, 1], owner.Signing.Public, code ?? Code, KeyHolder.User);
+        Answer.Make(request ?? Signed, item, [0, 1], owner.Signing.Public, code ?? Code, StatedLevel.User);
 
     /// <summary>The grant for an answer, as it arrives at the bank.</summary>
     /// <param name="owner">Who signs.</param>

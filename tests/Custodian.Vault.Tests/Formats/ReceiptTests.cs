@@ -13,7 +13,7 @@ public sealed class ReceiptTests
     private static readonly string Good = Vectors.ReceiptOf("unchanged");
 
     [Fact]
-    public void Verify_OfAReceiptThatAnEditorSavedAnew_SaysWhoAgreedToWhat()
+    public void Verify_OfAReceiptThatAnEditorSavedAgain_SaysWhoAgreedToWhat()
     {
         string saved = "\uFEFF" + JsonNode.Parse(Good)!.ToJsonString(new JsonSerializerOptions { WriteIndented = true, NewLine = "\r\n" });
         VaultReceipt receipt = VaultReceipt.Verify(saved, Keys);

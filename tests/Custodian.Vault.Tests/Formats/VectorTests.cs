@@ -12,7 +12,7 @@ public sealed class VectorTests
     private static readonly VaultId Vault = VaultId.Parse(Text("vault"));
     private static readonly PrivateJwk Owner = Key("owner", "signing");
     private static readonly PrivateJwk Reader = Key("reader", "signing");
-    private static readonly AttributeKey Dek = AttributeKey.Of(Bytes("dek"));
+    private static readonly ItemKey Dek = ItemKey.Of(Bytes("dek"));
     private static readonly Manifest Manifest = Manifest.Verify(Text("manifest", "jws"), Owner.Public);
     private static readonly Grant Grant = Grant.Verify(Text("grant", "jws"), Owner.Public);
 
@@ -46,8 +46,8 @@ public sealed class VectorTests
     public void EncryptedObjects_OfTheVectors_AreRead()
     {
         PrivateJwk[] reading = [Key("reader", "reading")];
-        AttributeKey.UnwrapOwn(Text("key", "own"), Bytes("own"), Manifest).Dispose();
-        AttributeKey.UnwrapGranted(Text("key", "reader"), reading, ObjectHash.Of(Text("grant", "jws")), Manifest).Dispose();
+        ItemKey.UnwrapOwn(Text("key", "own"), Bytes("own"), Manifest).Dispose();
+        ItemKey.UnwrapGranted(Text("key", "reader"), reading, ObjectHash.Of(Text("grant", "jws")), Manifest).Dispose();
         Assert.Equal("scan.jpg", Card.Open(Text("card", "jwe"), Dek, Manifest).File);
         Assert.Equal(Person.Consent, Consent.OpenOwn(Text("consent", "own"), [Bytes("own")], Grant));
         Assert.Equal(Person.Consent, Consent.OpenGranted(Text("consent", "reader"), reading, Grant));

@@ -35,15 +35,15 @@ public sealed class EndedGrantTests() : ServedVaultTests("quota:account_mib=20")
         }
 
         await _anna.DeleteAsync();
-        Device anew = await WithOtherKeys().BeginAsync();
-        Stored passport = await anew.PutAsync(Encoding.UTF8.GetBytes("passport"));
+        Device successor = await WithOtherKeys().BeginAsync();
+        Stored passport = await successor.PutAsync(Encoding.UTF8.GetBytes("passport"));
         await TidyAfterAsync(EndedGrantTable.KeepTime - TimeSpan.FromDays(1));
 
-        Assert.Equal("QUOTA_EXCEEDED", await Device.RefusalOf(() => anew.GrantAsync(_bank.Person, passport, consent: consent)));
-        await anew.GrantWithOneConsentAsync(passport, readers: 1);
-        Assert.Equal("QUOTA_EXCEEDED", await Device.RefusalOf(() => anew.GrantWithOneConsentAsync(passport, readers: 1)));
+        Assert.Equal("QUOTA_EXCEEDED", await Device.RefusalOf(() => successor.GrantAsync(_bank.Person, passport, consent: consent)));
+        await successor.GrantWithOneConsentAsync(passport, readers: 1);
+        Assert.Equal("QUOTA_EXCEEDED", await Device.RefusalOf(() => successor.GrantWithOneConsentAsync(passport, readers: 1)));
         await TidyAfterAsync(TimeSpan.FromDays(2));
-        await anew.GrantAsync(_bank.Person, passport, consent: consent);
+        await successor.GrantAsync(_bank.Person, passport, consent: consent);
     }
 
     [Fact]

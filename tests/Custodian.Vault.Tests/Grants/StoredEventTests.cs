@@ -7,7 +7,9 @@ using static Custodian.Vault.Protocol.Wire.GrantEventKind;
 
 namespace Custodian.Vault.Tests.Grants;
 
-/// <summary>A reader's events across restarts, restores and upgrades. Anna has given the bank two grants, and withdrawn the first.</summary>
+/// <summary>
+/// A reader's events across restarts, restores and upgrades. Anna has given the bank two grants, and withdrawn the first.
+/// </summary>
 public sealed class StoredEventTests : ServedVaultTests
 {
     private Device _bank = null!;
@@ -26,7 +28,7 @@ public sealed class StoredEventTests : ServedVaultTests
     }
 
     [Fact]
-    public async Task Cursor_AfterARestartAndAfterARestore_GoesOnAndThenBeginsAnewWithTheSameIds()
+    public async Task Cursor_AfterARestartAndAfterARestore_GoesOnAndThenBeginsAgainWithTheSameIds()
     {
         Assert.Equal(0, await _folder.RunAsync("backup", "--to", _folder.At("backup")));
         await RestartAsync(() => Task.CompletedTask);
@@ -36,11 +38,11 @@ public sealed class StoredEventTests : ServedVaultTests
         Assert.False(later.Restored);
 
         await RestartAsync(() => _folder.RestoreAsync(_folder.At("backup")));
-        ReceivedPage anew = await _bank.WaitAsync(_told.Cursor);
+        ReceivedPage again = await _bank.WaitAsync(_told.Cursor);
 
-        Assert.True(anew.Restored);
-        Assert.Equal(_told.Events(), anew.Events());
-        Assert.False((await _bank.ReceivedAsync(anew.Cursor)).Restored);
+        Assert.True(again.Restored);
+        Assert.Equal(_told.Events(), again.Events());
+        Assert.False((await _bank.ReceivedAsync(again.Cursor)).Restored);
         GetGrantResponse proof = await _bank.GetGrantAsync(_grants[0], withLog: true);
         Assert.Equal(VaultEvent.Withdrawn, proof.Proven(proof.Withdrawn).Event);
     }

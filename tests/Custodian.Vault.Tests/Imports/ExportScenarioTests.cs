@@ -71,9 +71,9 @@ public sealed class ExportScenarioTests
     public void Plan_OfEachScenario_IsAsExpected() => Assert.All(Rows("plans"), row =>
         {
             int[] trash = [.. row["trash"]!.AsArray().Select(at => (int)at!)];
-            List<HeldAttribute> held =
+            List<HeldItem> held =
             [
-                .. row["held"]!.AsArray().Select((cards, at) => new HeldAttribute(AttributeId.Draw(), CardsOf(cards), trash.Contains(at))),
+                .. row["held"]!.AsArray().Select((cards, at) => new HeldItem(AttributeId.Draw(), CardsOf(cards), trash.Contains(at))),
             ];
             ImportRule rule = new(held);
 

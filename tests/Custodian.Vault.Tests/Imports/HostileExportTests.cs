@@ -105,7 +105,7 @@ public sealed class HostileExportTests : VaultUserTests, IDisposable
         {
             using var files = ExportFiles.Open(_folder["export.zip"]);
             foreach (
-                FoundVersion version in (await ImportSource.ReadAsync(files, long.MaxValue, default)).Attributes.SelectMany(found =>
+                FoundVersion version in (await ImportSource.ReadAsync(files, long.MaxValue, default)).Items.SelectMany(found =>
                     found.Versions
                 )
             )

@@ -16,7 +16,7 @@ public sealed class ImportTests : VaultUserTests, IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Import_OfAnExport_GivesAnotherAccountTheSameThings_AndNoneTwice(bool isZipped)
+    public async Task Import_OfAnExport_GivesAnotherAccountTheSameItems_AndNoneTwice(bool isZipped)
     {
         VaultItem scan = await People.PutAsync(_anna, "Scan", "one");
         await _anna.PutVersionAsync(scan.Id, new MemoryStream("two"u8.ToArray()), scan.Card);
@@ -92,7 +92,7 @@ public sealed class ImportTests : VaultUserTests, IDisposable
         int version = 0;
         string zip = Write(SampleExport.Of(Enumerable.Range(1, 103).Select(number => $"scan {number}"), item =>
             {
-                // The last five are versions of one attribute, and lie on both sides of the first batch's end.
+                // The last five are versions of one item, and lie on both sides of the first batch's end.
                 item["version"] = ++version;
                 item["id"] = version > 98 ? id : (string?)item["id"];
             }));
@@ -115,7 +115,7 @@ public sealed class ImportTests : VaultUserTests, IDisposable
     }
 
     [Fact]
-    public async Task Import_OnTwoDevicesAtOnce_StoresEachThingOnce()
+    public async Task Import_OnTwoDevicesAtOnce_StoresEachItemOnce()
     {
         string zip = Write(SampleExport.Of(["a", "b"]));
         VaultClient laptop = await _people.DeviceOf("anna");
@@ -182,13 +182,13 @@ public sealed class ImportTests : VaultUserTests, IDisposable
     }
 
     [Fact]
-    public async Task Import_OfTheReleasedAppsZip_AtAVaultWithoutAnIndex_StoresItsThings()
+    public async Task Import_OfTheReleasedAppsZip_AtAVaultWithoutAnIndex_StoresItsItems()
     {
-        const string Thing =
+        const string Entry =
             """ "id": "AAAAAAAAAAAAAAAAAAAAAA", "name": "Address", "type": "text/plain", "changed": "2026-12-27T10:00:00.000Z" """;
         const string List = $$"""
-            { "missing": [{ {{Thing}}, "reason": "damaged" }], "contacts": ["Ben"], "shares": [],
-              "things": [{ {{Thing}}, "path": "Ablage/Address.txt", "version": 3 }, { {{Thing}}, "path": "Früher/Address v1.txt", "version": 1 }] }
+            { "missing": [{ {{Entry}}, "reason": "damaged" }], "contacts": ["Ben"], "shares": [],
+              "things": [{ {{Entry}}, "path": "Ablage/Address.txt", "version": 3 }, { {{Entry}}, "path": "Früher/Address v1.txt", "version": 1 }] }
             """;
         _people.Vault.Script.LacksIndex = true;
 

@@ -6,7 +6,9 @@ namespace Custodian.Vault.Tests.Imports;
 /// <summary>Makes the files of exports, and zips of them.</summary>
 internal static class SampleExport
 {
-    /// <summary>An export of one attribute for each text. The text is its name and its content, and its file is <c>attributes/TEXT</c>.</summary>
+    /// <summary>
+    /// An export of one item for each text. The text is its name and its content, and its file is <c>attributes/TEXT</c>.
+    /// </summary>
     internal static Dictionary<string, string> Of(IEnumerable<string> texts, Action<JsonObject>? edit = null)
     {
         Dictionary<string, string> files = texts.ToDictionary(text => $"attributes/{text}");

@@ -89,9 +89,9 @@ public sealed class ErasureTests : ServedVaultTests
         Assert.Equal("CHANGED", await Device.RefusalOf(() => _anna.ApplyAsync(_anna.Next())));
         Protocol.Wire.AccountState left = Assert.Single(await _anna.OpenAsync()).State;
         Assert.True(ObjectHash.TryRead(left.Change.Span, out ObjectHash last));
-        Device anew = WithOtherKeys();
-        (anew.Counter, anew.Last) = ((long)left.Counter, last);
-        await (await anew.BeginAsync()).PutAsync([4]);
+        Device successor = WithOtherKeys();
+        (successor.Counter, successor.Last) = ((long)left.Counter, last);
+        await (await successor.BeginAsync()).PutAsync([4]);
         Assert.Equal(0, await _folder.RunAsync("verify"));
     }
 

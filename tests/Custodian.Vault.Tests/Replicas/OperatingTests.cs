@@ -27,7 +27,7 @@ public sealed class OperatingTests : IDisposable
         string key = $"log:key_file={_folder.At("replica.key")}";
         Stored first = await PutAsync();
         _folder.GoBackTo(VaultSchema.WithGrantEvents - 1);
-        var brokenOff = new MoveOrder(_folder.Load(Shared).Database, IsToPostgres: true, WithFindings: false, BreakOff);
+        var brokenOff = new MoveRequest(_folder.Load(Shared).Database, IsToPostgres: true, WithFindings: false, BreakOff);
         await Assert.ThrowsAsync<TimeoutException>(() => new VaultMove(_folder.Load(Shared), brokenOff).RunAsync(CancellationToken.None));
 
         Assert.Equal(0, await RunAsync(["move", "--to", "postgres"], key));

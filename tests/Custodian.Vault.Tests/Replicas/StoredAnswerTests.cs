@@ -69,7 +69,7 @@ public sealed class StoredAnswerTests : TwoReplicasTests
         });
 
         FailoverGuard guard = _second.Services.GetRequiredService<FailoverGuard>();
-        await Assert.ThrowsAsync<RefusedException>(() => guard.SecureAsync(new UnsafeEntry(2, [1, 2, 3]), CancellationToken.None));
+        await Assert.ThrowsAsync<RefusedException>(() => guard.SecureAsync(new UnreplicatedEntry(2, [1, 2, 3]), CancellationToken.None));
     }
 
     [Fact]

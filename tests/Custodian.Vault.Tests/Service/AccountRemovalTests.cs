@@ -25,7 +25,7 @@ public sealed class AccountRemovalTests : ServedVaultTests
 
     [Fact]
     [Trait("Database", "Both")]
-    public async Task Account_WhoseRemovalHasJustBegun_IsReadByNobodyAndGoneBeforeItsPersonBeginsAnew()
+    public async Task Account_WhoseRemovalHasJustBegun_IsReadByNobodyAndGoneBeforeItsPersonBeginsAgain()
     {
         var bank = new Device(_vault.ClientFor("bank"), new Person("bank"));
         await bank.BeginAsync();

@@ -11,7 +11,7 @@ public sealed class BackupTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    /// <summary>The data folder itself, and the last backup of a vault that was made anew.</summary>
+    /// <summary>The data folder itself, and the last backup of a vault that was made again.</summary>
     [Fact]
     public async Task Backup_IntoAFolderWithAnotherDatabase_IsRefusedAndReplacesNothing()
     {
@@ -77,7 +77,9 @@ public sealed class BackupTests : IDisposable
         }
     }
 
-    /// <summary>Somebody has put the machine back to last week. The backup of last night is then the only copy of the newest changes.</summary>
+    /// <summary>
+    /// Somebody has put the machine back to last week. The backup of last night is then the only copy of the newest changes.
+    /// </summary>
     [Fact]
     public async Task Backup_VaultIsOlderThanItsBackup_KeepsTheBackup()
     {

@@ -51,7 +51,7 @@ public sealed class BusyWriterTests() : ServedVaultTests("limits:account_writes_
         }
     }
 
-    /// <summary>A Change can put every version again, and end every grant. Then the writer writes all their objects anew.</summary>
+    /// <summary>A Change can put every version again, and end every grant. Then the writer writes all their objects again.</summary>
     [Theory]
     [InlineData("versions")]
     [InlineData("grants")]

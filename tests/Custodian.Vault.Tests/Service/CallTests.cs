@@ -16,7 +16,7 @@ public sealed class CallTests : ServedVaultTests
     }
 
     [Fact]
-    public async Task Attribute_PutAndShared_IsReadByItsReaderUntilWithdrawn()
+    public async Task Item_PutAndShared_IsReadByItsReaderUntilWithdrawn()
     {
         Stored passport = await _anna.PutAsync(RandomNumberGenerator.GetBytes(3_000_001));
         (ReadStart own, byte[] content) = await _anna.ReadAsync(passport.Attribute);

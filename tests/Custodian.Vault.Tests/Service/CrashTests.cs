@@ -117,7 +117,7 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    /// <summary>Stores two attributes, grants the second and removes the first, by calls that can be sent again.</summary>
+    /// <summary>Stores two items, grants the second and removes the first, by calls that can be sent again.</summary>
     private sealed class Work
     {
         private readonly Person _person;
@@ -166,9 +166,9 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
 
         private Device DeviceAt(VaultProcess vault) => new(vault.ClientFor("anna"), _person);
 
-        private static Func<Device, Task> Put(Device device, AttributeId attribute, byte[] content, out Stored stored)
+        private static Func<Device, Task> Put(Device device, AttributeId itemId, byte[] content, out Stored stored)
         {
-            (stored, PutItem item, string[] objects) = device.Draft(content, attribute);
+            (stored, PutItem item, string[] objects) = device.Draft(content, itemId);
             Func<Device, Task> change = Change(device, device.Next() with { Put = [item] }, objects);
             return async to =>
             {

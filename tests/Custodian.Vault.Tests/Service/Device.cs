@@ -5,7 +5,7 @@ using Stub = Custodian.Vault.Protocol.Wire.Vault.VaultClient;
 
 namespace Custodian.Vault.Tests.Service;
 
-/// <summary>An attribute that a device stored.</summary>
+/// <summary>An item that a device stored.</summary>
 internal sealed record Stored(AttributeId Attribute, uint Version, Manifest Manifest, string Signed, byte[] Ciphertext);
 
 /// <summary>
@@ -112,24 +112,24 @@ internal sealed class Device(Stub client, Person person)
             },
         };
 
-    /// <summary>Stores a new attribute, or the next version of one.</summary>
-    internal async Task<Stored> PutAsync(byte[] ciphertext, AttributeId? attribute = null, uint version = 1)
+    /// <summary>Stores a new item, or the next version of one.</summary>
+    internal async Task<Stored> PutAsync(byte[] ciphertext, AttributeId? itemId = null, uint version = 1)
     {
         await UploadRestAsync(ciphertext);
-        (Stored stored, PutItem item, string[] objects) = Draft(ciphertext, attribute ?? AttributeId.Draw(), version);
+        (Stored stored, PutItem item, string[] objects) = Draft(ciphertext, itemId ?? AttributeId.Draw(), version);
         await ApplyAsync(Next() with { Put = [item] }, objects);
         return stored;
     }
 
     /// <summary>The item of a Change that stores a version, and its objects.</summary>
-    internal (Stored Stored, PutItem Item, string[] Objects) Draft(byte[] ciphertext, AttributeId attribute, uint version = 1)
+    internal (Stored Stored, PutItem Item, string[] Objects) Draft(byte[] ciphertext, AttributeId itemId, uint version = 1)
     {
-        string card = $"card of {attribute} {version}";
-        string wrapped = $"key of {attribute} {version}, wrapped at {Counter + 1}";
-        using var key = AttributeKey.Draw();
+        string card = $"card of {itemId} {version}";
+        string wrapped = $"key of {itemId} {version}, wrapped at {Counter + 1}";
+        using var key = ItemKey.Draw();
         var manifest = new Manifest(
             person.Account,
-            attribute,
+            itemId,
             version,
             key.Commitment,
             ObjectHash.Of(ciphertext),
@@ -138,14 +138,14 @@ internal sealed class Device(Stub client, Person person)
         );
         string signed = manifest.Sign(person.Signing);
         var item = new PutItem(
-            attribute,
+            itemId,
             version,
             ObjectHash.Of(signed),
             ObjectHash.Of(card),
             ObjectHash.Of(wrapped),
             ObjectHash.Of(ciphertext)
         );
-        return (new Stored(attribute, version, manifest, signed, ciphertext), item, [signed, card, wrapped]);
+        return (new Stored(itemId, version, manifest, signed, ciphertext), item, [signed, card, wrapped]);
     }
 
     /// <summary>Grants a version to a reader.</summary>
@@ -223,7 +223,7 @@ internal sealed class Device(Stub client, Person person)
 
     /// <summary>Reads a version of this account, or another account's version with a signed request.</summary>
     internal async Task<(ReadStart Start, byte[] Content)> ReadAsync(
-        AttributeId attribute,
+        AttributeId itemId,
         uint version = 1,
         string signed = "",
         long offset = 0
@@ -233,7 +233,7 @@ internal sealed class Device(Stub client, Person person)
             new ReadRequest
             {
                 VaultId = Vault,
-                Attribute = ByteString.CopyFrom(attribute.ToArray()),
+                Attribute = ByteString.CopyFrom(itemId.ToArray()),
                 Version = version,
                 Offset = (ulong)offset,
                 Read = signed,

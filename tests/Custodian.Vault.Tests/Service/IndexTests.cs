@@ -82,9 +82,9 @@ public sealed class IndexTests : ServedVaultTests
         await _anna.AskForResetAsync();
         _clock.Advance(AccountHead.ResetTime + TimeSpan.FromDays(1));
 
-        Device anew = await WithOtherKeys().BeginAsync();
-        Assert.Empty(await anew.ReadIndexAsync());
-        await anew.AddIndexAsync();
+        Device successor = await WithOtherKeys().BeginAsync();
+        Assert.Empty(await successor.ReadIndexAsync());
+        await successor.AddIndexAsync();
         Assert.Equal(annas, await pass.At(_vault, _anna, _clock).ReadIndexAsync());
 
         await _anna.ApplyAsync(_anna.Next());

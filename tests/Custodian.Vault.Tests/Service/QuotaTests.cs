@@ -33,10 +33,10 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
         (_, PutItem item, string[] objects) = _anna.Draft(content, AttributeId.Draw());
         await _anna.ApplyAsync(_anna.Next() with { Put = [item] }, objects);
 
-        Assert.Equal("QUOTA_EXCEEDED", await WrapAnewAsync(4096));
-        Assert.Equal("INVALID_REQUEST", await WrapAnewAsync(4097));
+        Assert.Equal("QUOTA_EXCEEDED", await RewrapAsync(4096));
+        Assert.Equal("INVALID_REQUEST", await RewrapAsync(4097));
 
-        Task<string> WrapAnewAsync(int length)
+        Task<string> RewrapAsync(int length)
         {
             string key = new('x', length);
             return Device.RefusalOf(() => _anna.ApplyAsync(_anna.Next() with { Put = [item with { Key = ObjectHash.Of(key) }] }, key));
@@ -44,7 +44,7 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
     }
 
     [Fact]
-    public async Task Put_WithNewKeys_CanWrapKeysAnewAndEnlargeNothingElse()
+    public async Task Put_WithNewKeys_CanWrapKeysAgainAndEnlargeNothingElse()
     {
         byte[] content = RandomNumberGenerator.GetBytes((20 << 20) - 5000);
         Stored passport = await _anna.PutAsync(content);
@@ -52,10 +52,10 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
         string manifest = (passport.Manifest with { Card = ObjectHash.Of(card) }).Sign(_anna.Person.Signing);
         string keys = _anna.Person.Keys.Sign(_anna.Person.Signing);
         (ObjectHash Manifest, ObjectHash Card) larger = (ObjectHash.Of(manifest), ObjectHash.Of(card));
-        Assert.Equal("QUOTA_EXCEEDED", await Device.RefusalOf(() => PutAnewAsync(larger, manifest, card)));
-        await PutAnewAsync((ObjectHash.Of(passport.Signed), passport.Manifest.Card));
+        Assert.Equal("QUOTA_EXCEEDED", await Device.RefusalOf(() => PutAgainAsync(larger, manifest, card)));
+        await PutAgainAsync((ObjectHash.Of(passport.Signed), passport.Manifest.Card));
 
-        Task PutAnewAsync((ObjectHash Manifest, ObjectHash Card) named, params string[] objects)
+        Task PutAgainAsync((ObjectHash Manifest, ObjectHash Card) named, params string[] objects)
         {
             string key = new('k', 4096);
             var item = new PutItem(passport.Attribute, 1, named.Manifest, named.Card, ObjectHash.Of(key), passport.Manifest.Content);

@@ -12,29 +12,29 @@ namespace Custodian.Vault.Tests.Service;
 [Trait("Database", "Both")]
 public sealed class ResetTests : ServedVaultTests
 {
-    private Device _anew = null!;
+    private Device _successor = null!;
     private Stored _passport = null!;
 
     public override async Task InitializeAsync()
     {
         await base.InitializeAsync();
         _passport = await _anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
-        _anew = WithOtherKeys();
-        await _anew.Client.ResetAsync(new ResetRequest { VaultId = Person.Vault.Value });
+        _successor = WithOtherKeys();
+        await _successor.Client.ResetAsync(new ResetRequest { VaultId = Person.Vault.Value });
     }
 
     [Fact]
     public async Task NewKeys_CountAfterThirtyDays_AndTheCounterGoesOn()
     {
         _clock.Advance(TimeSpan.FromDays(29));
-        Assert.Equal("BAD_SIGNATURE", await Device.RefusalOf(_anew.BeginAsync));
+        Assert.Equal("BAD_SIGNATURE", await Device.RefusalOf(_successor.BeginAsync));
         _clock.Advance(TimeSpan.FromDays(2));
-        await _anew.BeginAsync();
+        await _successor.BeginAsync();
 
-        Assert.Equal(3, _anew.Counter);
-        Assert.Equal("RECORD_NOT_FOUND", await Device.RefusalOf(() => _anew.ReadAsync(_passport.Attribute)));
-        await _anew.PutAsync(Encoding.UTF8.GetBytes("new"));
-        (_anna.Counter, _anna.Last) = (_anew.Counter, _anew.Last);
+        Assert.Equal(3, _successor.Counter);
+        Assert.Equal("RECORD_NOT_FOUND", await Device.RefusalOf(() => _successor.ReadAsync(_passport.Attribute)));
+        await _successor.PutAsync(Encoding.UTF8.GetBytes("new"));
+        (_anna.Counter, _anna.Last) = (_successor.Counter, _successor.Last);
         Assert.Equal("BAD_SIGNATURE", await Device.RefusalOf(() => _anna.ApplyAsync(_anna.Next())));
     }
 
@@ -44,7 +44,7 @@ public sealed class ResetTests : ServedVaultTests
         _clock.Advance(TimeSpan.FromDays(300));
         await _anna.ApplyAsync(_anna.Next());
         Assert.Equal(_passport.Ciphertext, (await _anna.ReadAsync(_passport.Attribute)).Content);
-        Assert.Equal("CHANGED", await Device.RefusalOf(_anew.BeginAsync));
+        Assert.Equal("CHANGED", await Device.RefusalOf(_successor.BeginAsync));
     }
 
     [Fact]
@@ -83,15 +83,15 @@ public sealed class ResetTests : ServedVaultTests
     public async Task OldKey_AfterAnotherAccountBegan_BringsTheOldOneBackForGood()
     {
         _clock.Advance(TimeSpan.FromDays(31));
-        string keys = _anew.Person.Keys.Sign(_anew.Person.Signing);
-        string beginning = (_anew.Next() with { Keys = ObjectHash.Of(keys) }).Sign(_anew.Person.Signing);
-        await _anew.SendAsync(beginning, _anew.Keyring, keys);
-        await _anew.SendAsync(beginning);
-        (_anew.Counter, _anew.Last) = (3, ObjectHash.Of(beginning));
-        await _anew.PutAsync(Encoding.UTF8.GetBytes("the thief's"));
+        string keys = _successor.Person.Keys.Sign(_successor.Person.Signing);
+        string beginning = (_successor.Next() with { Keys = ObjectHash.Of(keys) }).Sign(_successor.Person.Signing);
+        await _successor.SendAsync(beginning, _successor.Keyring, keys);
+        await _successor.SendAsync(beginning);
+        (_successor.Counter, _successor.Last) = (3, ObjectHash.Of(beginning));
+        await _successor.PutAsync(Encoding.UTF8.GetBytes("the thief's"));
 
         // With this answer, a device that has only the root can sign the Change.
-        OlderAccount older = Assert.Single(await _anew.OpenAsync(), part => part.Older is not null).Older;
+        OlderAccount older = Assert.Single(await _successor.OpenAsync(), part => part.Older is not null).Older;
         Assert.Equal(2ul, older.Counter);
         Assert.Equal(_anna.Last, ObjectHash.Of(older.Change));
         Assert.Equal("keyring 2 of anna", Assert.Single(older.Keyrings).ToStringUtf8());
@@ -100,8 +100,8 @@ public sealed class ResetTests : ServedVaultTests
         await _anna.ApplyAsync(_anna.Next());
         Assert.Equal(_passport.Ciphertext, (await _anna.ReadAsync(_passport.Attribute)).Content);
         Assert.DoesNotContain(await _anna.OpenAsync(), part => part.Older is not null);
-        Assert.Equal("CHANGED", await Device.RefusalOf(() => _anew.ApplyAsync(_anew.Next())));
-        Assert.Equal("CHANGED", await Device.RefusalOf(() => _anew.SendAsync(beginning)));
+        Assert.Equal("CHANGED", await Device.RefusalOf(() => _successor.ApplyAsync(_successor.Next())));
+        Assert.Equal("CHANGED", await Device.RefusalOf(() => _successor.SendAsync(beginning)));
         await _anna.PutAsync(Encoding.UTF8.GetBytes("another"));
     }
 
@@ -110,19 +110,19 @@ public sealed class ResetTests : ServedVaultTests
     {
         Device bank = await BeginAsync("bank");
         ObjectHash grant = await _anna.GrantAsync(bank.Person, _passport, time: TimeSpan.FromDays(300));
-        (_anew.Counter, _anew.Last) = (_anna.Counter, _anna.Last);
-        await _anew.Client.ResetAsync(new ResetRequest { VaultId = Person.Vault.Value });
+        (_successor.Counter, _successor.Last) = (_anna.Counter, _anna.Last);
+        await _successor.Client.ResetAsync(new ResetRequest { VaultId = Person.Vault.Value });
         _clock.Advance(TimeSpan.FromDays(31));
 
-        string keys = _anew.Person.Keys.Sign(_anew.Person.Signing);
-        string withdrawal = new Withdrawal(Person.Vault, grant, 1_700_000_000_000).Sign(_anew.Person.Signing);
-        VaultChange beginning = _anew.Next() with
+        string keys = _successor.Person.Keys.Sign(_successor.Person.Signing);
+        string withdrawal = new Withdrawal(Person.Vault, grant, 1_700_000_000_000).Sign(_successor.Person.Signing);
+        VaultChange beginning = _successor.Next() with
         {
             Keys = ObjectHash.Of(keys),
             Withdraw = [new WithdrawItem(grant, ObjectHash.Of(withdrawal))],
         };
-        Assert.Equal("INVALID_REQUEST", await Device.RefusalOf(() => _anew.ApplyAsync(beginning, keys, withdrawal)));
-        await _anew.BeginAsync();
+        Assert.Equal("INVALID_REQUEST", await Device.RefusalOf(() => _successor.ApplyAsync(beginning, keys, withdrawal)));
+        await _successor.BeginAsync();
 
         string read = bank.SignRead(grant, 1, _clock.GetUtcNow());
         Assert.Equal("GRANT_ENDED", await Device.RefusalOf(() => bank.ReadAsync(_passport.Attribute, signed: read)));
@@ -136,15 +136,15 @@ public sealed class ResetTests : ServedVaultTests
         VaultStore store = _vault.Runtime.Store;
         byte[] row = store.Rows.Of(_anna.Person.Account);
         AccountHead head = await store.Database.ReadAsync(connection => AccountTable.Find(connection, row), CancellationToken.None);
-        string keys = _anew.Person.Keys.Sign(_anew.Person.Signing);
-        VaultChange change = _anew.Next() with { Keys = ObjectHash.Of(keys) };
-        string signed = change.Sign(_anew.Person.Signing);
+        string keys = _successor.Person.Keys.Sign(_successor.Person.Signing);
+        VaultChange change = _successor.Next() with { Keys = ObjectHash.Of(keys) };
+        string signed = change.Sign(_successor.Person.Signing);
         var ready = new ReadyChange(
-            new AcceptedChange(change, ObjectHash.Of(signed), _anew.Person.Keys, [], []),
+            new AcceptedChange(change, ObjectHash.Of(signed), _successor.Person.Keys, [], []),
             Encoding.UTF8.GetBytes(signed),
             head,
             Begins: true,
-            new ReceivedChangeObjects(new[] { keys, _anew.Keyring }.ToDictionary(ObjectHash.Of, Encoding.UTF8.GetBytes), [])
+            new ReceivedChangeObjects(new[] { keys, _successor.Keyring }.ToDictionary(ObjectHash.Of, Encoding.UTF8.GetBytes), [])
         );
 
         await Assert.ThrowsAsync<RefusedException>(() => ApplyAsync(head.ResetMs - 1));

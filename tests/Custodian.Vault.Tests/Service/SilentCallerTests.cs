@@ -166,7 +166,7 @@ public sealed class SilentCallerTests() : ServedVaultTests("limits:account_calls
         unread.ForEach(call => call.Dispose());
     }
 
-    /// <summary>An answer begins anew, so slow devices that end one another's answers would never get a whole one.</summary>
+    /// <summary>An answer begins again, so slow devices that end one another's answers would never get a whole one.</summary>
     [Fact]
     public async Task Open_WhileOtherDevicesTakeInTheirAnswers_ComesBackLaterAndEndsNone()
     {
@@ -197,7 +197,7 @@ public sealed class SilentCallerTests() : ServedVaultTests("limits:account_calls
     public async Task LongReads_OfSomeCallers_LetOthersRead()
     {
         VaultStore store = _vault.Runtime.Store;
-        using var reads = new LongReads(store);
+        using var reads = new LongReadLimit(store);
         using var end = new ManualResetEventSlim();
         int running = 0;
         List<Task> held = [.. Hold("eve"), .. Hold("mallory")];
@@ -267,7 +267,7 @@ public sealed class SilentCallerTests() : ServedVaultTests("limits:account_calls
     /// <param name="work">Gets what ends these reads. They also end after it.</param>
     private async Task WhileReadsLastAsync(Func<Action, Task> work)
     {
-        LongReads reads = _vault.Services.GetRequiredService<LongReads>();
+        LongReadLimit reads = _vault.Services.GetRequiredService<LongReadLimit>();
         var anna = new Caller(_anna.Person.Account.Issuer, "anna");
         using var end = new ManualResetEventSlim();
         int running = 0;
@@ -291,7 +291,7 @@ public sealed class SilentCallerTests() : ServedVaultTests("limits:account_calls
     }
 
     /// <summary>Makes a long read. It blocks its thread, so it gets its own.</summary>
-    private static async Task HoldAsync(LongReads reads, Caller caller, Action block) =>
+    private static async Task HoldAsync(LongReadLimit reads, Caller caller, Action block) =>
         await Task
             .Factory.StartNew(
                 () =>

@@ -182,13 +182,13 @@ public sealed class SlotTests : ServedVaultTests
         await SetAsideAsync();
         Assert.Equal(new GetSlotsResponse { Slots = { old } }, await _anna.GetSlotsAsync());
 
-        Device anew = await WithOtherKeys().BeginAsync();
-        string newer = await anew.AddSlotAsync();
-        await anew.RemoveSlotAsync(old);
-        await anew.ApplyAsync(anew.Next() with { ForgetKeyrings = true });
-        Assert.Equal("CHANGED", await Device.RefusalOf(() => anew.PutSlotAsync(newer)));
-        newer = await anew.AddSlotAsync();
-        Assert.Equal(new GetSlotsResponse { Slots = { newer }, Older = { old } }, await anew.GetSlotsAsync());
+        Device successor = await WithOtherKeys().BeginAsync();
+        string newer = await successor.AddSlotAsync();
+        await successor.RemoveSlotAsync(old);
+        await successor.ApplyAsync(successor.Next() with { ForgetKeyrings = true });
+        Assert.Equal("CHANGED", await Device.RefusalOf(() => successor.PutSlotAsync(newer)));
+        newer = await successor.AddSlotAsync();
+        Assert.Equal(new GetSlotsResponse { Slots = { newer }, Older = { old } }, await successor.GetSlotsAsync());
 
         await _anna.ApplyAsync(_anna.Next());
         Assert.Equal(new GetSlotsResponse { Slots = { old } }, await _anna.GetSlotsAsync());
@@ -227,9 +227,9 @@ public sealed class SlotTests : ServedVaultTests
         string slot = await _anna.AddOwnerSlotAsync();
         await SetAsideAsync();
 
-        Device anew = await WithOtherKeys().BeginAsync();
+        Device successor = await WithOtherKeys().BeginAsync();
 
-        Assert.Equal(new GetSlotsResponse(), await anew.GetSlotsAsync());
+        Assert.Equal(new GetSlotsResponse(), await successor.GetSlotsAsync());
         await _anna.ApplyAsync(_anna.Next());
         Assert.Equal(new GetSlotsResponse { OwnerKey = slot }, await _anna.GetSlotsAsync());
     }

@@ -47,7 +47,7 @@ public sealed class UploadTests() : ServedVaultTests("quota:version_mib=4", "quo
 
     [Fact]
     [Trait("Database", "Both")]
-    public async Task Upload_OtherBytesThanItsHash_IsRefusedAndBeginsAnew()
+    public async Task Upload_OtherBytesThanItsHash_IsRefusedAndBeginsAgain()
     {
         byte[] wrong = [.. _content[..^1], (byte)(_content[^1] ^ 1)];
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> call = _anna.Client.Upload();
@@ -146,7 +146,7 @@ public sealed class UploadTests() : ServedVaultTests("quota:version_mib=4", "quo
 
     /// <summary>A Change can delete the row just before the vault notes that a call writes to the upload.</summary>
     [Fact]
-    public async Task Upload_ThatLostItsRowMeanwhile_IsRefusedAndBeginsAnew()
+    public async Task Upload_ThatLostItsRowMeanwhile_IsRefusedAndBeginsAgain()
     {
         using (AsyncClientStreamingCall<UploadRequest, UploadResponse> call = _anna.Client.Upload())
         {

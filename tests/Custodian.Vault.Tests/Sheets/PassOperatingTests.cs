@@ -36,9 +36,9 @@ public sealed class PassOperatingTests : IDisposable
 
         async Task ReadAllAsync()
         {
-            foreach (AttributeId attribute in drafts.Select(draft => draft.Stored.Attribute))
+            foreach (AttributeId itemId in drafts.Select(draft => draft.Stored.Attribute))
             {
-                await holder.ReadAsync(attribute);
+                await holder.ReadAsync(itemId);
             }
         }
     }

@@ -24,7 +24,7 @@ public sealed class PassTests : ServedVaultTests, IDisposable
     }
 
     [Fact]
-    public async Task Token_OfAPass_OpensAndReadsOnlyTheAccountsOwnThings()
+    public async Task Token_OfAPass_OpensAndReadsOnlyTheAccountsOwnItems()
     {
         Stored own = await _anna.PutAsync(Passport);
         Device ben = await BeginAsync("ben");

@@ -82,7 +82,7 @@ public sealed class FullVaultTests : IAsyncLifetime, IDisposable
 
     [Fact]
     [Trait("Effort", "All")]
-    public async Task Put_OneThingTooMany_DoesNotBlameTheirSize()
+    public async Task Put_OneItemTooMany_DoesNotBlameTheirSize()
     {
         using VaultClient anna = await OpenAsync();
         await People.PutAsync(anna, "Passport", "P123");

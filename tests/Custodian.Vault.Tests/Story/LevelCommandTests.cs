@@ -15,7 +15,7 @@ public sealed class LevelCommandTests : RequestedUserTests
     private static readonly byte[] Root = People.RootOf("ben");
 
     [Fact]
-    public async Task Commands_AtTheService_NeedNoSecretAndAnswerAsThePlatform()
+    public async Task Commands_AtTheService_NeedNoSecretAndAnswerAsTheService()
     {
         await using TestCustodians nodes = await StartServiceAsync();
         (await VaultClient.OpenAsync(Root, _vault.OptionsFor("ben"))).Dispose();
@@ -27,7 +27,7 @@ public sealed class LevelCommandTests : RequestedUserTests
         Assert.Equal((ExitCode.Done, "Ben Miller\n"), (status, output));
         Assert.Equal($"custody: warning: a service keeps your key: {Honest}", messages.ReplaceLineEndings(" ").Trim());
         Assert.Contains(Honest, (await ben.DoAsync("history")).GetProperty("warnings").ToString(), StringComparison.Ordinal);
-        Assert.Equal(KeyHolder.Platform, await AnswerAsync(ben));
+        Assert.Equal(StatedLevel.Service, await AnswerAsync(ben));
         await AssertFailsAsync(ben, "key_of_service", "in the app", "change-root", ben.Folder["root.key"]);
     }
 
@@ -70,7 +70,7 @@ public sealed class LevelCommandTests : RequestedUserTests
         (int status, _, string messages) = await ben.SayAsync(["put", "--name", "Name", "--text", "Ben Miller"]);
 
         Assert.Equal((ExitCode.Done, isOfService), (status, messages.Contains("warning", StringComparison.Ordinal)));
-        Assert.Equal(isOfService ? KeyHolder.Platform : KeyHolder.User, await AnswerAsync(ben));
+        Assert.Equal(isOfService ? StatedLevel.Service : StatedLevel.User, await AnswerAsync(ben));
     }
 
     private static async Task<TestCustodians> StartServiceAsync()
@@ -107,12 +107,12 @@ public sealed class LevelCommandTests : RequestedUserTests
             }
         );
 
-    /// <summary>Answers a request of the bank, and returns the holder that the bank sees.</summary>
-    private async Task<KeyHolder> AnswerAsync(CustodyWithVault device)
+    /// <summary>Answers a request of the bank, and returns the level that the bank sees.</summary>
+    private async Task<StatedLevel> AnswerAsync(CustodyWithVault device)
     {
         string[] answering = ["open", await _bank.LinkAsync(), "--text", "2=1985-01-02", "--text", "3=P123"];
         (_, string output, _) = await device.SayAsync([.. answering, "--json"]);
         await device.DoAsync([.. answering, "--agree", JsonDocument.Parse(output).RootElement.GetProperty("agree").GetString()!]);
-        return Assert.Single(await _bank.TakeAnswersAsync()).Holder;
+        return Assert.Single(await _bank.TakeAnswersAsync()).Level;
     }
 }

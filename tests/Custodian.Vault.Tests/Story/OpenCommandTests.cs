@@ -14,7 +14,7 @@ public sealed class OpenCommandTests : RequestedUserTests
     private string _link = null!;
     private string _scan = null!;
 
-    /// <summary>Answers the three required questions with new things.</summary>
+    /// <summary>Answers the three required questions with new items.</summary>
     private string[] Answering => ["open", _link, "--text", "1=Ben Miller", "--text", "BirthDate=1985-01-02", "--file", $"3={_scan}"];
 
     public override async Task InitializeAsync()
@@ -94,7 +94,7 @@ public sealed class OpenCommandTests : RequestedUserTests
     }
 
     [Fact]
-    public async Task Open_WithOptionalQuestionsThatNameStoredThings_LeavesThemOut()
+    public async Task Open_WithOptionalQuestionsThatNameStoredItems_LeavesThemOut()
     {
         await _ben.DoAsync("put", "--name", "Name", "--text", "Ben Miller");
         await _ben.DoAsync("put", _scan, "--name", "Passport");

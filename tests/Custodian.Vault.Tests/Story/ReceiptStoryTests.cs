@@ -46,7 +46,7 @@ public sealed class ReceiptStoryTests
 
     private static async Task<string> LinkAsync(ServedVault vault)
     {
-        using VaultSession bank = await Opening.OpenAsync(People.RootOf("bank"), vault.OptionsFor("bank"), default);
+        using VaultSession bank = await AccountOpening.OpenAsync(People.RootOf("bank"), vault.OptionsFor("bank"), default);
         using Keyring keyring = bank.OpenKeyring();
         ConsentRequest request = Questioning.Request with { Asker = bank.Account, Expires = People.Tomorrow.ToUnixTimeMilliseconds() };
         return RequestLink.Of(request.Sign(keyring.Signing));

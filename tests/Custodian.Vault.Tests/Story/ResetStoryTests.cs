@@ -26,16 +26,16 @@ public sealed class ResetStoryTests : IAsyncLifetime, IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task Owner_WithANewRoot_BeginsAnewAfterThirtyDays()
+    public async Task Owner_WithANewRoot_BeginsAgainAfterThirtyDays()
     {
         await VaultClient.ResetAsync(Options());
         VaultException early = await Assert.ThrowsAsync<VaultException>(() => OpenAsync("new"));
         Assert.Equal(VaultFailure.WrongRoot, early.Failure);
 
         _clock.Advance(TimeSpan.FromDays(31));
-        using VaultClient anew = await OpenAsync("new");
-        Assert.Empty(anew.List());
-        VaultItem passport = await People.PutAsync(anew, "Passport", "P456");
+        using VaultClient successor = await OpenAsync("new");
+        Assert.Empty(successor.List());
+        VaultItem passport = await People.PutAsync(successor, "Passport", "P456");
         using VaultClient second = await OpenAsync("new");
         Assert.Equal("P456", await People.ReadAsync(second, passport));
     }

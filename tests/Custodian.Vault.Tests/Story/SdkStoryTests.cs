@@ -64,8 +64,8 @@ public sealed class SdkStoryTests : IAsyncLifetime, IDisposable
         Assert.Equal(["Address", "Diary", "Passport"], anna.List().Select(item => item.Card.Name));
         await anna.RemoveAsync(passport.Id);
         await anna.DeleteAccountAsync();
-        VaultItem anew = await People.PutAsync(anna, "Passport", "P456");
-        Assert.Equal("P456", await People.ReadAsync(await DeviceOf("anna", root), anew));
+        VaultItem again = await People.PutAsync(anna, "Passport", "P456");
+        Assert.Equal("P456", await People.ReadAsync(await DeviceOf("anna", root), again));
         await anna.DeleteAccountAsync();
         Assert.Empty((await DeviceOf("anna", People.RootOf("another"))).List());
     }
@@ -85,7 +85,7 @@ public sealed class SdkStoryTests : IAsyncLifetime, IDisposable
             await anna.ShareAsync(passport.Id, asReader, words, People.Tomorrow);
         }
 
-        using (VaultSession session = await Opening.OpenAsync(People.RootOf("bank"), _vault.OptionsFor("bank"), default))
+        using (VaultSession session = await AccountOpening.OpenAsync(People.RootOf("bank"), _vault.OptionsFor("bank"), default))
         {
             Assert.InRange(session.Received.Grants.Count, 1, Count - 1);
         }

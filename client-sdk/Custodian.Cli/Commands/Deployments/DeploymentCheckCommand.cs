@@ -72,20 +72,20 @@ internal static class DeploymentCheckCommand
             text.Append(place).Append('\n');
             foreach ((Verdict verdict, string part, string found) in findings)
             {
-                string mark = verdict switch
+                string word = verdict switch
                 {
                     Verdict.Ok => "ok",
                     Verdict.Unsure => "unsure",
                     _ => "wrong",
                 };
-                text.Append(CultureInfo.InvariantCulture, $"  {(verdict == Verdict.Wrong ? "WRONG" : mark), -7} {part, -12} {found}\n");
+                text.Append(CultureInfo.InvariantCulture, $"  {(verdict == Verdict.Wrong ? "WRONG" : word), -7} {part, -12} {found}\n");
                 rows.Add(
                     (JsonNode)
                         new JsonObject
                         {
                             ["place"] = place,
                             ["part"] = part,
-                            ["verdict"] = mark,
+                            ["verdict"] = word,
                             ["text"] = found,
                         }
                 );

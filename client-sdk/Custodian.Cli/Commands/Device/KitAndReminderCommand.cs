@@ -40,7 +40,7 @@ internal static class KitAndReminderCommand
     private static DocumentedCommand Build(
         CommandEnvironment environment,
         DocumentedCommand command,
-        Func<KeptFiles, string, bool, string> write,
+        Func<KitAndReminderFiles, string, bool, string> write,
         string next
     )
     {
@@ -51,7 +51,7 @@ internal static class KitAndReminderCommand
         FileArgument.AddTo(command, output, "where it is written; the same as --out");
         CommandBody.Attach(command, environment, (parsed, reporter, _) =>
         {
-            KeptFiles files = new(environment, reporter, SavedSetup.Required(environment, command));
+            KitAndReminderFiles files = new(environment, reporter, SavedSetup.Required(environment, command));
             string path = write(files, parsed.GetRequiredValue(output), parsed.GetValue(force));
             reporter.Result(new JsonObject { ["file"] = path }, $"{path} is written: {next}\n");
             return Task.CompletedTask;

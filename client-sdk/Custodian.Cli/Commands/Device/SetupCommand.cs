@@ -47,7 +47,7 @@ internal static class SetupCommand
             (CustodianSet set, CustodianLogin? login) = found.Copy.Parse();
             Show(set, reporter);
             SetupChange change = new(former, found);
-            Coverage typed = await AskAsync(environment, reporter, change, parsed.GetValue(fingerprint), cancellation);
+            FingerprintCoverage typed = await AskAsync(environment, reporter, change, parsed.GetValue(fingerprint), cancellation);
             bool isLoggedIn = SavedLogin.User(folder, login) is not null;
             if (!isLoggedIn)
             {
@@ -76,7 +76,7 @@ internal static class SetupCommand
         return command;
     }
 
-    private static async Task<Coverage> AskAsync(
+    private static async Task<FingerprintCoverage> AskAsync(
         CommandEnvironment environment,
         Reporter reporter,
         SetupChange change,
@@ -88,7 +88,7 @@ internal static class SetupCommand
         return given is not null ? question.Check(given)
             : change.NeedsFingerprint ? await question.RequireAsync(cancellation)
             : change.HasNewCompanions ? await question.OfferAsync(cancellation)
-            : Coverage.Nothing;
+            : FingerprintCoverage.Nothing;
     }
 
     /// <summary>A damaged setup must not stand in the way of a new one. Its fingerprint has to be typed again.</summary>
@@ -153,7 +153,9 @@ internal static class SetupCommand
         }
     }
 
-    /// <summary>The printed page has the custodians of its day, and their fingerprint. A person may need it when this device is gone.</summary>
+    /// <summary>
+    /// The printed page has the custodians of its day, and their fingerprint. A person may need it when this device is gone.
+    /// </summary>
     private static void WarnOfPage(Reporter reporter, SavedSetup? former, SavedSetup setup)
     {
         if (former is not null && former.Current.Fingerprint() != setup.Current.Fingerprint())

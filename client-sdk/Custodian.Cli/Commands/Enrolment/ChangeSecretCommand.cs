@@ -48,7 +48,7 @@ internal static class ChangeSecretCommand
         Option<string> newOwnerKey = new("--new-owner-key") { Description = "write the new owner key there, mode 0600", HelpName = "FILE" };
         Option<bool> force = new("--force") { Description = "replace the --new-owner-key file if it is there" };
         Option<bool> forgotten = StoredOwnerKey.NewOption();
-        Option<bool> replaceKey = new(BlindChange.ReplaceKeyName)
+        Option<bool> replaceKey = new(ChangeByOwnerKey.ReplaceKeyName)
         {
             Description = "with --forgotten or --owner-key: --key names another key, and your custodians shall destroy the present one",
         };
@@ -74,7 +74,7 @@ internal static class ChangeSecretCommand
             call.RequireDistinctFiles([newOwnerKey], ownerKey, key.File);
             using PrivateFile? newOwner = call.ClaimForOwnerKey(newOwnerKey, call.Parsed.GetValue(force));
             await call.RequireLoginAsync(cancellation);
-            BlindChange blind = new(call, key, call.Parsed.GetValue(replaceKey));
+            ChangeByOwnerKey blind = new(call, key, call.Parsed.GetValue(replaceKey));
             using EnrollResult changed =
                 call.Parsed.GetValue(forgotten) ? await blind.WithStoredOwnerKeyAsync(cancellation)
                 : call.Parsed.GetValue(ownerKey) is { } path ? await blind.WithOwnerKeyFileAsync(path, cancellation)

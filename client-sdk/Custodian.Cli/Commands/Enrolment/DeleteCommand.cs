@@ -48,7 +48,7 @@ internal static class DeleteCommand
             bool hasSecret = stored is null && call.Parsed.GetValue(ownerKey) is null;
             await vaults.AskVaultAsync(call, keys: [], hasUnread: !hasSecret, staying: null, cancellation);
             bool hasVault = hasSecret && await vaults.HasVaultAsync(call, cancellation);
-            SheetsOfKey sheets = await SheetsOfKey.FindAsync(call, hasSecret, cancellation);
+            SheetsAtDeletion sheets = await SheetsAtDeletion.FindAsync(call, hasSecret, cancellation);
             List<string> doubts = [.. vaults.Doubts(unsure), .. sheets.Plan];
             if (call.Parsed.GetValue(yes))
             {
@@ -85,7 +85,7 @@ internal static class DeleteCommand
     private static async Task<DeleteResult> WithSecretAsync(
         KeyCommandContext call,
         VaultGuard? vaults,
-        SheetsOfKey sheets,
+        SheetsAtDeletion sheets,
         CancellationToken cancellation
     )
     {

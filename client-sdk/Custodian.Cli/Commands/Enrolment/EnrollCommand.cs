@@ -62,7 +62,7 @@ internal static class EnrollCommand
                 EnrollOptions how = key.Beside(call.Parsed) with { ReplacePending = call.Parsed.GetValue(replacePending) };
                 using EnrollResult enrolled = call.Parsed.GetValue(key.File) is null
                     ? await EnrolNewKeyAsync(call, call.Parsed.GetValue(newKey), key, how, cancellation)
-                    : await EnrolAsync(call, call.Client, startedOver: null, key, how, cancellation);
+                    : await EnrolAsync(call, call.Client, freshStart: null, key, how, cancellation);
                 call.Report(enrolled, NewRecordCause.Enrolment, ownerKeyFile);
                 await OfferFilesAsync(call, enrolled, cancellation);
                 await NoticeSuggestion.OfferAsync(call, cancellation);
@@ -80,11 +80,11 @@ internal static class EnrollCommand
         };
 
     /// <summary>Reads the key, asks for a secret, and enrols. From then on, the commands on this device mean this key.</summary>
-    /// <param name="startedOver">Which time the person starts over; null for the first key.</param>
+    /// <param name="freshStart">The number of the fresh start; null for the first key.</param>
     internal static async Task<EnrollResult> EnrolAsync(
         KeyCommandContext call,
         CustodianClient client,
-        int? startedOver,
+        int? freshStart,
         KeyOptions options,
         EnrollOptions how,
         CancellationToken cancellation
@@ -98,7 +98,7 @@ internal static class EnrollCommand
             await RefuseSecondAsync(call, client, cancellation);
         }
 
-        EnrollResult enrolled = await KeepAsync(call, client, startedOver, key, options, how, cancellation);
+        EnrollResult enrolled = await KeepAsync(call, client, freshStart, key, options, how, cancellation);
         RememberFile(call, call.Parsed.GetRequiredValue(options.File));
         return enrolled;
     }
@@ -115,7 +115,7 @@ internal static class EnrollCommand
     {
         await call.RequireLoginAsync(cancellation);
         await RefuseSecondAsync(call, call.Client, cancellation);
-        SheetWarnings.BeforeNewBeginning(call.Reporter, await SheetLook.AskAsync(call, cancellation));
+        SheetWarnings.BeforeNewBeginning(call.Reporter, await BackgroundSheetQuery.AskAsync(call, cancellation));
         if (!options.Vaults.IsWaived(call.Parsed))
         {
             await FirstKey.RefuseVaultAsync(call, cancellation);
@@ -124,7 +124,7 @@ internal static class EnrollCommand
         using PrivateFile file = FirstKey.Claim(path ?? await FirstKey.AskAsync(call, cancellation));
         using SecretBytes key = NewKey.Make();
         options.Vaults.BeforeEnrolment(call, key);
-        EnrollResult enrolled = await KeepAsync(call, call.Client, startedOver: null, key, options, how, cancellation);
+        EnrollResult enrolled = await KeepAsync(call, call.Client, freshStart: null, key, options, how, cancellation);
         try
         {
             FirstKey.Write(call, file, key);
@@ -157,7 +157,7 @@ internal static class EnrollCommand
     private static async Task<EnrollResult> KeepAsync(
         KeyCommandContext call,
         CustodianClient client,
-        int? startedOver,
+        int? freshStart,
         SecretBytes key,
         KeyOptions options,
         EnrollOptions how,
@@ -167,13 +167,13 @@ internal static class EnrollCommand
         call.Progress.Pause();
         if (IsPersonThere(call) && call.State is { IsLoggedIn: true, User: { } user, Account: { } account })
         {
-            await WayToLogInQuestion.AskAsync(call.Environment, call.Reporter, user, call.Login!.Issuer, account, cancellation);
+            await SpareLoginQuestion.AskAsync(call.Environment, call.Reporter, user, call.Login!.Issuer, account, cancellation);
         }
 
         using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
         call.State?.Keeper.NextKey = key;
         EnrollResult enrolled = await key.WithBytes(bytes => client.EnrollAsync(bytes, secret.Span, how, call.Progress, cancellation));
-        call.State?.KeepStartedOver(call.Reporter, startedOver);
+        call.State?.KeepFreshStart(call.Reporter, freshStart);
         call.Roots.NoteKey(enrolled.Record.Id, key);
         return enrolled;
     }
@@ -198,7 +198,7 @@ internal static class EnrollCommand
         call.Progress.Pause();
         if (call.State is not null && IsPersonThere(call) && SavedSetup.Find(call.Environment) is { } setup)
         {
-            KeptFiles files = new(call.Environment, call.Reporter, setup);
+            KitAndReminderFiles files = new(call.Environment, call.Reporter, setup);
             try
             {
                 await new KitAndReminderQuestion(call.Environment, call.Reporter, files).AskAsync(cancellation);

@@ -50,7 +50,7 @@ internal static class FirstKey
             return;
         }
 
-        await using VaultOfKey? vault = VaultOfKey.Find(call, new VaultAccess());
+        await using VaultForKeyCommand? vault = VaultForKeyCommand.Find(call, new VaultAccess());
         if (vault is not null && await HasAccountAsync(vault, cancellation))
         {
             throw new CommandFailedException(
@@ -82,7 +82,7 @@ internal static class FirstKey
         }
     }
 
-    private static async Task<bool> HasAccountAsync(VaultOfKey vault, CancellationToken cancellation)
+    private static async Task<bool> HasAccountAsync(VaultForKeyCommand vault, CancellationToken cancellation)
     {
         try
         {

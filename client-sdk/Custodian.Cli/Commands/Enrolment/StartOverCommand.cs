@@ -70,7 +70,7 @@ internal static class StartOverCommand
         }
 
         IReadOnlyDictionary<int, AccountDescription> taken = await call.Client.DescribeRestartsAsync(cancellation);
-        int free = Enumerable.Range(1, SetId.MaxStartOvers).FirstOrDefault(number => !taken.ContainsKey(number));
+        int free = Enumerable.Range(1, SetId.MaxFreshStarts).FirstOrDefault(number => !taken.ContainsKey(number));
         if (free > 0)
         {
             Explain(call, first, taken);
@@ -91,7 +91,7 @@ internal static class StartOverCommand
     /// <summary>Says how many copies there are, and whether this device can do without another one.</summary>
     private static void Explain(KeyCommandContext call, AccountDescription first, IReadOnlyDictionary<int, AccountDescription> later)
     {
-        AccountDescription present = later.GetValueOrDefault(call.State?.StartedOver ?? 0, first);
+        AccountDescription present = later.GetValueOrDefault(call.State?.FreshStart ?? 0, first);
         if (call.State?.HasOwnerKeyOf(present.Attempts) == true)
         {
             call.Reporter.Warn(
@@ -100,6 +100,6 @@ internal static class StartOverCommand
             );
         }
 
-        call.Reporter.Step(StartedOver.Plan(later.Values.Prepend(first).Count(account => account.Record is not null)));
+        call.Reporter.Step(FreshStartHint.Plan(later.Values.Prepend(first).Count(account => account.Record is not null)));
     }
 }

@@ -80,11 +80,13 @@ internal sealed class VaultGuard
         BeforeChange(call, next, vault => NeedsKey(call, vault) != Tristate.No, isAnotherKey: isSame == Tristate.No);
     }
 
-    /// <summary>Before a change that also destroys records whose key nobody has seen. One of them may be the last with a vault's root.</summary>
+    /// <summary>
+    /// Before a change that also destroys records whose key nobody has seen. One of them may be the last with a vault's root.
+    /// </summary>
     /// <exception cref="CommandFailedException">A vault may need one of them.</exception>
     internal void BeforeRemoval(KeyCommandContext call, SecretBytes next, LeftoverRecord[] unread)
     {
-        bool wasKept = call.Roots.Ties.Vaults.Values.Any(tie => tie.State != RootState.Apart);
+        bool wasKept = call.Roots.Ties.Vaults.Values.Any(tie => tie.State != RootMatch.Apart);
         BeforeChange(call, next, vault => unread.Length > 0 && !vault.HasOwnRoot, isAnotherKey: wasKept);
     }
 
@@ -161,7 +163,7 @@ internal sealed class VaultGuard
 
     private async Task<bool> NeedsAsync(KeyCommandContext call, SecretBytes? key, SecretBytes? staying, CancellationToken cancellation)
     {
-        await using VaultOfKey? vault = SetUp(call) is null ? null : VaultOfKey.Find(call, new VaultAccess());
+        await using VaultForKeyCommand? vault = SetUp(call) is null ? null : VaultForKeyCommand.Find(call, new VaultAccess());
         try
         {
             bool isNeeded = vault is not null && await vault.NeedsAsync(key, staying, cancellation);
@@ -186,7 +188,7 @@ internal sealed class VaultGuard
 
     /// <summary>After custody start-over, the key in use opens the vault, and the command is about another copy.</summary>
     private bool IsOfAnotherCopy(KeyCommandContext call) =>
-        call.State is { IsKeyInUse: false } && SetUp(call) is { } vault && call.Roots.Ties.Of(vault.Id)?.State == RootState.Kept;
+        call.State is { IsKeyInUse: false } && SetUp(call) is { } vault && call.Roots.Ties.Of(vault.Id)?.State == RootMatch.Kept;
 
     /// <param name="isAnotherKey">Whether it is certain that a key is destroyed.</param>
     private void BeforeChange(KeyCommandContext call, SecretBytes next, Func<KnownVault, bool> mayNeedFormer, bool isAnotherKey)
@@ -212,9 +214,9 @@ internal sealed class VaultGuard
         (call.Roots.Ties.Of(vault.Id)?.State, call.State) switch
         {
             // After custody start-over, the key in use opens the vault, and the command is about another copy.
-            (RootState.Kept, { IsKeyInUse: false }) => Tristate.No,
-            (RootState.Kept, _) => Tristate.Yes,
-            (RootState.Apart, { IsKeyInUse: true }) => Tristate.No,
+            (RootMatch.Kept, { IsKeyInUse: false }) => Tristate.No,
+            (RootMatch.Kept, _) => Tristate.Yes,
+            (RootMatch.Apart, { IsKeyInUse: true }) => Tristate.No,
             _ => vault.HasOwnRoot ? Tristate.No : Tristate.Unknown,
         };
 

@@ -5,7 +5,9 @@ using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Notices;
 
-/// <summary>The servers that <c>custody notices</c> asks: custodians, a vault, or both. A service's nodes can stand for the custodians.</summary>
+/// <summary>
+/// The servers that <c>custody notices</c> asks: custodians, a vault, or both. A service's nodes can stand for the custodians.
+/// </summary>
 internal sealed class NoticeServers
 {
     private readonly VaultAccess _access = new();
@@ -56,8 +58,8 @@ internal sealed class NoticeServers
     private async Task<NoticeOverview> WithCustodiansAsync(Caller caller, AddressChange? change, CancellationToken cancellation)
     {
         await using ClientInput input = await _access.Custodians.ReadAsync(caller, isLoginNeeded: false, cancellation);
-        await using KeyCommandContext call = await KeyCommandContext.OpenAsync(caller, input, startedOver: 0, adjust: null, cancellation);
-        await using VaultOfKey? vault = VaultOfKey.Find(call, _access);
+        await using KeyCommandContext call = await KeyCommandContext.OpenAsync(caller, input, freshStart: 0, adjust: null, cancellation);
+        await using VaultForKeyCommand? vault = VaultForKeyCommand.Find(call, _access);
         return await AskAsync(caller, new UserServers { Custodians = call.Client, Vault = vault?.Options }, change, cancellation);
     }
 

@@ -8,7 +8,9 @@ internal static class NoticeSuggestion
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
-    /// <summary>The key is kept already. So a slow server, an interruption or a damaged file only means that there is no suggestion.</summary>
+    /// <summary>
+    /// The key is kept already. So a slow server, an interruption or a damaged file only means that there is no suggestion.
+    /// </summary>
     internal static async Task OfferAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         if (!call.Caller.CanBeAsked || call.State is null)
@@ -20,7 +22,7 @@ internal static class NoticeSuggestion
         using var either = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellation);
         try
         {
-            await using VaultOfKey? vault = VaultOfKey.Find(call, new VaultAccess());
+            await using VaultForKeyCommand? vault = VaultForKeyCommand.Find(call, new VaultAccess());
             NoticeOverview overview = await new UserServers { Custodians = call.Client, Vault = vault?.Options }.NoticesAsync(either.Token);
             if (overview.Servers.Any(NoticeReport.LacksAddress))
             {

@@ -46,7 +46,7 @@ internal static class FileArgument
     }
 
     /// <summary>
-    /// The words of an argument that look like options. A single hyphen stands for standard input or output, and the id of a thing in a
+    /// The words of an argument that look like options. A single hyphen stands for standard input or output, and the id of an item in a
     /// vault can begin with one.
     /// </summary>
     internal static IEnumerable<string> OptionsIn(ArgumentResult argument) =>

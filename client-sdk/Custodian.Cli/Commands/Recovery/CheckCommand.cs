@@ -27,7 +27,7 @@ internal static class CheckCommand
     {
         DateTimeOffset begun = call.Environment.Time.GetUtcNow();
         await call.RequireLoginAsync(cancellation);
-        await using SheetLook sheets = new(call, cancellation);
+        await using BackgroundSheetQuery sheets = new(call, cancellation);
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
         using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
@@ -35,7 +35,7 @@ internal static class CheckCommand
         (mayRenew ? null : secret)?.Dispose();
         sheets.Tell();
         call.Note(recovered);
-        await SheetTidying.AfterAsync(call, sheets, recovered, cancellation);
+        await SheetPassRepair.AfterAsync(call, sheets, recovered, cancellation);
         await OwnerKeyInVault.KeepAsync(call, recovered.PrivateKey, recovered.Record.Id, recovered.OwnerKey, cancellation);
         using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
         (mayRenew ? null : recovered)?.Dispose();

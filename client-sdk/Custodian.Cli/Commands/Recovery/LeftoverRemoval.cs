@@ -11,7 +11,9 @@ internal static class LeftoverRemoval
 {
     private const string Word = "remove";
 
-    /// <summary>The records that the command can offer to remove: none if nobody can be asked, or if a vault may need one of them.</summary>
+    /// <summary>
+    /// The records that the command can offer to remove: none if nobody can be asked, or if a vault may need one of them.
+    /// </summary>
     /// <param name="present">The record that would be left.</param>
     internal static LeftoverRecord[] Removable(KeyCommandContext call, RecordId present, IEnumerable<LeftoverRecord> leftovers)
     {
@@ -120,5 +122,5 @@ internal static class LeftoverRemoval
     private static bool IsVaultInDoubt(KeyCommandContext call, RecordId present) =>
         KnownVault
             .All(call.Environment)
-            .Any(vault => !vault.HasOwnRoot && call.Roots.Ties.Of(vault.Id) != new RootTie(present.ToString(), RootState.Kept));
+            .Any(vault => !vault.HasOwnRoot && call.Roots.Ties.Of(vault.Id) != new RootComparison(present.ToString(), RootMatch.Kept));
 }

@@ -15,8 +15,8 @@ internal static class RecentEventsNotice
     /// <summary>How long the person waits for the logs; the result of the command is out already.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    /// <summary>Prints the news, if there are any, and stores the time. If the logs are slow, the next command prints them.</summary>
-    /// <param name="begun">When the command began to leave events of its own, which are no news; null if it leaves none.</param>
+    /// <summary>Prints the new events, if there are any, and stores the time. If the logs are slow, the next command prints them.</summary>
+    /// <param name="begun">When the command began to leave events of its own, which are not reported; null if it leaves none.</param>
     internal static async Task TellAsync(KeyCommandContext call, DateTimeOffset? begun, CancellationToken cancellation)
     {
         if (call.State?.Account is not { } account || !call.Reporter.IsForPerson)
@@ -44,8 +44,10 @@ internal static class RecentEventsNotice
             return;
         }
 
-        var news = history.Events.Where(e => e.Time > last && e.Time <= now && (begun is null || e.Time < begun) && IsNews(e.Kind));
-        string words = string.Join("; ", news.GroupBy(HistoryReport.Words).Select(Counted));
+        var recent = history.Events.Where(e =>
+            e.Time > last && e.Time <= now && (begun is null || e.Time < begun) && IsWorthTelling(e.Kind)
+        );
+        string words = string.Join("; ", recent.GroupBy(HistoryReport.Words).Select(Counted));
         if (words.Length > 0)
         {
             call.Reporter.Step($"since {Wording.Time(last)}: {words} (custody history shows when)");
@@ -68,7 +70,7 @@ internal static class RecentEventsNotice
 
     /// <summary>
     /// Until when the logs showed everything. Each custodian chooses the times of its own events: one from the future would silence all
-    /// others until then. So it is news when its time comes.
+    /// others until then. So it is reported when its time comes.
     /// </summary>
     private static DateTimeOffset Shown(AccountHistory history, DateTimeOffset now) =>
         history.Events.Select(e => e.Time).Where(time => time <= now).Append(now - Lag).Max();
@@ -86,6 +88,6 @@ internal static class RecentEventsNotice
     }
 
     /// <summary>The others are parts of these, or change nothing for the person.</summary>
-    private static bool IsNews(HistoryEventKind kind) =>
+    private static bool IsWorthTelling(HistoryEventKind kind) =>
         kind is not (HistoryEventKind.Stored or HistoryEventKind.Removed or HistoryEventKind.Resealed);
 }

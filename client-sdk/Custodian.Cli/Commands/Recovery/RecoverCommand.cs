@@ -50,7 +50,7 @@ internal static class RecoverCommand
     private static async Task RunAsync(KeyCommandContext call, KeyOutput output, PrivateFile? ownerKeyFile, CancellationToken cancellation)
     {
         DateTimeOffset begun = call.Environment.Time.GetUtcNow();
-        await using SheetLook sheets = new(call, cancellation);
+        await using BackgroundSheetQuery sheets = new(call, cancellation);
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
         sheets.Tell();
         call.RefuseLocked(session);
@@ -91,7 +91,7 @@ internal static class RecoverCommand
             SavedKeyFile.Offer(call.Environment, file);
         }
 
-        await SheetTidying.AfterAsync(call, sheets, recovered, cancellation);
+        await SheetPassRepair.AfterAsync(call, sheets, recovered, cancellation);
         using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
 
         // Nodes that do not answer may keep this process for seconds more, and a core image of it would hold the key.

@@ -27,7 +27,7 @@ internal static class StatusCommand
 
     private static async Task RunAsync(KeyCommandContext call, bool isCheck, CancellationToken cancellation)
     {
-        await using SheetLook sheets = new(call, cancellation);
+        await using BackgroundSheetQuery sheets = new(call, cancellation);
         AccountDescription account = await call.Client.DescribeAsync(call.Progress, cancellation);
         SheetOverview? overview = await sheets.Answer;
         bool isClaimed = sheets.Tell();

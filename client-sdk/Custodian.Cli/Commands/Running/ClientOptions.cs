@@ -38,7 +38,7 @@ internal sealed class ClientOptions
         HelpName = "COMMAND",
     };
 
-    private readonly Option<int?> _startedOver = new("--started-over")
+    private readonly Option<int?> _freshStart = new("--started-over")
     {
         Description =
             "the key that you enrolled with custody start-over: 1 for the first time, 0 for the key before that. This device "
@@ -48,7 +48,7 @@ internal sealed class ClientOptions
     };
 
     /// <summary>The number of <c>--started-over</c>: 0 for the first key, null without the option.</summary>
-    internal int? StartedOver(ParseResult parsed) => parsed.GetValue(_startedOver);
+    internal int? FreshStart(ParseResult parsed) => parsed.GetValue(_freshStart);
 
     /// <summary>Whether the command line names a set.</summary>
     internal bool NamesSet(ParseResult parsed) => parsed.GetValue(_set) is not null;
@@ -63,7 +63,7 @@ internal sealed class ClientOptions
     {
         if (!isFirst)
         {
-            command.Add(_startedOver);
+            command.Add(_freshStart);
         }
 
         command.Add(_set);

@@ -6,13 +6,15 @@ using Custodian.Cli.Tokens;
 
 namespace Custodian.Cli.Commands.Running;
 
-/// <summary>The client, the inputs and the outputs of a command while it talks to nodes. A vault's command has one to get its root.</summary>
+/// <summary>
+/// The client, the inputs and the outputs of a command while it talks to nodes. A vault's command has one to get its root.
+/// </summary>
 internal sealed class KeyCommandContext : IAsyncDisposable
 {
     private readonly ClientInput _input;
-    private readonly StartOverChoice _key;
+    private readonly FreshStartChoice _key;
 
-    private KeyCommandContext(Caller caller, ClientInput input, StartOverChoice key)
+    private KeyCommandContext(Caller caller, ClientInput input, FreshStartChoice key)
     {
         (Caller, _input, _key) = (caller, input, key);
         Progress = new ProgressLines(caller.Reporter, caller.Environment.Time, input.Set.Nodes);
@@ -66,23 +68,27 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     /// <summary>How the roots of this device's vaults stand to the person's key. With <c>--set</c>, nothing is known.</summary>
     internal RootWatch Roots => State?.Roots(Environment) ?? new RootWatch(Environment, account: null);
 
-    /// <summary>Whether a key that would be lost is copied beside its file. Under a script with <c>--set</c>, such copies would pile up.</summary>
+    /// <summary>
+    /// Whether a key that would be lost is copied beside its file. Under a script with <c>--set</c>, such copies would pile up.
+    /// </summary>
     internal bool KeepsCopies => State is not null || !Caller.IsScript;
 
-    /// <summary>Makes a client of the custodians, for the caller to dispose before the input. Renews the login if it is about to end.</summary>
-    /// <param name="startedOver">The number of <c>--started-over</c>; null for the key that this device remembers.</param>
+    /// <summary>
+    /// Makes a client of the custodians, for the caller to dispose before the input. Renews the login if it is about to end.
+    /// </summary>
+    /// <param name="freshStart">The number of <c>--started-over</c>; null for the key that this device remembers.</param>
     /// <param name="adjust">Changes the client's options; null for no change.</param>
     internal static async Task<KeyCommandContext> OpenAsync(
         Caller caller,
         ClientInput input,
-        int? startedOver,
+        int? freshStart,
         Action<CustodianClientOptions>? adjust,
         CancellationToken cancellation
     )
     {
         CustodianClientOptions options = input.NewOptions(caller.Environment, caller.Reporter);
         adjust?.Invoke(options);
-        StartOverChoice key = new(input, options, caller.Environment, startedOver);
+        FreshStartChoice key = new(input, options, caller.Environment, freshStart);
         try
         {
             await input.Tokens.RenewAsync(key.Client, cancellation);
@@ -96,7 +102,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     }
 
     /// <summary>The failure of the command, with a hint if another key may be meant.</summary>
-    /// <param name="error">See <see cref="StartedOver.MayExplain"/>.</param>
+    /// <param name="error">See <see cref="FreshStartHint.MayExplain"/>.</param>
     internal Task<CommandFailedException> ExplainAsync(Exception error, CancellationToken cancellation) =>
         _key.ExplainAsync(error, Secrets, cancellation);
 
@@ -163,7 +169,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
         }
     }
 
-    /// <summary>Checks that no file of the command is named for two things. Call it first.</summary>
+    /// <summary>Checks that no file of the command is named for two uses. Call it first.</summary>
     /// <param name="written">The options that name files to be written.</param>
     /// <param name="read">The options that name files to be read, besides the set and the tokens.</param>
     /// <exception cref="CommandFailedException">One is.</exception>
@@ -189,20 +195,20 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     /// <summary>Ends a command that has made a new record: writes its owner key, drops the former ones, and reports.</summary>
     /// <param name="cause">Why it was made.</param>
     /// <param name="ownerKeyFile">The place that was claimed for the owner key; null for none.</param>
-    /// <param name="startedOver">Which time the person started over with it; null for the first key.</param>
+    /// <param name="freshStart">The number of its fresh start; null for the first key.</param>
     /// <param name="keptFile">The key's file, if the person named one for a change.</param>
     internal void Report(
         EnrollResult made,
         NewRecordCause cause,
         PrivateFile? ownerKeyFile,
-        int? startedOver = null,
+        int? freshStart = null,
         string? keptFile = null
     )
     {
         string? path = OwnerKeyFile.WriteOrWarn(ownerKeyFile, made.OwnerKey, Reporter);
         State?.Keeper.Finish(made);
         string? forgotten = State?.Keeper.IsKept == true ? StoredOwnerKey.ChangeCommand(State.IsLoggedIn) : null;
-        RecordReport.Enrolled(Reporter, made, cause, path, forgotten, startedOver, State?.IsLoggedIn == true, keptFile);
+        RecordReport.Enrolled(Reporter, made, cause, path, forgotten, freshStart, State?.IsLoggedIn == true, keptFile);
     }
 
     public async ValueTask DisposeAsync()

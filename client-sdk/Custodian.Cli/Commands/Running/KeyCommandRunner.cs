@@ -48,7 +48,7 @@ internal static class KeyCommandRunner
             await using KeyCommandContext call = await KeyCommandContext.OpenAsync(
                 caller,
                 input,
-                isFirst ? 0 : options.StartedOver(parsed),
+                isFirst ? 0 : options.FreshStart(parsed),
                 client =>
                 {
                     client.TryOlderRecords = parsed.GetResult(tryOlder) is not null && parsed.GetValue(tryOlder);
@@ -71,14 +71,14 @@ internal static class KeyCommandRunner
         {
             throw Failures.Of(ended);
         }
-        catch (Exception error) when (StartedOver.MayExplain(error))
+        catch (Exception error) when (FreshStartHint.MayExplain(error))
         {
             throw await call.ExplainAsync(error, cancellation);
         }
     }
 
     /// <summary>
-    /// After the first Activate, cancellation does not stop the operation. The process may be killed all the same, so this prints at once
+    /// After the first Activate, cancellation does not stop the operation. The process may be killed anyway, so this prints at once
     /// which secret is valid.
     /// </summary>
     private static async Task ChangeAsync(KeyCommandContext call, Work work, InterruptionHint interrupted, CancellationToken cancellation)

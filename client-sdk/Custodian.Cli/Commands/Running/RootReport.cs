@@ -20,37 +20,37 @@ internal static class RootReport
     /// <summary>Warns of each vault that the key does not open, or may not.</summary>
     /// <param name="record">The record that the custodians hold now.</param>
     /// <returns>Whether the person must act: the key once opened a vault, and is not known to do so now.</returns>
-    internal static bool Warn(Reporter reporter, IEnumerable<KnownVault> vaults, RootTies ties, string? record)
+    internal static bool Warn(Reporter reporter, IEnumerable<KnownVault> vaults, RootComparisons ties, string? record)
     {
         bool mustAct = false;
         foreach (KnownVault vault in vaults.Where(vault => !vault.HasOwnRoot))
         {
-            RootTie? tie = ties.Of(vault.Id);
+            RootComparison? tie = ties.Of(vault.Id);
             if (Finding(vault, tie, record) is var (message, hint))
             {
                 reporter.Warn(message, hint);
-                mustAct |= tie is { State: not RootState.Apart };
+                mustAct |= tie is { State: not RootMatch.Apart };
             }
         }
 
         return mustAct;
     }
 
-    private static (string Message, string Hint)? Finding(KnownVault vault, RootTie? tie, string? record) =>
+    private static (string Message, string Hint)? Finding(KnownVault vault, RootComparison? tie, string? record) =>
         tie?.State switch
         {
-            RootState.Kept when tie.Record == record => null,
-            RootState.Kept => (
+            RootMatch.Kept when tie.Record == record => null,
+            RootMatch.Kept => (
                 $"your key or its secret was changed elsewhere: this device cannot tell whether the key still opens your vault {vault.Id}",
                 Compare
             ),
-            RootState.Parted => (
+            RootMatch.Parted => (
                 $"the key that your custodians keep no longer opens your vault {vault.Id}: you may lose the vault with this device",
                 Repair
             ),
 
             // A vault that only --vault names may be somebody else's, or a business's.
-            RootState.Apart when vault.Saved is not null => (
+            RootMatch.Apart when vault.Saved is not null => (
                 $"the key that your custodians keep does not open your vault {vault.Id}: you may lose the vault with this device",
                 Repair
             ),
@@ -62,16 +62,16 @@ internal static class RootReport
         };
 
     /// <summary>The state of each vault for scripts: <c>kept</c>, <c>parted</c>, <c>apart</c>, <c>own</c> or <c>unknown</c>.</summary>
-    internal static JsonObject ToJson(IEnumerable<KnownVault> vaults, RootTies ties, string record) =>
+    internal static JsonObject ToJson(IEnumerable<KnownVault> vaults, RootComparisons ties, string record) =>
         new(vaults.Select(vault => KeyValuePair.Create(vault.Id.Value, (JsonNode?)Name(vault, ties.Of(vault.Id), record))));
 
-    private static string Name(KnownVault vault, RootTie? tie, string record) =>
+    private static string Name(KnownVault vault, RootComparison? tie, string record) =>
         tie?.State switch
         {
-            RootState.Kept when tie.Record == record => "kept",
+            RootMatch.Kept when tie.Record == record => "kept",
             _ when vault.HasOwnRoot => "own",
-            RootState.Parted => "parted",
-            RootState.Apart => "apart",
+            RootMatch.Parted => "parted",
+            RootMatch.Apart => "apart",
             _ => "unknown",
         };
 }

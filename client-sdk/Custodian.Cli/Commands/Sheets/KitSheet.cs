@@ -38,10 +38,14 @@ internal static class KitSheet
     {
         string path = call.Parsed.GetRequiredValue<string>("--out");
         making.Owner.RequireOther(call, path);
-        KeptFiles files = new(call.Environment, call.Reporter, SavedSetup.Required(call.Environment, call.Parsed.CommandResult.Command));
+        KitAndReminderFiles files = new(
+            call.Environment,
+            call.Reporter,
+            SavedSetup.Required(call.Environment, call.Parsed.CommandResult.Command)
+        );
         RecoveryKit kit = files.Kit();
         bool wasThere = File.Exists(path);
-        using PrivateFile file = KeptFiles.ClaimKit(kit, path, call.Parsed.GetValue<bool>("--force"));
+        using PrivateFile file = KitAndReminderFiles.ClaimKit(kit, path, call.Parsed.GetValue<bool>("--force"));
         bool isMade = false;
         try
         {

@@ -94,7 +94,7 @@ internal static class SheetChangeCommand
                 }
 
                 using SecretBytes? key = yes is null ? owner.FindKey(call) : await owner.RequireKeyAsync(call, cancellation);
-                await using VaultOfKey? vault = owner.FindVault(call);
+                await using VaultForKeyCommand? vault = owner.FindVault(call);
                 UserServers servers = SheetOwner.Servers(call, key is null ? null : vault);
                 UserSheetChange[] changes = await ApplyAsync(call, sheets, sheet => change(servers, sheet, key, cancellation));
                 if (key is null && vault is not null && done == Resumed)
@@ -178,7 +178,7 @@ internal static class SheetChangeCommand
             ? ""
             : $" but {NodeReport.Join(partial.SelectMany(change => change.Missing).Distinct())}, which is enough";
 
-        SheetTidying.WarnOfVault(call.Reporter, changes.Select(change => change.VaultError).FirstOrDefault(error => error is not null));
+        SheetPassRepair.WarnOfVault(call.Reporter, changes.Select(change => change.VaultError).FirstOrDefault(error => error is not null));
         call.Reporter.Result(
             new JsonObject { ["number"] = number, [done] = true },
             $"recovery sheet {number} is {done} at all custodians{rest}\n"

@@ -20,7 +20,7 @@ internal static class SheetHolderCommand
     internal static Command BuildCheck(CommandEnvironment environment)
     {
         DocumentedCommand command = new("check", "I have a sheet: see whether it works, without starting anything", CheckDetails);
-        HolderOptions options = new(command);
+        SheetHolderOptions options = new(command);
         CommandBody.Attach(command, environment, (parsed, reporter, cancellation) => options.RunAsync(
                 new Caller(parsed, environment, reporter),
                 async call =>
@@ -48,7 +48,7 @@ internal static class SheetHolderCommand
         {
             folder,
         };
-        HolderOptions options = new(command);
+        SheetHolderOptions options = new(command);
         CommandBody.Attach(command, environment, (parsed, reporter, cancellation) =>
         {
             SheetOutput output = new(parsed.GetRequiredValue(folder), options.Access);
@@ -61,13 +61,13 @@ internal static class SheetHolderCommand
         return command;
     }
 
-    private static async Task<SheetStanding> CheckAsync(HolderContext call, CancellationToken cancellation)
+    private static async Task<SheetStanding> CheckAsync(SheetHolderContext call, CancellationToken cancellation)
     {
         using IDisposable wait = call.Caller.Reporter.Wait("the custodians");
         return await call.Sheet.CheckAsync(cancellation);
     }
 
-    private static async Task ClaimAsync(HolderContext call, SheetOutput output, CancellationToken cancellation)
+    private static async Task ClaimAsync(SheetHolderContext call, SheetOutput output, CancellationToken cancellation)
     {
         SheetStanding sheet = await CheckAsync(call, cancellation);
         using IDisposable wait = call.Caller.Reporter.Wait("the custodians");

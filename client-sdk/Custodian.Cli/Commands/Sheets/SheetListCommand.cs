@@ -25,7 +25,7 @@ internal static class SheetListCommand
             work: async (call, cancellation) =>
             {
                 using SecretBytes? key = owner.FindKey(call);
-                await using VaultOfKey? vault = key is null ? null : owner.FindVault(call);
+                await using VaultForKeyCommand? vault = key is null ? null : owner.FindVault(call);
                 UserServers servers = SheetOwner.Servers(call, vault);
                 using IDisposable wait = call.Reporter.Wait("your servers");
                 TidiedSheets? tidied = key is null ? null : await servers.TidySheetsAsync(key, cancellation);
@@ -41,7 +41,7 @@ internal static class SheetListCommand
                     call.Reporter.Warn($"{NodeReport.Join(overview.Silent)} did not answer", "a claim there is not shown");
                 }
 
-                SheetTidying.WarnOfPasses(call.Reporter, tidied);
+                SheetPassRepair.WarnOfPasses(call.Reporter, tidied);
                 call.Reporter.Result(
                     new JsonObject { ["sheets"] = SheetReport.ToJson(overview.Sheets), ["silent"] = RecordReport.Names(overview.Silent) },
                     overview.Sheets.Count == 0

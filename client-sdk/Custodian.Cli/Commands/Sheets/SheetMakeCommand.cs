@@ -59,13 +59,15 @@ internal static class SheetMakeCommand
         return command;
     }
 
-    /// <summary>The page is all that its holder has. If the setup's address does not lead to the owner's vault, only the QR codes do.</summary>
+    /// <summary>
+    /// The page is all that its holder has. If the setup's address does not lead to the owner's vault, only the QR codes do.
+    /// </summary>
     private static async Task<KitContent> ContentAsync(KeyCommandContext call, SheetOwner owner, CancellationToken cancellation)
     {
         (string source, SetCopy copy) = call.Parsed.GetValue<string>("--set") is { } path
             ? await new SetSource(call.Environment, call.Reporter).ReadAsync(path, cancellation)
             : Of(SavedSetup.Required(call.Environment, call.Parsed.CommandResult.Command));
-        await using VaultOfKey? vault = owner.FindVault(call);
+        await using VaultForKeyCommand? vault = owner.FindVault(call);
         if (vault is null || vault.Options.Vault == copy.CompanionsOrNone.Place?.Id)
         {
             return new KitContent(SetSource.IsAddress(source) ? source : null, copy);

@@ -77,7 +77,9 @@ internal sealed class SheetMaking
     /// <param name="file">The place of the page.</param>
     /// <param name="page">Gives the page's HTML.</param>
     /// <param name="wait">The wait, unless <c>--wait</c> names one; null for the usual one.</param>
-    /// <remarks>A crash after the file is written leaves a page whose code may not work. <c>custody sheet list</c> shows whether it does.</remarks>
+    /// <remarks>
+    /// A crash after the file is written leaves a page whose code may not work. <c>custody sheet list</c> shows whether it does.
+    /// </remarks>
     internal async Task RunAsync(
         KeyCommandContext call,
         SheetKind kind,
@@ -87,7 +89,7 @@ internal sealed class SheetMaking
         CancellationToken cancellation
     )
     {
-        await using VaultOfKey? vault = Owner.FindVault(call);
+        await using VaultForKeyCommand? vault = Owner.FindVault(call);
         using SecretBytes key = await Owner.RequireKeyAsync(call, cancellation);
         await using UserSheetDraft draft = await BeginAsync(call, SheetOwner.Servers(call, vault), key, kind, wait, cancellation);
         key.Dispose();

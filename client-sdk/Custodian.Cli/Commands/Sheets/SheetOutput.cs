@@ -29,7 +29,7 @@ internal sealed class SheetOutput
     private string ExportPath => Path.Combine(_folder, "vault");
 
     /// <summary>The key comes first. If the vault fails, the same command goes on with the same folder.</summary>
-    internal async Task WriteAsync(HolderContext call, OpenedSheet sheet, CancellationToken cancellation)
+    internal async Task WriteAsync(SheetHolderContext call, OpenedSheet sheet, CancellationToken cancellation)
     {
         Reporter reporter = call.Caller.Reporter;
         WriteKey(reporter, sheet.PrivateKey);
@@ -92,7 +92,7 @@ internal sealed class SheetOutput
     {
         try
         {
-            await using VaultOfKey? vault = VaultOfKey.Find(login, _access);
+            await using VaultForKeyCommand? vault = VaultForKeyCommand.Find(login, _access);
             return vault is null
                 || !await vault.HasAccountAsync(cancellation)
                 || await SheetOwner.Servers(login, vault).MayBecomeRootAsync(sheet, cancellation);
@@ -153,10 +153,10 @@ internal sealed class SheetOutput
     {
         string tokens = login.State?.IsLoggedIn == true ? "" : " --tokens PATTERN";
         AccountDescription held = await login.Client.DescribeAsync(progress: null, cancellation);
-        bool hasOwnerKey = login.State is { StartedOver: null } state && state.HasOwnerKeyOf(held.Attempts);
-        if (!hasOwnerKey && login.State is { StartedOver: null } && key.WithBytes(VaultRoots.MadeFor) == RootHolder.Custodians)
+        bool hasOwnerKey = login.State is { FreshStart: null } state && state.HasOwnerKeyOf(held.Attempts);
+        if (!hasOwnerKey && login.State is { FreshStart: null } && key.WithBytes(VaultRoots.MadeFor) == RootHolder.Custodians)
         {
-            await VaultOfKey.TryAsync(
+            await VaultForKeyCommand.TryAsync(
                 login,
                 async (servers, either) => hasOwnerKey = await servers.CanChangeForgottenSecretAsync(key, either),
                 cancellation

@@ -25,7 +25,7 @@ internal sealed class SheetOwner
     }
 
     /// <summary>The servers that keep sheets and their passes.</summary>
-    internal static UserServers Servers(KeyCommandContext call, VaultOfKey? vault) =>
+    internal static UserServers Servers(KeyCommandContext call, VaultForKeyCommand? vault) =>
         new() { Custodians = call.Client, Vault = vault?.Options };
 
     /// <summary>Refuses a page that would replace a file of the command, such as the key.</summary>
@@ -44,7 +44,7 @@ internal sealed class SheetOwner
     }
 
     /// <summary>The owner's vault, for the caller to dispose; null if there is none.</summary>
-    internal VaultOfKey? FindVault(KeyCommandContext call) => VaultOfKey.Find(call, _access);
+    internal VaultForKeyCommand? FindVault(KeyCommandContext call) => VaultForKeyCommand.Find(call, _access);
 
     /// <summary>The file of that vault.</summary>
     internal SavedVault VaultFile(KeyCommandContext call) => _access.Vault(call.Caller);

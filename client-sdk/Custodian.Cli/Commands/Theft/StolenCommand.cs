@@ -69,7 +69,7 @@ internal static class StolenCommand
                 ? null
                 : new(call, key.IsGiven(parsed.CommandResult) ? key.PathBeside(parsed) : parsed.GetValue(newKey));
             await call.RequireLoginAsync(cancellation);
-            await using VaultOfKey? vault = key.Vaults.IsWaived(parsed) ? null : VaultOfKey.Find(call, access);
+            await using VaultForKeyCommand? vault = key.Vaults.IsWaived(parsed) ? null : VaultForKeyCommand.Find(call, access);
             TheftReport.Prepare(call.Reporter, isVaultUnknown: vault is null && !key.Vaults.IsWaived(parsed));
             await LogInAgainAsync(call, cancellation);
             UserServers servers = new()

@@ -68,8 +68,8 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
     }
 
     /// <summary>
-    /// Whether <see cref="Present"/> was chosen after the theft. Only then does a walk's mark under it count: a thief may know
-    /// the former secret, and mark a record with a key that they have.
+    /// Whether <see cref="Present"/> was chosen after the theft. Only then does a replacement tag under it count: a thief may know
+    /// the former secret, and tag a record with a key that they have.
     /// </summary>
     internal async Task<bool> IsPresentNewAsync(RecordSummary record, CancellationToken cancellation)
     {

@@ -1,8 +1,8 @@
 using Custodian.Cli.Commands.Vault.Account;
 using Custodian.Cli.Commands.Vault.Folders;
+using Custodian.Cli.Commands.Vault.Items;
 using Custodian.Cli.Commands.Vault.Requests;
 using Custodian.Cli.Commands.Vault.Sharing;
-using Custodian.Cli.Commands.Vault.Things;
 
 namespace Custodian.Cli.Commands.Vault;
 

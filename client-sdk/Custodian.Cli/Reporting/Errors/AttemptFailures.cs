@@ -90,7 +90,7 @@ internal static class AttemptFailures
     private static bool NodeIsMissing(WrongSecretException wrong) => wrong.Nodes.Values.Any(n => n.Condition != NodeCondition.Answered);
 
     /// <summary>The secret was wrong.</summary>
-    /// <param name="remarks">Hints about things in the secret that the person may have overlooked.</param>
+    /// <param name="remarks">Hints about details of the secret that the person may have overlooked.</param>
     /// <param name="now">The time, if it is known.</param>
     /// <param name="forgotten">The command that sets a new secret on this device without the old one; null if none does.</param>
     internal static CommandFailedException OfWrongSecret(
@@ -118,7 +118,7 @@ internal static class AttemptFailures
         };
     }
 
-    /// <summary>Hints for the next attempt: things to check, and when to try again.</summary>
+    /// <summary>Hints for the next attempt: what to check, and when to try again.</summary>
     private static IEnumerable<string> HintsForNext(WrongSecretException wrong, ImmutableArray<string> remarks, DateTimeOffset? now)
     {
         foreach (string remark in remarks)

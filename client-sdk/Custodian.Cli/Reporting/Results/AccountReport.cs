@@ -38,8 +38,8 @@ internal static class AccountReport
         return text.ToString();
     }
 
-    /// <summary>The set as the person knows it. Only operators see the name under which a person starts over.</summary>
-    private static string Place(SetId set) => set.StartOverOf is { } first ? $"{first} (--started-over {set.Value[^1]})" : set.Value;
+    /// <summary>The set as the person knows it. Only operators see the name of a fresh start.</summary>
+    private static string Place(SetId set) => set.FreshStartOf is { } first ? $"{first} (--started-over {set.Value[^1]})" : set.Value;
 
     /// <summary>For scripts.</summary>
     internal static JsonObject ToJson(AccountDescription account, CustodianSet set)

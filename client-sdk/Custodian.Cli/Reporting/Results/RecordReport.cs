@@ -25,7 +25,7 @@ internal static class RecordReport
     /// <param name="cause">Why it was made. Unless it is the first one, the owner key of the former record ends with it.</param>
     /// <param name="ownerKeyFile">Where the owner key was written; null for nowhere.</param>
     /// <param name="forgotten">The command that finds it on this device if the secret is forgotten; null if none does.</param>
-    /// <param name="startedOver">Which time the person started over with it; null for the first key.</param>
+    /// <param name="freshStart">The number of its fresh start; null for the first key.</param>
     /// <param name="isLoggedIn">Whether the tokens come from <c>custody login</c>.</param>
     /// <param name="keptFile">The key's file, if the person named one for a change.</param>
     internal static void Enrolled(
@@ -34,7 +34,7 @@ internal static class RecordReport
         NewRecordCause cause,
         string? ownerKeyFile,
         string? forgotten,
-        int? startedOver,
+        int? freshStart,
         bool isLoggedIn,
         string? keptFile
     )
@@ -48,7 +48,7 @@ internal static class RecordReport
         members["in_effect"] = enrolled.IsInEffect;
         members["complete"] = enrolled.IsComplete;
         members["owner_key_file"] = ownerKeyFile;
-        members["started_over"] = startedOver;
+        members["started_over"] = freshStart;
         members["nodes"] = Reporter.ToJson(NodeReport.Lines(enrolled.Nodes));
         string owner =
             ownerKeyFile is not null
@@ -65,7 +65,7 @@ internal static class RecordReport
             $"{Done(cause, keptFile)}: any {record.Threshold} of {Wording.Count(record.Participants.Length, "custodian")} and your secret give the key back, "
                 + $"and {Wording.Count(record.MaxAttempts, "wrong secret")} in a row lock it\n{owner}{formerOwner}"
                 + (
-                    startedOver is { } number
+                    freshStart is { } number
                         ? $"on a new device, get it back with custody recover FILE --started-over {number}{(isLoggedIn ? "" : " --tokens PATTERN")}\n"
                         : ""
                 )

@@ -11,35 +11,35 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
 {
     private readonly SetId _firstSet = Set;
 
-    /// <summary>Which key the command is about, if the user started over; null for the first one.</summary>
-    private int? StartOver { get; init; }
+    /// <summary>Which key the command is about, if the user made a fresh start; null for the first one.</summary>
+    private int? ChosenFreshStart { get; init; }
 
     /// <summary>The state of the user's account; null if the user is not known.</summary>
     internal SavedAccount? Account => AccountIn(Set);
 
-    /// <summary>Which time the user started over, as far as this device knows; null for the first key.</summary>
-    internal int? StartedOver => AccountIn(_firstSet)?.StartedOver;
+    /// <summary>The number of the user's fresh start, as far as this device knows; null for the first key.</summary>
+    internal int? FreshStart => AccountIn(_firstSet)?.FreshStart;
 
     /// <summary>Whether the command is about the key that commands mean without <c>--started-over</c>.</summary>
-    internal bool IsKeyInUse => StartOver == StartedOver;
+    internal bool IsKeyInUse => ChosenFreshStart == FreshStart;
 
     /// <summary>The options with which another command on this device means the same key, each after a blank.</summary>
-    internal string Options => (IsKeyInUse ? "" : $" --started-over {StartOver ?? 0}") + (IsLoggedIn ? "" : " --tokens PATTERN");
+    internal string Options => (IsKeyInUse ? "" : $" --started-over {ChosenFreshStart ?? 0}") + (IsLoggedIn ? "" : " --tokens PATTERN");
 
     /// <summary>Whether this device can set a new secret without the old one.</summary>
     /// <param name="attempts">The records that the custodians hold. The first is the one in use, and its owner key is needed.</param>
     internal bool HasOwnerKeyOf(ImmutableArray<RecordAttempts> attempts) =>
         attempts is [var inUse, ..] && SavedAccount.HasOwnerKeyOf(Folder, inUse.Record.Id);
 
-    /// <summary>The same for what the user enrolled when starting over, which is another account.</summary>
-    internal CommandState ForRestart(int number, SetId startOver) => this with { Set = startOver, StartOver = number };
+    /// <summary>The same for a fresh start, which is another account.</summary>
+    internal CommandState ForRestart(int number, SetId freshStart) => this with { Set = freshStart, ChosenFreshStart = number };
 
     /// <summary>Remembers which key the user means from now on, so that no other command needs <c>--started-over</c>.</summary>
-    internal void KeepStartedOver(Reporter reporter, int? number)
+    internal void KeepFreshStart(Reporter reporter, int? number)
     {
         try
         {
-            AccountIn(_firstSet)?.KeepStartedOver(number);
+            AccountIn(_firstSet)?.KeepFreshStart(number);
         }
         catch (CommandFailedException failure)
         {
@@ -75,9 +75,9 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
     internal void Forget(Reporter reporter)
     {
         Account?.RemoveOwnerKeysBut(null);
-        if (StartOver is not null)
+        if (ChosenFreshStart is not null)
         {
-            KeepStartedOver(reporter, null);
+            KeepFreshStart(reporter, null);
         }
     }
 
@@ -89,7 +89,7 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
     /// </summary>
     internal void Keep(Reporter reporter, RecoverResult recovered)
     {
-        KeepStartedOver(reporter, StartOver);
+        KeepFreshStart(reporter, ChosenFreshStart);
         try
         {
             Account?.KeepOwnerKey(recovered.Record.Id, recovered.OwnerKey);

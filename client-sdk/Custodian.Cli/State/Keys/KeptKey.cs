@@ -3,11 +3,11 @@ using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.State.Keys;
 
-/// <summary>The key that the custodians keep in one record, as far as this device can recognise it by its <see cref="KeyMark"/>.</summary>
+/// <summary>The key that the custodians keep in one record, as far as this device can recognise it by its <see cref="KeyMac"/>.</summary>
 internal sealed class KeptKey(StateFolder folder, RecordId record)
 {
-    /// <summary>The end of the name of every file with a mark.</summary>
-    internal const string MarkSuffix = ".key-mark";
+    /// <summary>The end of the name of every file with a key's MAC.</summary>
+    internal const string MacSuffix = ".key-mark";
 
     internal RecordId Record => record;
 
@@ -19,18 +19,18 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
     {
         try
         {
-            if (SavedAccount.Find(folder, $"{record}{MarkSuffix}") is not { } path || KeyMark.Parse(File.ReadAllText(path)) is not { } mark)
+            if (SavedAccount.Find(folder, $"{record}{MacSuffix}") is not { } path || KeyMac.Parse(File.ReadAllText(path)) is not { } mac)
             {
                 return Tristate.Unknown;
             }
 
-            using SecretBytes? ownerKey = mark.Salt is null ? OwnerKey() : null;
-            if (mark.Salt is null && ownerKey is null)
+            using SecretBytes? ownerKey = mac.Salt is null ? OwnerKey() : null;
+            if (mac.Salt is null && ownerKey is null)
             {
                 return Tristate.Unknown;
             }
 
-            return mark.Fits(record, ownerKey, key) ? Tristate.Yes : Tristate.No;
+            return mac.Fits(record, ownerKey, key) ? Tristate.Yes : Tristate.No;
         }
         catch (Exception error) when (error is CommandFailedException or IOException or UnauthorizedAccessException)
         {
@@ -56,15 +56,15 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
         return Tristate.No;
     }
 
-    /// <summary>Keeps the mark, if the key may have one. Without it, commands say that they cannot check the key.</summary>
+    /// <summary>Keeps the MAC, if the key may have one. Without it, commands say that they cannot check the key.</summary>
     internal void Keep(SavedAccount account, SecretBytes key)
     {
         try
         {
-            if (key.WithBytes(KeyMark.IsSafeFor))
+            if (key.WithBytes(KeyMac.IsSafeFor))
             {
                 using SecretBytes? ownerKey = OwnerKey();
-                account.KeepMark(record, key.WithBytes(bytes => KeyMark.Of(record, ownerKey, bytes)));
+                account.KeepMac(record, key.WithBytes(bytes => KeyMac.Of(record, ownerKey, bytes)));
             }
         }
         catch (Exception error) when (error is CommandFailedException or IOException or UnauthorizedAccessException)

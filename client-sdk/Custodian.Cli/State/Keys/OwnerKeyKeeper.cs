@@ -8,7 +8,7 @@ internal sealed class OwnerKeyKeeper(StateFolder folder, Reporter reporter)
 {
     private AccountId? _account;
 
-    /// <summary>The key that the next record will hold. Its mark is kept with the owner key, so that a crash leaves both.</summary>
+    /// <summary>The key that the next record will hold. Its MAC is kept with the owner key, so that a crash leaves both.</summary>
     internal SecretBytes? NextKey { private get; set; }
 
     /// <summary>Whether the last one was kept.</summary>

@@ -12,7 +12,7 @@ namespace Custodian.Cli.State.Keys;
 internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? account)
 {
     /// <summary>The results so far.</summary>
-    internal RootTies Ties => account?.RootTies ?? RootTies.None;
+    internal RootComparisons Ties => account?.RootComparisons ?? RootComparisons.None;
 
     /// <summary>The key that the custodians kept when this device last had it in hand; null if it never had.</summary>
     internal KeptKey? LastKey =>
@@ -53,7 +53,7 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
     /// <summary>Forgets that the custodians' key ever opened a vault: it is deleted, or the person keeps its root themselves now.</summary>
     internal void Forget(VaultId vault) => Keep(Ties.Without(vault));
 
-    private void Keep(RootTies ties)
+    private void Keep(RootComparisons ties)
     {
         try
         {

@@ -6,7 +6,7 @@ using Custodian.Cli.State.Vaults;
 namespace Custodian.Cli.State.Keys;
 
 /// <summary>
-/// The files of <c>custody</c> for one account at one set: the owner keys of its records, the marks of their keys, and the user's note on
+/// The files of <c>custody</c> for one account at one set: the owner keys of its records, the MACs of their keys, and the user's note on
 /// how to log in without this device.
 /// </summary>
 internal sealed class SavedAccount(StateFolder folder, AccountId account)
@@ -20,7 +20,7 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
 
     private string LogsName => $"{Name}/history-shown.json";
 
-    private string StartedOverName => $"{Name}/started-over.txt";
+    private string FreshStartFile => $"{Name}/started-over.txt";
 
     private string KeyFileName => $"{Name}/key-file.txt";
 
@@ -57,17 +57,19 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
         }
     }
 
-    /// <summary>The number of the key that commands mean, if the user started over; null for the first key.</summary>
-    internal int? StartedOver => int.TryParse(folder.Text(StartedOverName), CultureInfo.InvariantCulture, out int number) ? number : null;
+    /// <summary>The number of the key that commands mean, if the user made a fresh start; null for the first key.</summary>
+    internal int? FreshStart => int.TryParse(folder.Text(FreshStartFile), CultureInfo.InvariantCulture, out int number) ? number : null;
 
     /// <summary>How the roots of vaults stand to the user's key; null if that was never found out, or if the file is damaged.</summary>
-    internal RootTies? RootTies
+    internal RootComparisons? RootComparisons
     {
         get
         {
             try
             {
-                return folder.Text(TiesName) is { } json ? JsonSerializer.Deserialize(json, StateForm.Default.RootTies) : null;
+                return folder.Text(TiesName) is { } json
+                    ? JsonSerializer.Deserialize(json, StateJsonContext.Default.RootComparisons)
+                    : null;
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
             {
@@ -91,13 +93,13 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
     internal void KeepKeyFile(string path) => folder.Write(KeyFileName, Encoding.UTF8.GetBytes(path));
 
     /// <summary>Keeps which key commands mean from now on.</summary>
-    /// <param name="number">See <see cref="StartedOver"/>.</param>
+    /// <param name="number">See <see cref="FreshStart"/>.</param>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
-    internal void KeepStartedOver(int? number)
+    internal void KeepFreshStart(int? number)
     {
-        if (number != StartedOver)
+        if (number != FreshStart)
         {
-            folder.Write(StartedOverName, Encoding.UTF8.GetBytes(number?.ToString(CultureInfo.InvariantCulture) ?? ""));
+            folder.Write(FreshStartFile, Encoding.UTF8.GetBytes(number?.ToString(CultureInfo.InvariantCulture) ?? ""));
         }
     }
 
@@ -118,18 +120,18 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
         _ = OwnerKeyFile.Write(file, ownerKey);
     }
 
-    /// <summary>Keeps the mark of the key that a record holds.</summary>
+    /// <summary>Keeps the MAC of the key that a record holds.</summary>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
-    internal void KeepMark(RecordId record, KeyMark mark) =>
-        folder.Write($"{Name}/{record}{KeptKey.MarkSuffix}", Encoding.ASCII.GetBytes(mark.ToText()));
+    internal void KeepMac(RecordId record, KeyMac mac) =>
+        folder.Write($"{Name}/{record}{KeptKey.MacSuffix}", Encoding.ASCII.GetBytes(mac.ToText()));
 
     /// <summary>Keeps how the roots of vaults stand to the user's key, unless the file says so already.</summary>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
-    internal void KeepRootTies(RootTies ties)
+    internal void KeepRootTies(RootComparisons ties)
     {
-        if (!ties.IsSameAs(RootTies ?? RootTies.None))
+        if (!ties.IsSameAs(RootComparisons ?? RootComparisons.None))
         {
-            folder.Write(TiesName, JsonSerializer.SerializeToUtf8Bytes(ties, StateForm.Default.RootTies));
+            folder.Write(TiesName, JsonSerializer.SerializeToUtf8Bytes(ties, StateJsonContext.Default.RootComparisons));
         }
     }
 
@@ -141,18 +143,20 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
     internal static SecretBytes? OwnerKey(StateFolder folder, RecordId record) =>
         Find(folder, $"{record}{KeySuffix}") is { } path ? OwnerKeyFile.Read(path) : null;
 
-    /// <summary>The path of a record's file; null if there is none. Looks in all accounts: the tokens may not say whose the record is.</summary>
+    /// <summary>
+    /// The path of a record's file; null if there is none. Looks in all accounts: the tokens may not say whose the record is.
+    /// </summary>
     internal static string? Find(StateFolder folder, string name)
     {
         string accounts = folder["accounts"];
         return Directory.Exists(accounts) ? Directory.EnumerateFiles(accounts, name, SearchOption.AllDirectories).FirstOrDefault() : null;
     }
 
-    /// <summary>Removes the owner keys and marks of records that are gone.</summary>
+    /// <summary>Removes the owner keys and MACs of records that are gone.</summary>
     /// <param name="present">The record that is left; null if none is.</param>
     internal void RemoveOwnerKeysBut(RecordId? present)
     {
-        foreach (string file in Files(KeptKey.MarkSuffix).Concat(Files(KeySuffix)))
+        foreach (string file in Files(KeptKey.MacSuffix).Concat(Files(KeySuffix)))
         {
             try
             {

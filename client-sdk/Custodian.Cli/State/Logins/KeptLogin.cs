@@ -31,7 +31,7 @@ internal sealed record KeptLogin(
     {
         try
         {
-            return json is null ? null : JsonSerializer.Deserialize(json, StateForm.Default.KeptLogin);
+            return json is null ? null : JsonSerializer.Deserialize(json, StateJsonContext.Default.KeptLogin);
         }
         catch (JsonException)
         {
@@ -43,5 +43,5 @@ internal sealed record KeptLogin(
     public override string ToString() => "[login]";
 
     /// <summary>The file's text.</summary>
-    internal string ToJson() => JsonSerializer.Serialize(this, StateForm.Default.KeptLogin);
+    internal string ToJson() => JsonSerializer.Serialize(this, StateJsonContext.Default.KeptLogin);
 }

@@ -24,7 +24,7 @@ internal sealed class SavedLogin : TokenSource
     /// <summary>Where the user logs in today. After a move of the login, their account has the name of another issuer.</summary>
     internal string Issuer { get; }
 
-    /// <summary>Makes a bound login anew; null for any other login.</summary>
+    /// <summary>Makes a new bound login; null for any other login.</summary>
     internal LoginRenewal? Renewal { get; }
 
     /// <summary>The login of this device.</summary>

@@ -52,7 +52,7 @@ internal static class TokenUser
     {
         try
         {
-            return folder.Text(FileName) is { } json ? JsonSerializer.Deserialize(json, StateForm.Default.OpenIdUser) : null;
+            return folder.Text(FileName) is { } json ? JsonSerializer.Deserialize(json, StateJsonContext.Default.OpenIdUser) : null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
@@ -69,7 +69,7 @@ internal static class TokenUser
 
         try
         {
-            folder.Write(FileName, JsonSerializer.SerializeToUtf8Bytes(user, StateForm.Default.OpenIdUser));
+            folder.Write(FileName, JsonSerializer.SerializeToUtf8Bytes(user, StateJsonContext.Default.OpenIdUser));
         }
         catch (CommandFailedException)
         {

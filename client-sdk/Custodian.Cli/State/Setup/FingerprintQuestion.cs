@@ -41,11 +41,12 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
 
     /// <summary>Checks a fingerprint from the command line.</summary>
     /// <exception cref="CommandFailedException">It is wrong.</exception>
-    internal Coverage Check(string given) => right.Covers(given) is not Coverage.Nothing and var covered ? covered : throw Wrong();
+    internal FingerprintCoverage Check(string given) =>
+        right.Covers(given) is not FingerprintCoverage.Nothing and var covered ? covered : throw Wrong();
 
     /// <summary>Asks for a fingerprint without which the setup cannot go on.</summary>
     /// <exception cref="CommandFailedException">It is wrong, or nobody can be asked.</exception>
-    internal async Task<Coverage> RequireAsync(CancellationToken cancellation)
+    internal async Task<FingerprintCoverage> RequireAsync(CancellationToken cancellation)
     {
         if (!mayAsk)
         {
@@ -59,25 +60,25 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
 
     /// <summary>Asks for the fingerprint of new companion files or of a sheet, if somebody can be asked. They may go on without.</summary>
     /// <exception cref="CommandFailedException">It is wrong.</exception>
-    internal async Task<Coverage> OfferAsync(CancellationToken cancellation)
+    internal async Task<FingerprintCoverage> OfferAsync(CancellationToken cancellation)
     {
         using Terminal? terminal = mayAsk ? Terminal.TryOpen(environment.TerminalPath) : null;
         if (terminal is null)
         {
-            return Coverage.Nothing;
+            return FingerprintCoverage.Nothing;
         }
 
         terminal.Write(IsOfSheet ? OfSheet : Offer);
         return await AskAsync(terminal, maySkip: true, cancellation);
     }
 
-    private async Task<Coverage> AskAsync(Terminal terminal, bool maySkip, CancellationToken cancellation)
+    private async Task<FingerprintCoverage> AskAsync(Terminal terminal, bool maySkip, CancellationToken cancellation)
     {
         for (int i = 0; i < Tries; i++)
         {
             string typed = await terminal.AskAsync("fingerprint: ", cancellation);
-            Coverage covered = right.Covers(typed);
-            if (covered != Coverage.Nothing || (maySkip && typed.Length == 0))
+            FingerprintCoverage covered = right.Covers(typed);
+            if (covered != FingerprintCoverage.Nothing || (maySkip && typed.Length == 0))
             {
                 return covered;
             }

@@ -32,7 +32,7 @@ internal sealed record SavedSetup(string Source, SetCopy Current, SetCopy Confir
         string path = folder[FileName];
         try
         {
-            return File.Exists(path) ? JsonSerializer.Deserialize(File.ReadAllBytes(path), StateForm.Default.SavedSetup) : null;
+            return File.Exists(path) ? JsonSerializer.Deserialize(File.ReadAllBytes(path), StateJsonContext.Default.SavedSetup) : null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
@@ -46,5 +46,5 @@ internal sealed record SavedSetup(string Source, SetCopy Current, SetCopy Confir
     /// <summary>Keeps it. A crash leaves the former setup or this one.</summary>
     /// <exception cref="CommandFailedException">The folder cannot be written.</exception>
     internal void Write(StateFolder folder) =>
-        folder.Write(FileName, JsonSerializer.SerializeToUtf8Bytes(this, StateForm.Default.SavedSetup));
+        folder.Write(FileName, JsonSerializer.SerializeToUtf8Bytes(this, StateJsonContext.Default.SavedSetup));
 }

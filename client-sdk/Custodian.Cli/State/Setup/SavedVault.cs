@@ -58,7 +58,7 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
 
         try
         {
-            SavedVault? vault = JsonSerializer.Deserialize(File.ReadAllBytes(path), StateForm.Default.SavedVault);
+            SavedVault? vault = JsonSerializer.Deserialize(File.ReadAllBytes(path), StateJsonContext.Default.SavedVault);
             _ = vault?.Place;
             return vault;
         }
@@ -122,5 +122,5 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
     /// <summary>Keeps it. A crash leaves the former vault or this one.</summary>
     /// <exception cref="CommandFailedException">The folder cannot be written.</exception>
     internal void Write(StateFolder folder) =>
-        folder.Write(FileName, JsonSerializer.SerializeToUtf8Bytes(this, StateForm.Default.SavedVault));
+        folder.Write(FileName, JsonSerializer.SerializeToUtf8Bytes(this, StateJsonContext.Default.SavedVault));
 }

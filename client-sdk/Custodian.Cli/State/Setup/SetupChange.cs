@@ -30,14 +30,15 @@ internal sealed record SetupChange(SavedSetup? Former, FoundSet Found)
     /// remove them: otherwise a web server could take the log keys from a person who types an old fingerprint.
     /// </summary>
     /// <param name="typed">What the person has vouched for; something, if <see cref="NeedsFingerprint"/>.</param>
-    internal SavedSetup Result(Coverage typed)
+    internal SavedSetup Result(FingerprintCoverage typed)
     {
         SetCopy current = TakesCompanions(typed) ? Found.Copy : WithFormerCompanions;
-        return new SavedSetup(Found.Source, current, typed == Coverage.Nothing ? Former!.Confirmed : current);
+        return new SavedSetup(Found.Source, current, typed == FingerprintCoverage.Nothing ? Former!.Confirmed : current);
     }
 
     /// <summary>Whether the companion files that were read replace those of this device.</summary>
-    internal bool TakesCompanions(Coverage typed) => typed == Coverage.All && Found.Copy.CompanionsOrNone != CompanionFiles.None;
+    internal bool TakesCompanions(FingerprintCoverage typed) =>
+        typed == FingerprintCoverage.All && Found.Copy.CompanionsOrNone != CompanionFiles.None;
 
     /// <summary>Whether a copy means something else than the files that were read.</summary>
     internal bool Differs(SetCopy copy) => copy.Fingerprint() != Found.Copy.Fingerprint();

@@ -31,10 +31,10 @@ internal sealed record SetupFingerprint(string OfSet, string OfAll)
     }
 
     /// <summary>The files that a typed text vouches for.</summary>
-    internal Coverage Covers(string typed) =>
-        FingerprintText.Matches(OfAll, typed) ? Coverage.All
-        : FingerprintText.Matches(OfSet, typed) ? Coverage.Set
-        : Coverage.Nothing;
+    internal FingerprintCoverage Covers(string typed) =>
+        FingerprintText.Matches(OfAll, typed) ? FingerprintCoverage.All
+        : FingerprintText.Matches(OfSet, typed) ? FingerprintCoverage.Set
+        : FingerprintCoverage.Nothing;
 
     /// <summary>A key's text has the name of its node in it.</summary>
     private static IEnumerable<string> Keys(string? file) =>

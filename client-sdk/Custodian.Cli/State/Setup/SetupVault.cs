@@ -3,7 +3,7 @@ namespace Custodian.Cli.State.Setup;
 /// <summary>Makes the vault of a setup the vault of this device.</summary>
 internal static class SetupVault
 {
-    /// <summary>Keeps the vault's file. The root stays as it is, and so does another vault: the person's things are in it.</summary>
+    /// <summary>Keeps the vault's file. The root stays as it is, and so does another vault: the person's items are in it.</summary>
     /// <param name="files">Files that a fingerprint vouches for.</param>
     /// <exception cref="CommandFailedException">The folder cannot be written.</exception>
     internal static void Adopt(CommandEnvironment environment, Reporter reporter, CompanionFiles files)

@@ -15,7 +15,7 @@ public sealed class ApplyModel(Onboarding onboarding, Ledger ledger) : PageModel
     /// <summary>A PNG in base64.</summary>
     public string? QrCode { get; private set; }
 
-    /// <summary>The code that did not fit, so that the visitor can mend it.</summary>
+    /// <summary>The code that did not fit, so that the visitor can correct it.</summary>
     public string? Code { get; private set; }
 
     public string? Problem { get; private set; }

@@ -42,7 +42,7 @@ internal sealed class HostChild
         requests = new FrameOutput(host.Input);
         startedAt = time.GetTimestamp();
         StartThread("answers", ReadAnswers);
-        StartThread("words", () => new LineRelay(line => options.Observer(new HostSaid(host.Id, line))).Run(host.Errors));
+        StartThread("words", () => new LineRelay(line => options.Observer(new HostOutputLine(host.Id, line))).Run(host.Errors));
         Ended = RunToEndAsync();
     }
 
@@ -216,12 +216,12 @@ internal sealed class HostChild
             case FrameKind.Failed:
                 var failure = FailureFrame.Read(fields);
                 // After a refused PIN each call fails with it. Observers write it down once.
-                var isNews = failure.IsOfUnexplainedLogin || (failure.IsOfRefusedPin && assignment.RefusedPin is null);
+                var isNew = failure.IsOfUnexplainedLogin || (failure.IsOfRefusedPin && assignment.RefusedPin is null);
                 if (failure.IsOfRefusedPin)
                 {
                     assignment.RefusePin(failure);
                 }
-                if (isNews)
+                if (isNew)
                 {
                     assignment.Unexplained.Note(failure);
                     options.Observer(new HostLoginFailed(host.Id, failure));
@@ -260,7 +260,7 @@ internal sealed class HostChild
                 assignment.Unexplained.Succeeded();
             }
             Volatile.Write(ref suspected, 0);
-            options.Observer(new HostCleared(host.Id, suspicion));
+            options.Observer(new HostPassedCanary(host.Id, suspicion));
         }
         catch (HsmException e) when (e.Class == HsmErrorClass.Pin)
         {

@@ -35,15 +35,13 @@ internal sealed unsafe partial class Pkcs11Session(Pkcs11Library library, ulong 
     }
 
     /// <summary>Whether the session exists and its application is logged in as the user.</summary>
-    public SessionStanding Standing()
+    public SessionState Standing()
     {
         if (!TryDescribe(out var description))
         {
-            return SessionStanding.Gone;
+            return SessionState.Gone;
         }
-        return (CKS)description.State is CKS.CKS_RO_USER_FUNCTIONS or CKS.CKS_RW_USER_FUNCTIONS
-            ? SessionStanding.User
-            : SessionStanding.Public;
+        return (CKS)description.State is CKS.CKS_RO_USER_FUNCTIONS or CKS.CKS_RW_USER_FUNCTIONS ? SessionState.User : SessionState.Public;
     }
 
     /// <summary>Opens another session with the same token. Returns null if that is not possible.</summary>
@@ -113,7 +111,7 @@ internal sealed unsafe partial class Pkcs11Session(Pkcs11Library library, ulong 
 }
 
 /// <summary>The state of a session.</summary>
-internal enum SessionStanding
+internal enum SessionState
 {
     Gone,
     Public,

@@ -59,14 +59,14 @@ internal static class ModuleExaminer
     )
     {
         var offered = connection.Mechanisms();
-        var abilities = Ability.All.Select(ability => (Ability: ability, Failure: Failure(ability, connection))).ToList();
+        var abilities = ModuleCapability.All.Select(ability => (Ability: ability, Failure: Failure(ability, connection))).ToList();
         var modes = EvaluationModes
             .All.Where(mode => abilities.TrueForAll(tried => tried.Failure is null || !tried.Ability.IsOf(mode)))
             .ToList();
         parts.AddRange(abilities.Select(tried => Part(tried.Ability, tried.Failure, offered, options.Evaluation, modes)));
         parts.Add(EvaluationModeCheck.Of(options.Evaluation, modes));
         parts.Add(ExamineSessions(connection, options.Sessions));
-        var wraps = abilities.Exists(tried => tried.Ability.Words == Ability.KeyWrap && tried.Failure is null);
+        var wraps = abilities.Exists(tried => tried.Ability.Words == ModuleCapability.KeyWrap && tried.Failure is null);
         parts.AddRange(
             Protection
                 .All.Where(protection => protection.IsOf(options.Evaluation))
@@ -77,7 +77,7 @@ internal static class ModuleExaminer
         return new(token, parts, SpeedTrial.Run(connection, options)) { Modes = modes };
     }
 
-    private static HsmException? Failure(Ability ability, TokenConnection connection)
+    private static HsmException? Failure(ModuleCapability ability, TokenConnection connection)
     {
         try
         {
@@ -91,7 +91,7 @@ internal static class ModuleExaminer
     }
 
     private static ExaminedPart Part(
-        Ability ability,
+        ModuleCapability ability,
         HsmException? failure,
         HashSet<CKM> offered,
         EvaluationMode mode,

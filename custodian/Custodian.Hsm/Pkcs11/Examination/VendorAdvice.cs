@@ -23,16 +23,16 @@ internal static class VendorAdvice
     private static readonly (string Vendor, string Needed, string Advice)[] Settings =
     [
         (CloudHsm, PinState.Taken, "AWS CloudHSM: the PIN is USER:PASSWORD of a crypto user"),
-        (CloudHsm, Ability.RawEcdh, "AWS CloudHSM has no setting for this"),
+        (CloudHsm, ModuleCapability.RawEcdh, "AWS CloudHSM has no setting for this"),
         (
             Luna,
-            Ability.KeyWrap,
+            ModuleCapability.KeyWrap,
             "Luna: a node that evaluates in the HSM needs partition policy 0 (private key cloning) off and 1 (private key wrapping) on; "
                 + "then the audit key cannot be cloned"
         ),
-        (Luna, Ability.RawEcdh, "Luna Cloud HSM makes every derived key sensitive, and has no setting for this"),
-        (NShield, Ability.RawEcdh, Assurances),
-        (NShield, Ability.KeyWrap, Assurances),
+        (Luna, ModuleCapability.RawEcdh, "Luna Cloud HSM makes every derived key sensitive, and has no setting for this"),
+        (NShield, ModuleCapability.RawEcdh, Assurances),
+        (NShield, ModuleCapability.KeyWrap, Assurances),
     ];
 
     /// <summary>Adds advice to the parts that are not as they should be, and a part for a setting that no trial can show.</summary>

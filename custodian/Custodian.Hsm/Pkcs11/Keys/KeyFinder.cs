@@ -96,22 +96,22 @@ internal static class KeyFinder
         };
     }
 
-    private static UsedKeys? Uses(List<FitKey> used, List<SealKey> seals)
+    private static UsedKeys? Uses(List<UsableKey> used, List<SealKey> seals)
     {
         return used.Count == 0
             ? null
             : new UsedKeys(seals.Single(key => key.Token == Of(KeyPurpose.Seal)!.Handle), Of(KeyPurpose.Wrap), Of(KeyPurpose.Audit)!);
 
-        FitKey? Of(KeyPurpose purpose) => used.Find(key => key.Name.Purpose == purpose);
+        UsableKey? Of(KeyPurpose purpose) => used.Find(key => key.Name.Purpose == purpose);
     }
 
-    private static SealKey Working(Pkcs11Session anchor, FitKey key, IReadOnlyList<SealKey> copied) =>
+    private static SealKey Working(Pkcs11Session anchor, UsableKey key, IReadOnlyList<SealKey> copied) =>
         copied.FirstOrDefault(known => known.Version == key.Name.Version && known.Token == key.Handle)
         ?? new SealKey(key.Name.Version, key.Handle, CopyOf(anchor, key));
 
     // SoftHSM locks and reads its file each time a token object is used, so a session copy is faster. If the module refuses the copy or
     // makes it weaker, the key itself is used.
-    private static ulong CopyOf(Pkcs11Session anchor, FitKey seal)
+    private static ulong CopyOf(Pkcs11Session anchor, UsableKey seal)
     {
         var copy = seal.Handle;
         try

@@ -171,7 +171,7 @@ internal sealed class KeyMaker(TokenConnection connection)
         throw new InvalidOperationException("The last attempt returns or throws.");
     }
 
-    // After any other failure the key may exist all the same, for example if a network HSM's answer was lost. A second attempt would then
+    // After any other failure the key may exist anyway, for example if a network HSM's answer was lost. A second attempt would then
     // make a twin with less protection. Some modules report an unknown attribute as CKR_ARGUMENTS_BAD, and NSS as CKR_GENERAL_ERROR. Before
     // the next attempt, a search makes sure that no key was made.
     private static bool IsOfTemplate(HsmException failure) =>

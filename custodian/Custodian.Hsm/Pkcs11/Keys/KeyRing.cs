@@ -24,7 +24,7 @@ internal sealed class KeyRing : IDisposable
         try
         {
             RequireRoom(connection, options.Sessions);
-            Ability.ProveAll(connection, options.Evaluation);
+            ModuleCapability.ProveAll(connection, options.Evaluation);
             var keys = KeyFinder.Find(connection, options.Evaluation, options.Authorised);
             return new KeyRing(connection, SelfTest.Prove(connection, keys));
         }

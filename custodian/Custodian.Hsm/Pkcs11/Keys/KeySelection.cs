@@ -6,7 +6,7 @@ namespace Custodian.Hsm.Pkcs11.Keys;
 /// <summary>A usable key.</summary>
 /// <param name="Name">The key. An audit key has the point that verified its signature.</param>
 /// <param name="Handle">The object to use. For an audit key this is the private half.</param>
-internal sealed record FitKey(TokenKey Name, ulong Handle)
+internal sealed record UsableKey(TokenKey Name, ulong Handle)
 {
     public string Label => TokenKeyNames.Of(Name.Purpose, Name.Version);
 }
@@ -30,13 +30,13 @@ internal sealed class KeySelection(Pkcs11Session session, List<FoundKey> found, 
 
     /// <summary>All usable keys, the oldest first.</summary>
     /// <exception cref="HsmException">There is no seal key, or no wrap key although one is needed.</exception>
-    public List<FitKey> Fit()
+    public List<UsableKey> Fit()
     {
         var secret = TokenKeyNames.PurposesOf(mode).Where(purpose => purpose != KeyPurpose.Audit).ToList();
-        List<FitKey> fit =
+        List<UsableKey> fit =
         [
             .. secret.SelectMany(purpose => Of(purpose, CKO_SECRET_KEY)).Where(Passes).Select(Named),
-            .. Of(KeyPurpose.Audit, CKO_PRIVATE_KEY).Where(Passes).Select(WithPoint).OfType<FitKey>(),
+            .. Of(KeyPurpose.Audit, CKO_PRIVATE_KEY).Where(Passes).Select(WithPoint).OfType<UsableKey>(),
         ];
 
         // A token that is away looks the same: it has no keys.
@@ -55,7 +55,7 @@ internal sealed class KeySelection(Pkcs11Session session, List<FoundKey> found, 
     /// The newest authorised key of each purpose. A key with weaker protection than the version before it never seals new data.
     /// </summary>
     /// <exception cref="HsmException">For one purpose there is none, or two that cannot be distinguished.</exception>
-    public List<FitKey> InUse(List<FitKey> fit, IReadOnlyList<TokenKey> authorised) =>
+    public List<UsableKey> InUse(List<UsableKey> fit, IReadOnlyList<TokenKey> authorised) =>
         [
             .. TokenKeyNames
                 .PurposesOf(mode)
@@ -74,9 +74,9 @@ internal sealed class KeySelection(Pkcs11Session session, List<FoundKey> found, 
         }
     }
 
-    private FitKey? Newest(List<FitKey> fit, List<TokenKey> authorised)
+    private UsableKey? Newest(List<UsableKey> fit, List<TokenKey> authorised)
     {
-        FitKey? newest = null;
+        UsableKey? newest = null;
         foreach (var name in authorised)
         {
             var there = fit.Where(key => key.Name == name).ToList();
@@ -92,7 +92,7 @@ internal sealed class KeySelection(Pkcs11Session session, List<FoundKey> found, 
         return newest;
     }
 
-    private bool IsGuardedAs(FitKey key, FitKey? before)
+    private bool IsGuardedAs(UsableKey key, UsableKey? before)
     {
         try
         {
@@ -125,10 +125,10 @@ internal sealed class KeySelection(Pkcs11Session session, List<FoundKey> found, 
         }
     }
 
-    private static FitKey Named(FoundKey key) => new(new TokenKey(key.Purpose, key.Version, key.Identity), key.Handle);
+    private static UsableKey Named(FoundKey key) => new(new TokenKey(key.Purpose, key.Version, key.Identity), key.Handle);
 
     // Anybody can give a public key any label and CKA_ID. But only the right one verifies a signature of the private key.
-    private FitKey? WithPoint(FoundKey key)
+    private UsableKey? WithPoint(FoundKey key)
     {
         var signature = new byte[Pkcs11Session.SignatureLength];
         try
@@ -144,7 +144,7 @@ internal sealed class KeySelection(Pkcs11Session session, List<FoundKey> found, 
             .FirstOrDefault(half => half.Version == key.Version && Verifies(half.Identity, signature));
         if (half is not null)
         {
-            return new FitKey(new TokenKey(KeyPurpose.Audit, key.Version, half.Identity), key.Handle);
+            return new UsableKey(new TokenKey(KeyPurpose.Audit, key.Version, half.Identity), key.Handle);
         }
         Leave(key.Label, $"{What(key)} has no public half in the token that verifies what it signs");
         return null;
@@ -194,7 +194,7 @@ internal sealed class KeySelection(Pkcs11Session session, List<FoundKey> found, 
         return false;
     }
 
-    private static HsmException Twins(FitKey key, int count) =>
+    private static HsmException Twins(UsableKey key, int count) =>
         new(
             HsmErrorClass.Fatal,
             0,
@@ -212,7 +212,7 @@ internal sealed class KeySelection(Pkcs11Session session, List<FoundKey> found, 
             $"The token has no key {TokenKeyNames.Of(purpose, TokenKeyNames.First)}, nor a later version of it."
         );
 
-    private HsmException Lacking(KeyPurpose purpose, List<FitKey> fit, IReadOnlyList<TokenKey> authorised)
+    private HsmException Lacking(KeyPurpose purpose, List<UsableKey> fit, IReadOnlyList<TokenKey> authorised)
     {
         var named = string.Join(
             ", ",

@@ -15,7 +15,7 @@ internal static class RecordKey
     public static int Make(
         Pkcs11Session session,
         WrapAbility? module,
-        FitKey? wrapKey,
+        UsableKey? wrapKey,
         ReadOnlySpan<byte> point,
         Span<byte> evaluated,
         Span<byte> publicPoint,
@@ -47,7 +47,7 @@ internal static class RecordKey
     public static void Evaluate(
         Pkcs11Session session,
         WrapAbility? module,
-        List<FitKey> wrapKeys,
+        List<UsableKey> wrapKeys,
         ReadOnlySpan<byte> wrapped,
         ReadOnlySpan<byte> point,
         Span<byte> evaluated
@@ -71,11 +71,11 @@ internal static class RecordKey
 
     /// <summary>Checks that a wrap key still unwraps k. The wrap key was there when k was made, but may be gone by now.</summary>
     /// <exception cref="HsmException">None of these keys unwraps it.</exception>
-    public static void RequireUnwraps(Pkcs11Session session, WrapAbility module, List<FitKey> wrapKeys, ReadOnlySpan<byte> wrapped) =>
+    public static void RequireUnwraps(Pkcs11Session session, WrapAbility module, List<UsableKey> wrapKeys, ReadOnlySpan<byte> wrapped) =>
         session.Discard(Unwrap(session, module, wrapKeys, wrapped));
 
     // Two keys of one version can only be told apart by trying them. The wrapping is authenticated.
-    private static ulong Unwrap(Pkcs11Session session, WrapAbility module, List<FitKey> wrapKeys, ReadOnlySpan<byte> wrapped)
+    private static ulong Unwrap(Pkcs11Session session, WrapAbility module, List<UsableKey> wrapKeys, ReadOnlySpan<byte> wrapped)
     {
         for (var i = 0; ; i++)
         {

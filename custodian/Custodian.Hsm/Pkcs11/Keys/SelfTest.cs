@@ -111,5 +111,5 @@ internal static class SelfTest
         );
 
     private static void Prove(TokenConnection connection, TokenKeySet keys, string ability, Action<Pkcs11Session, TokenKeySet> trial) =>
-        new Ability(ability, [], (_, session) => trial(session, keys)).Prove(connection);
+        new ModuleCapability(ability, [], (_, session) => trial(session, keys)).Prove(connection);
 }

@@ -75,16 +75,16 @@ internal sealed class TokenConnection : IDisposable
     /// <exception cref="HsmException">They cannot be restored.</exception>
     public bool Restore()
     {
-        if (Anchor.Standing() == SessionStanding.User)
+        if (Anchor.Standing() == SessionState.User)
         {
             return false;
         }
-        if (Anchor.Standing() == SessionStanding.Gone)
+        if (Anchor.Standing() == SessionState.Gone)
         {
             Anchor.Dispose();
             Anchor = OpenSession();
         }
-        if (Anchor.Standing() != SessionStanding.User)
+        if (Anchor.Standing() != SessionState.User)
         {
             LoginOnce();
         }
@@ -116,7 +116,7 @@ internal sealed class TokenConnection : IDisposable
         var connection = new TokenConnection(module, slot, pin.Copy(), anchor, readOnly, time);
         try
         {
-            if (anchor.Standing() == SessionStanding.User || !connection.LoginOnce())
+            if (anchor.Standing() == SessionState.User || !connection.LoginOnce())
             {
                 throw new InvalidOperationException("This process uses the token already.");
             }

@@ -9,7 +9,7 @@ internal sealed record SealKey(uint Version, ulong Token, ulong Use)
 }
 
 /// <summary>The keys for new data and signatures. The wrap key is null if keys are evaluated in memory.</summary>
-internal sealed record UsedKeys(SealKey Seal, FitKey? Wrap, FitKey Audit);
+internal sealed record UsedKeys(SealKey Seal, UsableKey? Wrap, UsableKey Audit);
 
 /// <summary>
 /// The handles of the node's keys in all versions. They are valid in every session of the application. Immutable: after a new login, or if
@@ -26,7 +26,7 @@ internal sealed record TokenKeySet(
     IReadOnlyList<FoundKey> Found,
     IReadOnlyList<TokenKey>? Authorised,
     IReadOnlyList<SealKey> Seals,
-    IReadOnlyList<FitKey> Wraps,
+    IReadOnlyList<UsableKey> Wraps,
     UsedKeys? Used,
     KeyInventory Inventory,
     IvOrigin IvOrigin,
@@ -47,7 +47,7 @@ internal sealed record TokenKeySet(
     public SealKey CanarySeal => Used?.Seal ?? Seals[^1];
 
     /// <summary>The wrap key for the canary; null if there is none.</summary>
-    public FitKey? CanaryWrap => Module is null ? null : Used?.Wrap ?? Wraps[^1];
+    public UsableKey? CanaryWrap => Module is null ? null : Used?.Wrap ?? Wraps[^1];
 
     /// <summary>
     /// The seal keys of the version that a blob names, at least one. If there are several, only opening shows which is the right one.
@@ -57,15 +57,15 @@ internal sealed record TokenKeySet(
 
     /// <summary>The same for wrap keys. There is none for a key that is evaluated in memory.</summary>
     /// <exception cref="HsmException">As <see cref="SealsOf"/>.</exception>
-    public List<FitKey> WrapsOf(uint? version) =>
+    public List<UsableKey> WrapsOf(uint? version) =>
         version is { } named ? Some(Wraps.Where(key => key.Name.Version == named), KeyPurpose.Wrap, named) : [];
 
     /// <summary>The authorised audit keys, the oldest first.</summary>
-    public IReadOnlyList<FitKey> Audits { get; init; } = [];
+    public IReadOnlyList<UsableKey> Audits { get; init; } = [];
 
     /// <summary>The authorised audit key of a version.</summary>
     /// <exception cref="HsmException">The token has none, or it is not authorised. The class is Data.</exception>
-    public FitKey AuditOf(uint version) =>
+    public UsableKey AuditOf(uint version) =>
         Audits.FirstOrDefault(key => key.Name.Version == version) ?? throw HsmException.OfMissingKey(KeyPurpose.Audit, version);
 
     /// <summary>Whether another key of the same version may still be the right one.</summary>

@@ -9,8 +9,8 @@ namespace Custodian.Hsm.Pkcs11.Keys;
 internal sealed record WrapAbility(CKM Mechanism, AttributeTemplate UnwrapTemplate);
 
 /// <summary>
-/// Finds the module's mechanism that wraps EC keys as RFC 5649. Modules use one name for different things: CKM_AES_KEY_WRAP_PAD is RFC 5649
-/// in SoftHSM, but something else in NSS and Luna. So a throw-away key is wrapped with a key whose value is known here, and unwrapped
+/// Finds the module's mechanism that wraps EC keys as RFC 5649. Modules use one name for different mechanisms: CKM_AES_KEY_WRAP_PAD is RFC
+/// 5649 in SoftHSM, but something else in NSS and Luna. So a throw-away key is wrapped with a key whose value is known here, and unwrapped
 /// without the module.
 /// </summary>
 internal static class WrapTrial

@@ -10,7 +10,7 @@ internal sealed partial class PostgresSql : Sql
     private static readonly TimeSpan LongWait = TimeSpan.FromMinutes(30);
 
     private readonly PostgresSettings _settings;
-    private readonly PostgresLine _line;
+    private readonly PostgresPipeline _line;
     private readonly List<Statement> _queued = [];
 
     /// <summary>Announced queries that are not sent yet, and all that nobody has taken yet.</summary>
@@ -31,7 +31,7 @@ internal sealed partial class PostgresSql : Sql
     private bool _hasSavepoint;
 
     private PostgresSql(PostgresSettings settings, TimeSpan lockWait) =>
-        (_settings, _line) = (settings, new PostgresLine(settings, lockWait, () => Reconnecting?.Invoke()));
+        (_settings, _line) = (settings, new PostgresPipeline(settings, lockWait, () => Reconnecting?.Invoke()));
 
     internal override string Name => _settings.Name;
 

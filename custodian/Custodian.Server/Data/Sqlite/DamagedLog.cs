@@ -53,7 +53,7 @@ internal sealed class DamagedLog(SqliteFile sql, string table, params string[] b
     }
 
     /// <summary>
-    /// SQLite cannot write to a table with a damaged page. The hashes in these two are made anew, and the next checkpoint replaces the
+    /// SQLite cannot write to a table with a damaged page. The hashes in these two are computed again, and the next checkpoint replaces the
     /// last.
     /// </summary>
     private void ClearIfDamaged(string kept)

@@ -135,7 +135,7 @@ internal sealed class LogRescue(Sql sql, string table, string condition)
         }
         catch (StorageException)
         {
-            // The log is mended all the same.
+            // The log is repaired anyway.
         }
     }
 

@@ -59,7 +59,7 @@ public sealed class ConnectionRaceTests
     }
 
     [Fact]
-    public async Task Run_LoserConnectsAllTheSame_ItsConnectionIsClosed()
+    public async Task Run_LoserConnectsAnyway_ItsConnectionIsClosed()
     {
         _clock.Advance(HeadStart);
         await _second.Begun;

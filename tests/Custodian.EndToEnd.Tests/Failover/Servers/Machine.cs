@@ -1,6 +1,6 @@
 namespace Custodian.EndToEnd.Tests.Failover.Servers;
 
-/// <summary>One server of a region. A test kills or freezes it, and mends it again. Its address and its files stay the same.</summary>
+/// <summary>One server of a region. A test kills or freezes it, and repairs it. Its address and its files stay the same.</summary>
 internal abstract class Machine(string name) : IAsyncDisposable
 {
     private readonly List<ChildProcess> _runs = [];
@@ -24,7 +24,7 @@ internal abstract class Machine(string name) : IAsyncDisposable
     protected ChildProcess Process => _runs[^1];
 
     /// <summary>Starts it if it is down, and continues it if it is frozen. Waits until a new process serves.</summary>
-    internal async Task MendAsync()
+    internal async Task RepairAsync()
     {
         if (IsFrozen)
         {

@@ -23,12 +23,12 @@ internal sealed class PostgresCluster : IAsyncDisposable
     internal IReadOnlyList<PostgresServer> Standbys => [.. Servers.Where(server => server != Primary)];
 
     /// <summary>Starts or continues all servers, a former primary as a new standby. Waits until each standby has caught up.</summary>
-    internal async Task MendAsync()
+    internal async Task RepairAsync()
     {
-        await Primary.MendAsync();
+        await Primary.RepairAsync();
         await Task.WhenAll(_outdated.Select(server => server.ClearAsync()));
         _outdated.Clear();
-        await Task.WhenAll(Standbys.Select(standby => standby.MendAsync()));
+        await Task.WhenAll(Standbys.Select(standby => standby.RepairAsync()));
         string written = await Primary.UntilAsync<string>("SELECT pg_current_wal_flush_lsn()::text");
         await Primary.UntilAsync<int>(
             $"SELECT 1 FROM pg_stat_replication WHERE state = 'streaming' AND flush_lsn >= '{written}' HAVING count(*) = {Standbys.Count}"
@@ -60,7 +60,7 @@ internal sealed class PostgresCluster : IAsyncDisposable
         await Task.WhenAll(Standbys.Except(_outdated).Select(other => other.FollowAsync(standby)));
     }
 
-    /// <summary>Gives up the data of a standby. It gets a new copy with the next <see cref="MendAsync"/>.</summary>
+    /// <summary>Gives up the data of a standby. It gets a new copy with the next <see cref="RepairAsync"/>.</summary>
     internal Task DiscardAsync(PostgresServer standby)
     {
         _outdated.Add(standby);
@@ -84,7 +84,7 @@ internal sealed class PostgresCluster : IAsyncDisposable
         await Primary.ClearAsync();
         await Task.WhenAll(Standbys.Select(DiscardAsync));
         Directory.Move(backup, Primary["data"]);
-        await MendAsync();
+        await RepairAsync();
     }
 
     public async ValueTask DisposeAsync()
@@ -104,7 +104,7 @@ internal sealed class PostgresCluster : IAsyncDisposable
     /// </remarks>
     private static async Task<decimal> DetachAsync(PostgresServer standby)
     {
-        await standby.MendAsync();
+        await standby.RepairAsync();
         await standby.UntilAsync<int>("SELECT 1 WHERE pg_last_wal_receive_lsn() IS NOT NULL");
         await standby.FollowAsync(null);
         return await standby.UntilAsync<decimal>(

@@ -50,10 +50,10 @@ internal sealed class Region : IAsyncDisposable
         await new Region(await Realm.CreateAsync(1), standbys: 1, output).SetUpAsync(withVault: false);
 
     /// <summary>Starts or continues every server, each after those that it needs.</summary>
-    internal async Task MendAsync()
+    internal async Task RepairAsync()
     {
-        await Task.WhenAll(Database.MendAsync(), HasVault ? S3.MendAsync() : Task.CompletedTask);
-        await Task.WhenAll(_servers.SelectMany(server => server.Machines).Select(machine => machine.MendAsync()));
+        await Task.WhenAll(Database.RepairAsync(), HasVault ? S3.RepairAsync() : Task.CompletedTask);
+        await Task.WhenAll(_servers.SelectMany(server => server.Machines).Select(machine => machine.RepairAsync()));
     }
 
     internal Task ReadyAsync() => Task.WhenAll(_servers.Select(server => server.UntilSaysAsync("ready\n")));
@@ -82,11 +82,11 @@ internal sealed class Region : IAsyncDisposable
     {
         try
         {
-            await Task.WhenAll(Database.MendAsync(), withVault ? S3.MendAsync() : Task.CompletedTask);
+            await Task.WhenAll(Database.RepairAsync(), withVault ? S3.RepairAsync() : Task.CompletedTask);
             var setup = new RegionSetup(Realm, Database);
             _servers.Add(await setup.MakeNodeAsync());
             _servers.AddRange(withVault ? [await setup.MakeVaultAsync(S3)] : []);
-            await Task.WhenAll([MendAsync(), .. Witnesses.Select(witness => witness.StartAsync())]);
+            await Task.WhenAll([RepairAsync(), .. Witnesses.Select(witness => witness.StartAsync())]);
             await ReadyAsync();
             Tell($"the region is ready; seed {Effort.Seed}");
             return this;

@@ -16,7 +16,7 @@ internal sealed class Ledger(Region region) : IAsyncDisposable
     /// <summary>Waits until replicas and witnesses show each log as far as it goes now.</summary>
     internal Task UntilWitnessedAsync() => Task.WhenAll(_checkpoints.Select(shown => shown.UntilWitnessedAsync()));
 
-    /// <summary>Asserts that a mended region has kept all its promises, and goes on without its operator.</summary>
+    /// <summary>Asserts that a repaired region has kept all its promises, and goes on without its operator.</summary>
     internal async Task AssertKeptAsync()
     {
         AssertNone(await FindOperatorsWorkAsync());

@@ -6,7 +6,7 @@ internal delegate Task Call(RawCaller caller);
 /// <summary>A user's connection to a balancer or to one replica. It takes one call at a time.</summary>
 internal sealed class Line(string address, string caFile, Func<string> token) : IDisposable
 {
-    /// <summary>After this many calls the line connects anew, so that a balancer gives it to the other replica.</summary>
+    /// <summary>After this many calls the line reconnects, so that a balancer gives it to the other replica.</summary>
     private const int CallsOfAConnection = 3;
 
     /// <summary>The pause before each sending. It keeps the load steady, and leaves processor time to the servers.</summary>

@@ -51,38 +51,38 @@ internal sealed class VaultUser(Realm realm, ReplicatedServer vault) : User(real
             _uploads[ObjectHash.Of(content)] = content;
         };
 
-    /// <summary>A Change that stores an uploaded content as a new attribute.</summary>
+    /// <summary>A Change that stores an uploaded content as a new item.</summary>
     internal Call Put(byte[] content)
     {
-        (AttributeId attribute, ObjectHash hash) = (AttributeId.Draw(), ObjectHash.Of(content));
-        (string card, string wrapped) = ($"card of {attribute}", $"key of {attribute}");
-        using var key = AttributeKey.Draw();
-        string manifest = new Manifest(Account, attribute, 1, key.Commitment, hash, ObjectHash.Of(card), 1_700_000_000_000).Sign(_signing);
-        var item = new PutItem(attribute, 1, ObjectHash.Of(manifest), ObjectHash.Of(card), ObjectHash.Of(wrapped), hash);
+        (AttributeId itemId, ObjectHash hash) = (AttributeId.Draw(), ObjectHash.Of(content));
+        (string card, string wrapped) = ($"card of {itemId}", $"key of {itemId}");
+        using var key = ItemKey.Draw();
+        string manifest = new Manifest(Account, itemId, 1, key.Commitment, hash, ObjectHash.Of(card), 1_700_000_000_000).Sign(_signing);
+        var item = new PutItem(itemId, 1, ObjectHash.Of(manifest), ObjectHash.Of(card), ObjectHash.Of(wrapped), hash);
         _uploads.TryRemove(hash, out _);
-        _stored.Add((attribute, content));
+        _stored.Add((itemId, content));
         return Change(next => next with { Put = [item] }, manifest, card, wrapped);
     }
 
-    /// <summary>A Change that removes one of the stored attributes.</summary>
+    /// <summary>A Change that removes one of the stored items.</summary>
     internal Call Remove(int index, out byte[] content)
     {
-        (AttributeId attribute, content) = _stored[index];
+        (AttributeId itemId, content) = _stored[index];
         _stored.RemoveAt(index);
-        return Change(next => next with { Remove = [new RemoveItem(attribute, 1)] });
+        return Change(next => next with { Remove = [new RemoveItem(itemId, 1)] });
     }
 
     /// <summary>A Change that only brings a new keyring. It needs no content.</summary>
     internal Call Touch() => Change(next => next);
 
-    /// <summary>Reads one of the stored attributes, and compares it.</summary>
+    /// <summary>Reads one of the stored items, and compares it.</summary>
     internal Call Read(int index)
     {
-        (AttributeId attribute, byte[] content) = _stored[index];
+        (AttributeId itemId, byte[] content) = _stored[index];
         var request = new ReadRequest
         {
             VaultId = ServerId,
-            Attribute = ByteString.CopyFrom(attribute.ToArray()),
+            Attribute = ByteString.CopyFrom(itemId.ToArray()),
             Version = 1,
         };
         return async caller =>
@@ -112,7 +112,7 @@ internal sealed class VaultUser(Realm realm, ReplicatedServer vault) : User(real
         return findings;
     }
 
-    /// <summary>Reads every stored attribute, and compares it.</summary>
+    /// <summary>Reads every stored item, and compares it.</summary>
     internal async Task ReadAllAsync()
     {
         for (int index = 0; index < _stored.Count; index++)

@@ -104,13 +104,13 @@ public sealed class BucketsTests
     [Fact]
     public void Places_TakenAndGivenBack_AreCountedByKeyAndForgottenWhenFree()
     {
-        var places = new KeyedPlaces(all: 3, each: 2);
+        var places = new KeyedSlots(all: 3, each: 2);
         Assert.Equal(
-            [PlaceLimit.None, PlaceLimit.None, PlaceLimit.OfKey, PlaceLimit.None, PlaceLimit.OfAll],
+            [SlotLimit.None, SlotLimit.None, SlotLimit.OfKey, SlotLimit.None, SlotLimit.OfAll],
             new UInt128[] { 1, 1, 1, 2, 3 }.Select(places.TryTake)
         );
         places.GiveBack(1);
-        Assert.Equal(PlaceLimit.None, places.TryTake(1));
+        Assert.Equal(SlotLimit.None, places.TryTake(1));
 
         places.GiveBack(1);
         places.GiveBack(1);

@@ -122,7 +122,7 @@ internal sealed record Deployment(
         }
 
         // The service's public secret would use up the attempts of people who have custodians.
-        if (Service?.Set.Id is { } service && (service.StartOverOf ?? service) == Custodians.Set.Id)
+        if (Service?.Set.Id is { } service && (service.FreshStartOf ?? service) == Custodians.Set.Id)
         {
             throw Description.Root.Wrong("app.service.set_id", "another than that of the custodians");
         }

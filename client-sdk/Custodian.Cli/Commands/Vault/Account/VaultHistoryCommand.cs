@@ -96,20 +96,20 @@ internal static class VaultHistoryCommand
     {
         string? what = entry.Attribute is { } id ? names.GetValueOrDefault(id) : null;
         string who = entry.Other is { Name.Length: > 0 } contact ? contacts.Of(contact) : "somebody";
-        string thing = what ?? "something that is no longer here";
+        string itemName = what ?? "something that is no longer here";
         string sheet = entry.SheetNumber is { } number ? $"recovery sheet {number}" : "a recovery sheet";
         return entry.Event switch
         {
             _ when entry.OperatorAct is { } act => Text(act),
             VaultEvent.Read when entry.IsBySheet =>
-                $"somebody with {sheet} {(entry.Attribute is null ? "opened your vault" : $"read {thing}")}",
-            VaultEvent.Put => $"you stored {thing}, version {entry.Version}",
-            VaultEvent.Removed => $"you removed {thing}, version {entry.Version}",
-            VaultEvent.Granted => $"you let {who} read {thing}",
-            VaultEvent.Withdrawn => $"you withdrew {thing} from {who}",
+                $"somebody with {sheet} {(entry.Attribute is null ? "opened your vault" : $"read {itemName}")}",
+            VaultEvent.Put => $"you stored {itemName}, version {entry.Version}",
+            VaultEvent.Removed => $"you removed {itemName}, version {entry.Version}",
+            VaultEvent.Granted => $"you let {who} read {itemName}",
+            VaultEvent.Withdrawn => $"you withdrew {itemName} from {who}",
 
             // The reader's own history has the event too, about something that is not in the reader's vault.
-            VaultEvent.Read => what is null && entry.Other is null ? "you read something that a contact shares" : $"{who} read {thing}",
+            VaultEvent.Read => what is null && entry.Other is null ? "you read something that a contact shares" : $"{who} read {itemName}",
             VaultEvent.KeysChanged => "your vault was begun, or got new keys",
             VaultEvent.KeyringChanged => "your contacts, passkeys, recovery sheets or settings changed",
             VaultEvent.Deleted => "you deleted your account",

@@ -1,5 +1,5 @@
+using Custodian.Cli.Commands.Vault.Items;
 using Custodian.Cli.Commands.Vault.Opening;
-using Custodian.Cli.Commands.Vault.Things;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault.Account;

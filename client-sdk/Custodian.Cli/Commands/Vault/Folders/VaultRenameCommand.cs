@@ -38,18 +38,18 @@ internal static class VaultRenameCommand
             throw new CommandFailedException(
                 ExitCode.Conflict,
                 "name_taken",
-                $"nothing was renamed: {Wording.Line(name)} is {ThingNames.Where(item)} already",
+                $"nothing was renamed: {Wording.Line(name)} is {ItemNames.Where(item)} already",
                 "choose another name"
             );
         }
 
         await call.Folders.EditAsync([FolderEdit.Rename(item.Id, name)], cancellation);
-        FiledReport.Write(call, [item.Id], _ => $"is the new name of {Wording.Line(item.Card.Name)}");
+        FolderEditReport.Write(call, [item.Id], _ => $"is the new name of {Wording.Line(item.Card.Name)}");
     }
 
     private static async Task RenameFolderAsync(VaultCommandContext call, string former, string typed, CancellationToken cancellation)
     {
-        (string path, string to) = (call.FindFolder(former), ThingNames.Folder(typed));
+        (string path, string to) = (call.FindFolder(former), ItemNames.Folder(typed));
         await call.Folders.EditAsync([FolderEdit.MoveFolder(path, to)], cancellation);
         call.Reporter.Result(new JsonObject { ["folder"] = to }, $"the folder {Wording.Line(path)} is now {Wording.Line(to)}\n");
     }

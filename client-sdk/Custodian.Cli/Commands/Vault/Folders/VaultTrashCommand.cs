@@ -63,7 +63,7 @@ internal static class VaultTrashCommand
             .Open(call)
             .ToLookup(share => share.Attribute, share => Wording.Line(share.Reader.Name));
         await call.Folders.EditAsync(edits, cancellation);
-        FiledReport.Write(
+        FolderEditReport.Write(
             call,
             call.Folders.ListTrash().Select(item => item.Id).Except(before),
             item =>
@@ -76,7 +76,7 @@ internal static class VaultTrashCommand
     private static async Task RestoreAsync(VaultCommandContext call, AttributeId[] ids, CancellationToken cancellation)
     {
         await call.Folders.EditAsync([FolderEdit.Restore(ids)], cancellation);
-        FiledReport.Write(call, ids, item => $"is {ThingNames.Where(item)} again");
+        FolderEditReport.Write(call, ids, item => $"is {ItemNames.Where(item)} again");
     }
 
     private static async Task EmptyAsync(VaultCommandContext call, bool isConfirmed, CancellationToken cancellation)
@@ -84,7 +84,7 @@ internal static class VaultTrashCommand
         IReadOnlyList<VaultItem> seen = call.Folders.ListTrash();
         if (!isConfirmed && seen.Count > 0)
         {
-            string lines = string.Concat(seen.Select(item => $"  {Wording.Line(ThingNames.PathOf(item))}\n"));
+            string lines = string.Concat(seen.Select(item => $"  {Wording.Line(ItemNames.PathOf(item))}\n"));
             string what = $"{lines}this removes {Wording.Count(seen.Count, "item")} from your vault, for good";
             await TypedConfirmation.RequireAsync(call.Environment, what, "empty", cancellation);
         }

@@ -28,6 +28,6 @@ internal static class OwnerKeyInVault
         CancellationToken cancellation
     ) =>
         call.State?.IsKeyInUse == true && key.WithBytes(VaultRoots.MadeFor) == RootHolder.Custodians
-            ? VaultOfKey.TryAsync(call, (servers, either) => servers.KeepOwnerKeyAsync(key, record, ownerKey, either), cancellation)
+            ? VaultForKeyCommand.TryAsync(call, (servers, either) => servers.KeepOwnerKeyAsync(key, record, ownerKey, either), cancellation)
             : Task.CompletedTask;
 }

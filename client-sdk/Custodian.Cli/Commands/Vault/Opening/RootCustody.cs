@@ -12,11 +12,13 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
 {
     private bool IsSetUp => custodians.NamesSet(caller.Parsed) || SavedSetup.Find(caller.Environment) is not null;
 
-    /// <summary>Their key, from this device's file of it. They are asked if there is none, or if the command line is meant for them.</summary>
+    /// <summary>
+    /// Their key, from this device's file of it. They are asked if there is none, or if the command line is meant for them.
+    /// </summary>
     /// <exception cref="CommandFailedException">It cannot be had, or there are several.</exception>
     internal async Task<VaultRoot> GetAsync(CancellationToken cancellation)
     {
-        bool isMeant = caller.PassesSecret || custodians.NamesSet(caller.Parsed) || custodians.StartedOver(caller.Parsed) is not null;
+        bool isMeant = caller.PassesSecret || custodians.NamesSet(caller.Parsed) || custodians.FreshStart(caller.Parsed) is not null;
         return !isMeant && SavedKeyFile.Find(caller.Environment) is { } path
             ? VaultRoot.Read(path, isRemembered: true)
             : await RecoverAsync(cancellation);
@@ -32,7 +34,7 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         {
             return await RecoverAsync(call, cancellation);
         }
-        catch (Exception error) when (StartedOver.MayExplain(error))
+        catch (Exception error) when (FreshStartHint.MayExplain(error))
         {
             throw await call.ExplainAsync(error, cancellation);
         }
@@ -83,7 +85,7 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         Tristate isKept = root.IsKept ? Tristate.Yes : await KeepsAsync(root, cancellation);
         if (isKept == Tristate.No)
         {
-            bool wasKept = RootWatch.OfLastUser(caller.Environment).Ties.Of(place.Id)?.State == RootState.Kept;
+            bool wasKept = RootWatch.OfLastUser(caller.Environment).Ties.Of(place.Id)?.State == RootMatch.Kept;
             caller.Object(
                 "root_not_kept",
                 $"your custodians do not keep the key in {root.Name}: a vault under it alone may be lost with this device",
@@ -102,7 +104,9 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         return isKept == Tristate.Yes;
     }
 
-    /// <summary>Call it before a vault is begun. Another device may have replaced the key that this one remembers, as after a theft.</summary>
+    /// <summary>
+    /// Call it before a vault is begun. Another device may have replaced the key that this one remembers, as after a theft.
+    /// </summary>
     /// <exception cref="CommandFailedException">The root is a remembered one, and they are not known to keep it.</exception>
     internal async Task RefuseOutdatedAsync(VaultRoot root, CancellationToken cancellation)
     {
@@ -171,7 +175,11 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
             using SecretBytes key = new(root.Bytes);
             using SecretBytes ownerKey = last.OwnerKey() ?? throw Failures.NoOwnerKeyHere();
             UserServers servers = new() { Custodians = call.Client, Vault = vault };
-            await VaultOfKey.TryAsync(call, (_, either) => servers.KeepOwnerKeyAsync(key, last.Record, ownerKey, either), cancellation);
+            await VaultForKeyCommand.TryAsync(
+                call,
+                (_, either) => servers.KeepOwnerKeyAsync(key, last.Record, ownerKey, either),
+                cancellation
+            );
             return call;
         }
     }
@@ -211,5 +219,5 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
     }
 
     private Task<KeyCommandContext> OpenAsync(ClientInput input, CancellationToken cancellation) =>
-        KeyCommandContext.OpenAsync(caller, input, custodians.StartedOver(caller.Parsed), adjust: null, cancellation);
+        KeyCommandContext.OpenAsync(caller, input, custodians.FreshStart(caller.Parsed), adjust: null, cancellation);
 }

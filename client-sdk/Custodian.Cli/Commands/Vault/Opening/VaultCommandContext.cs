@@ -19,40 +19,42 @@ internal sealed record VaultCommandContext(
     /// <summary>The person or script that runs the command.</summary>
     internal Caller Caller => new(Parsed, Environment, Reporter);
 
-    /// <summary>The things outside the trash, under the names that the user gave them.</summary>
+    /// <summary>The items outside the trash, under the names that the user gave them.</summary>
     internal IReadOnlyList<VaultItem> List() => Folders.List();
 
     internal IReadOnlyList<VaultItem> ListWithTrash() => [.. Folders.List(), .. Folders.ListTrash()];
 
-    /// <summary>The newest version of the attribute that a person means.</summary>
+    /// <summary>The newest version of the item that a person means.</summary>
     /// <param name="name">Its name, in any letter case and with or without its folder, or its id.</param>
     /// <param name="orInTrash">Whether to look in the trash if nothing else has this name.</param>
     /// <exception cref="CommandFailedException">There is none, or there are several.</exception>
     internal VaultItem Find(string name, bool orInTrash = false) =>
-        OnlyOne(ThingNames.Match(List(), name), name)
+        OnlyOne(ItemNames.Match(List(), name), name)
         ?? (
-            ThingNames.Match(Folders.ListTrash(), name).Length == 0 ? throw NothingCalled(name)
+            ItemNames.Match(Folders.ListTrash(), name).Length == 0 ? throw NothingCalled(name)
             : orInTrash ? FindInTrash(name)
             : throw Unclear($"{name} is in the trash", "custody vault trash --undo NAME takes it out")
         );
 
-    /// <summary>The same for a deletion. It prefers no thing to its namesakes: a command that is repeated would delete the next one.</summary>
+    /// <summary>
+    /// The same for a deletion. It prefers no item to its namesakes: a command that is repeated would delete the next one.
+    /// </summary>
     internal VaultItem FindToDelete(string name) =>
-        OnlyOne([.. ListWithTrash().Where(item => ThingNames.Match([item], name).Length > 0)], name) ?? throw NothingCalled(name);
+        OnlyOne([.. ListWithTrash().Where(item => ItemNames.Match([item], name).Length > 0)], name) ?? throw NothingCalled(name);
 
-    /// <summary>The same for a thing in the trash.</summary>
+    /// <summary>The same for an item in the trash.</summary>
     internal VaultItem FindInTrash(string name) =>
-        OnlyOne(ThingNames.Match(Folders.ListTrash(), name), name)
+        OnlyOne(ItemNames.Match(Folders.ListTrash(), name), name)
         ?? throw Unclear($"there is nothing called {name} in the trash", "custody vault list --trash shows what is there");
 
     /// <summary>The path of the folder that a person means.</summary>
     /// <exception cref="CommandFailedException">There is none.</exception>
     internal string FindFolder(string typed) =>
-        Folders.ListFolders().FirstOrDefault(path => IsName(path, ThingNames.Folder(typed)))
+        Folders.ListFolders().FirstOrDefault(path => IsName(path, ItemNames.Folder(typed)))
         ?? throw Unclear($"there is no folder called {typed} in your vault", "custody vault list shows the folders");
 
     /// <summary>
-    /// The thing under the name on its card, for a consent. A reader keeps the consent, and must not learn a name from the index. This warns
+    /// The item under the name on its card, for a consent. A reader keeps the consent, and must not learn a name from the index. This warns
     /// if the names differ, because the user may have forgotten the former one.
     /// </summary>
     internal VaultItem AsReaderSees(VaultItem item)
@@ -66,12 +68,12 @@ internal sealed record VaultCommandContext(
         return stored;
     }
 
-    /// <summary>Tells a thing from others of its name.</summary>
+    /// <summary>Distinguishes an item from others of its name.</summary>
     internal static string Describe(VaultItem item)
     {
         string place =
             item.Trashed is not null ? ", in the trash"
-            : item.Folder.Length > 0 ? $", {ThingNames.Where(item)}"
+            : item.Folder.Length > 0 ? $", {ItemNames.Where(item)}"
             : "";
         return $"{item.Id} ({VaultWording.Size(item.Size)}, {Wording.Time(item.Changed)}{place})";
     }
@@ -96,7 +98,7 @@ internal sealed record VaultCommandContext(
     internal static bool IsName(string name, string typed) => string.Equals(Plain(name), Plain(typed), StringComparison.OrdinalIgnoreCase);
 
     /// <summary>A name as it is stored: macOS writes ü as two characters, and other systems as one.</summary>
-    /// <remarks>The platform cannot normalise U+FFFE, which an imported name may have.</remarks>
+    /// <remarks>The runtime cannot normalise U+FFFE, which an imported name may have.</remarks>
     internal static string Plain(string name) =>
         string.Join('\uFFFE', name.Trim().Split('\uFFFE').Select(part => part.Normalize(NormalizationForm.FormC)));
 

@@ -5,7 +5,9 @@ using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault.Opening;
 
-/// <summary>Opens a vault with a root. Begins a new vault only if no spelling of the root opens one, and <see cref="NewRoot"/> agrees.</summary>
+/// <summary>
+/// Opens a vault with a root. Begins a new vault only if no spelling of the root opens one, and <see cref="NewRoot"/> agrees.
+/// </summary>
 internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoot root)
 {
     private readonly RootWatch _watch = RootWatch.OfLastUser(caller.Environment);
@@ -111,7 +113,7 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
             _watch.NoteRoot(vault.Id, opened, isOnlyOne);
         }
 
-        if (_watch.Ties is var ties && ties.Of(vault.Id)?.State == RootState.Parted && !client.IsRootChanging)
+        if (_watch.Ties is var ties && ties.Of(vault.Id)?.State == RootMatch.Parted && !client.IsRootChanging)
         {
             RootReport.Warn(caller.Reporter, [vault], ties, ties.Record);
         }

@@ -1,18 +1,18 @@
 using System.Globalization;
+using Custodian.Cli.Commands.Vault.Items;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Commands.Vault.Sharing;
-using Custodian.Cli.Commands.Vault.Things;
 using Custodian.Cli.Secrets;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault.Requests;
 
 /// <summary>Has a person at a terminal complete the answers to a request, and agree to all of them at once.</summary>
-internal sealed class AnswerDialogue(VaultCommandContext call, Terminal terminal, AnswerSheet sheet)
+internal sealed class AnswerDialogue(VaultCommandContext call, Terminal terminal, AnswerDraft sheet)
 {
     private const string ListWord = "?";
 
-    /// <summary>The text of a fact; null for any other thing.</summary>
+    /// <summary>The text of a fact; null for any other item.</summary>
     internal static async Task<string?> PreviewAsync(VaultCommandContext call, VaultItem item, CancellationToken cancellation) =>
         Fact.Is(item) ? await Fact.PreviewAsync(call.Client, item, cancellation) : null;
 
@@ -39,7 +39,7 @@ internal sealed class AnswerDialogue(VaultCommandContext call, Terminal terminal
         }
     }
 
-    /// <summary>Asks until the person has named a thing. Null for an empty line.</summary>
+    /// <summary>Asks until the person has named an item. Null for an empty line.</summary>
     private async Task<ChosenAnswer?> ChooseAsync(int index, CancellationToken cancellation)
     {
         string kind = sheet.Questions[index].Kind;
@@ -53,7 +53,7 @@ internal sealed class AnswerDialogue(VaultCommandContext call, Terminal terminal
                     return await ReadAsync(kind, typed, cancellation);
                 }
 
-                terminal.Write(string.Concat(call.List().Select(item => $"  {Wording.Line(ThingNames.PathOf(item))}\n")));
+                terminal.Write(string.Concat(call.List().Select(item => $"  {Wording.Line(ItemNames.PathOf(item))}\n")));
             }
             catch (CommandFailedException wrong)
             {
@@ -79,7 +79,7 @@ internal sealed class AnswerDialogue(VaultCommandContext call, Terminal terminal
     /// <summary>Guesses what the person means. The consent shows the guess before anything is stored.</summary>
     private async Task<ChosenAnswer> ReadAsync(string kind, string typed, CancellationToken cancellation)
     {
-        if (ThingNames.Match(call.ListWithTrash(), typed).Length > 0)
+        if (ItemNames.Match(call.ListWithTrash(), typed).Length > 0)
         {
             VaultItem item = call.AsReaderSees(call.Find(typed));
             return ChosenAnswer.OfItem(item, await PreviewAsync(call, item, cancellation));
@@ -89,7 +89,9 @@ internal sealed class AnswerDialogue(VaultCommandContext call, Terminal terminal
         return RequestKinds.IsDocument(kind) || File.Exists(path) ? ChosenAnswer.OfFile(path) : ChosenAnswer.OfText("your answer", typed);
     }
 
-    /// <summary>Reads a file's name as a shell would. A terminal puts quotes or backslashes into the name of a file that is dropped on it.</summary>
+    /// <summary>
+    /// Reads a file's name as a shell would. A terminal puts quotes or backslashes into the name of a file that is dropped on it.
+    /// </summary>
     private string PathOf(string typed) =>
         typed switch
         {

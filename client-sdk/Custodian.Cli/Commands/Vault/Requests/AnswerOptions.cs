@@ -16,12 +16,12 @@ internal sealed class AnswerOptions
     internal void AddTo(Command command) => Array.ForEach(All, command.Add);
 
     /// <summary>
-    /// Takes the answers of the command line, and proposes a thing for each other question that needs one. An optional question gets no
-    /// proposal: a business could guess the names of things at no risk, and get whatever the user overlooks.
+    /// Takes the answers of the command line, and proposes an item for each other question that needs one. An optional question gets no
+    /// proposal: a business could guess the names of items at no risk, and get whatever the user overlooks.
     /// </summary>
     /// <param name="showsFacts">Whether the sheet is for a screen, and so has the texts of stored facts.</param>
     /// <exception cref="CommandFailedException">An option does not fit the request.</exception>
-    internal async Task FillAsync(VaultCommandContext call, AnswerSheet sheet, bool showsFacts, CancellationToken cancellation)
+    internal async Task FillAsync(VaultCommandContext call, AnswerDraft sheet, bool showsFacts, CancellationToken cancellation)
     {
         Dictionary<int, (Option<string[]> Option, string Value)> given = Read(call.Parsed, sheet);
         IReadOnlyList<VaultItem> items = call.List();
@@ -44,7 +44,7 @@ internal sealed class AnswerOptions
         }
     }
 
-    private Dictionary<int, (Option<string[]>, string)> Read(ParseResult parsed, AnswerSheet sheet)
+    private Dictionary<int, (Option<string[]>, string)> Read(ParseResult parsed, AnswerDraft sheet)
     {
         Dictionary<int, (Option<string[]>, string)> given = [];
         foreach (Option<string[]> option in All)
@@ -64,8 +64,10 @@ internal sealed class AnswerOptions
         return given;
     }
 
-    /// <summary>A number always means the question at that place, even if the business has given another one this number as its kind.</summary>
-    private static int IndexOf(AnswerSheet sheet, Option<string[]> option, string typed)
+    /// <summary>
+    /// A number always means the question at that place, even if the business has given another one this number as its kind.
+    /// </summary>
+    private static int IndexOf(AnswerDraft sheet, Option<string[]> option, string typed)
     {
         bool isNumber = int.TryParse(typed, CultureInfo.InvariantCulture, out int number);
         int[] meant =
@@ -77,7 +79,7 @@ internal sealed class AnswerOptions
         return meant is [var one] ? one : throw Wrong(sheet, $"{option.Name} names no single question with \"{Wording.Line(typed)}\"");
     }
 
-    private static CommandFailedException Wrong(AnswerSheet sheet, string message) =>
+    private static CommandFailedException Wrong(AnswerDraft sheet, string message) =>
         CommandFailedException.Usage(
             $"nothing is shared: {message}",
             $"the questions are: {string.Join(", ", sheet.Questions.Select((_, index) => $"{index + 1} {sheet.Label(index)}"))}"

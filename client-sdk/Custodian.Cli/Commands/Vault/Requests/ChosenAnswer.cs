@@ -1,16 +1,16 @@
 using System.Globalization;
+using Custodian.Cli.Commands.Vault.Items;
 using Custodian.Cli.Commands.Vault.Opening;
-using Custodian.Cli.Commands.Vault.Things;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault.Requests;
 
-/// <summary>The thing with which the user answers one question. A new thing is stored only after the user has agreed.</summary>
-/// <param name="Shown">The thing on a screen.</param>
-/// <param name="Mark">Tells it from every other thing, for the code of the consent.</param>
-internal abstract record ChosenAnswer(string Shown, string Mark)
+/// <summary>The item with which the user answers one question. A new item is stored only after the user has agreed.</summary>
+/// <param name="Shown">The item on a screen.</param>
+/// <param name="Identity">Distinguishes it from every other item, for the code of the consent.</param>
+internal abstract record ChosenAnswer(string Shown, string Identity)
 {
-    /// <summary>A thing that the vault has.</summary>
+    /// <summary>An item that the vault has.</summary>
     /// <param name="preview">The text of a fact; null to leave it out.</param>
     internal static ChosenAnswer OfItem(VaultItem item, string? preview = null)
     {
@@ -41,11 +41,11 @@ internal abstract record ChosenAnswer(string Shown, string Mark)
         }
     }
 
-    /// <summary>The thing in the vault. Stores it first if it is new.</summary>
-    /// <param name="kind">The kind that was asked for, which names a new thing.</param>
+    /// <summary>The item in the vault. Stores it first if it is new.</summary>
+    /// <param name="kind">The kind that was asked for, which names a new item.</param>
     internal abstract Task<VaultItem> KeepAsync(VaultCommandContext call, string kind, CancellationToken cancellation);
 
-    /// <summary>Never makes a new version of a thing that is there: an address for one business need not be the user's usual one.</summary>
+    /// <summary>Never makes a new version of an item that is there: an address for one business need not be the user's usual one.</summary>
     private static string FreeName(VaultCommandContext call, string kind)
     {
         string name = RequestKinds.NameOf(kind);

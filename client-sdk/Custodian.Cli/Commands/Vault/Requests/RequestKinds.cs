@@ -2,10 +2,10 @@ using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault.Requests;
 
-/// <summary>The kinds of things that a request asks for, and the names under which people keep them.</summary>
+/// <summary>The kinds of items that a request asks for, and the names under which people keep them.</summary>
 internal static class RequestKinds
 {
-    /// <summary>A new thing gets the first name.</summary>
+    /// <summary>A new item gets the first name.</summary>
     private static readonly Dictionary<string, string[]> Names = new()
     {
         ["name"] = ["Name", "Full name", "My name", "Legal name"],
@@ -27,7 +27,7 @@ internal static class RequestKinds
     /// <summary>Whether only a file can answer it.</summary>
     internal static bool IsDocument(string kind) => kind is "passport" or "id_card" or "proof_of_address";
 
-    /// <summary>The thing with the most usual name for this kind, and of several the newest; null if there is none.</summary>
+    /// <summary>The item with the most usual name for this kind, and of several the newest; null if there is none.</summary>
     internal static VaultItem? Propose(string kind, IReadOnlyList<VaultItem> items) =>
         (
             from name in Names.GetValueOrDefault(kind, [kind]).Select(Letters)
@@ -39,7 +39,9 @@ internal static class RequestKinds
 
     private static string Stem(string file) => Path.GetFileNameWithoutExtension(file);
 
-    /// <summary>So <c>date_of_birth</c> is <c>Date of birth</c>. A name from others may have characters that cannot be normalised.</summary>
+    /// <summary>
+    /// So <c>date_of_birth</c> is <c>Date of birth</c>. A name from others may have characters that cannot be normalised.
+    /// </summary>
     private static string Letters(string name) =>
         string.Concat(name.EnumerateRunes().Where(Rune.IsLetterOrDigit).Select(Rune.ToUpperInvariant));
 }

@@ -54,7 +54,7 @@ internal static class VaultOpenCommand
             return;
         }
 
-        AnswerSheet sheet = new(await OpenAsync(call, link, earlier.Count, cancellation));
+        AnswerDraft sheet = new(await OpenAsync(call, link, earlier.Count, cancellation));
         await ConfirmContactAsync(call, terminal, sheet.Request, cancellation);
         await answers.FillAsync(call, sheet, showsFacts: terminal is not null, cancellation);
         await AgreeAsync(call, terminal, sheet, cancellation);
@@ -117,7 +117,7 @@ internal static class VaultOpenCommand
     }
 
     /// <exception cref="CommandFailedException">An answer is missing, or the user did not agree.</exception>
-    private static async Task AgreeAsync(VaultCommandContext call, Terminal? terminal, AnswerSheet sheet, CancellationToken cancellation)
+    private static async Task AgreeAsync(VaultCommandContext call, Terminal? terminal, AnswerDraft sheet, CancellationToken cancellation)
     {
         if (terminal is not null)
         {
@@ -152,8 +152,10 @@ internal static class VaultOpenCommand
         }
     }
 
-    /// <summary>After a crash in between, the new things are in the vault and nothing is shared. The same command then proposes them.</summary>
-    private static async Task<GivenAnswer> AnswerAsync(VaultCommandContext call, AnswerSheet sheet, CancellationToken cancellation)
+    /// <summary>
+    /// After a crash in between, the new items are in the vault and nothing is shared. The same command then proposes them.
+    /// </summary>
+    private static async Task<GivenAnswer> AnswerAsync(VaultCommandContext call, AnswerDraft sheet, CancellationToken cancellation)
     {
         List<VaultItem?> items = [];
         foreach ((RequestQuestion question, ChosenAnswer? answer) in sheet.Questions.Zip(sheet.Answers))

@@ -19,7 +19,7 @@ internal static class ConsentQuestion
         new(OptionName) { Description = "without a terminal: the code of the consent that you have read", HelpName = "CODE" };
 
     /// <exception cref="CommandFailedException">The user did not agree.</exception>
-    internal static async Task AskAsync(VaultCommandContext call, Proposal proposal, string? code, CancellationToken cancellation)
+    internal static async Task AskAsync(VaultCommandContext call, GrantProposal proposal, string? code, CancellationToken cancellation)
     {
         using Terminal? terminal = call.Reporter.Json || code is not null ? null : Terminal.TryOpen(call.Environment.TerminalPath);
         if (terminal is null)

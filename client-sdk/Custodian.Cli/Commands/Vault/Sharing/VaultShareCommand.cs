@@ -38,7 +38,7 @@ internal static class VaultShareCommand
                 ? (asked.From, asked.Consent)
                 : Own(contacts.Find(call.Parsed.GetRequiredValue(with)), call.Parsed.GetRequiredValue(purpose));
             ContactAdvice.RequireConfirmed(call, reader);
-            var proposal = new Proposal(item, reader, end, terms) { Asked = asked?.Kind, ReaderName = contacts.Of(reader) };
+            var proposal = new GrantProposal(item, reader, end, terms) { Asked = asked?.Kind, ReaderName = contacts.Of(reader) };
             await ConsentQuestion.AskAsync(call, proposal, call.Parsed.GetValue(agree), cancellation);
             string? invitation = ContactAdvice.InvitationToSend(call, reader);
             Report(call, proposal, await ShareAsync(call, proposal, asked, cancellation), invitation);
@@ -47,7 +47,7 @@ internal static class VaultShareCommand
     }
 
     /// <summary>Says that the contact can read only if they are known to have the user's invitation.</summary>
-    private static void Report(VaultCommandContext call, Proposal proposal, VaultShare share, string? invitation)
+    private static void Report(VaultCommandContext call, GrantProposal proposal, VaultShare share, string? invitation)
     {
         (string reader, string what) = (proposal.ReaderName, Wording.Line(proposal.Item.Card.Name));
         JsonObject members = VaultReport.ToJson(share, proposal.Item.Card.Name);
@@ -58,7 +58,7 @@ internal static class VaultShareCommand
 
     private static async Task<VaultShare> ShareAsync(
         VaultCommandContext call,
-        Proposal proposal,
+        GrantProposal proposal,
         VaultAsk? asked,
         CancellationToken cancellation
     )

@@ -1,0 +1,110 @@
+using Custodian.Cli.Commands.Recovery;
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State.Keys;
+
+namespace Custodian.Cli.Commands.Enrolment;
+
+/// <summary>
+/// <c>custody change-secret</c> with an owner key in place of the old secret. Nobody can read the present key then, so a wrong file would
+/// destroy it without a copy.
+/// </summary>
+/// <param name="mayReplace">Whether the person means to give the custodians another key.</param>
+internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions options, bool mayReplace)
+{
+    internal const string ReplaceKeyName = "--replace-key";
+
+    private string File => options.NameOf(call.Parsed);
+
+    /// <summary>For <c>--forgotten</c>.</summary>
+    internal async Task<EnrollResult> WithStoredOwnerKeyAsync(CancellationToken cancellation)
+    {
+        (SecretBytes? found, AccountDescription held) = await StoredOwnerKey.FindAsync(call, cancellation);
+        using SecretBytes? stored = found;
+        using SecretBytes key = options.ReadKey(call);
+        using SecretBytes? ofVault = stored is null ? await VaultForKeyCommand.FindOwnerKeyAsync(call, key, cancellation) : null;
+        SecretBytes ownerKey = stored ?? ofVault ?? throw Failures.NoOwnerKeyHere();
+
+        // Only the record's own key opens its owner key in the vault, and only if there is no other record. So nothing is destroyed.
+        await RequireWordAsync(ofVault is not null ? Tristate.Yes : await CheckAsync(key, held, cancellation), cancellation);
+        return await ReplaceAsync(ownerKey, key, cancellation);
+    }
+
+    /// <summary>For <c>--owner-key</c>.</summary>
+    internal async Task<EnrollResult> WithOwnerKeyFileAsync(string path, CancellationToken cancellation)
+    {
+        using SecretBytes ownerKey = OwnerKeyFile.Read(path);
+        using SecretBytes key = options.ReadKey(call);
+
+        // A script with --set has no key MACs, and is asked nothing.
+        AccountDescription? held =
+            call.State is null && call.Caller.IsScript ? null : await call.Client.DescribeAsync(call.Progress, cancellation);
+        if (await CheckAsync(key, held, cancellation) == Tristate.Unknown && !mayReplace && !call.Caller.IsScript)
+        {
+            call.Reporter.Warn(CannotBeChecked, "if you are not sure of the file, press Ctrl-C");
+        }
+
+        return await ReplaceAsync(ownerKey, key, cancellation);
+    }
+
+    private string CannotBeChecked =>
+        $"this device cannot check whether {File} is the key that your custodians keep: if it is another one, they destroy theirs";
+
+    /// <summary>Returns whether the present record holds this very key.</summary>
+    /// <exception cref="CommandFailedException">A key or a vault would be lost by mistake.</exception>
+    private async Task<Tristate> CheckAsync(SecretBytes key, AccountDescription? held, CancellationToken cancellation)
+    {
+        KeptKey? kept = held?.Record is { } record && call.State is { } state ? new KeptKey(state.Folder, record.Id) : null;
+        Tristate isSame = kept is null ? Tristate.Unknown : key.WithBytes(kept.Is);
+        if (isSame == Tristate.No)
+        {
+            options.RequirePrivate(call, key);
+        }
+
+        if (isSame == Tristate.No && !mayReplace)
+        {
+            call.Caller.Object(
+                "another_key",
+                $"{File} is not the key that your custodians keep, and nobody could get that one back afterwards",
+                $"name the very file that you enrolled; if your custodians shall destroy that key and keep this one, add {ReplaceKeyName}"
+            );
+        }
+
+        options.Vaults.BeforeBlindChange(call, key, isSame);
+        LeftoverRecord[] unread = LeftoverRemoval.Unread(call, held?.Leftovers ?? [], key);
+        options.Vaults.BeforeRemoval(call, key, unread);
+        await options.Vaults.AskVaultAsync(call, keys: [], hasUnread: isSame != Tristate.Yes || unread.Length > 0, key, cancellation);
+        await LeftoverRemoval.ConfirmAsync(call, unread, cancellation);
+        return isSame;
+    }
+
+    private Task RequireWordAsync(Tristate isSame, CancellationToken cancellation)
+    {
+        string effect = isSame switch
+        {
+            Tristate.Yes => $"{File} is the key that your custodians keep",
+            Tristate.No => $"your custodians will destroy the key that they have, and keep {File}",
+            _ => CannotBeChecked,
+        };
+        call.Progress.Pause();
+        return TypedConfirmation.RequireAsync(
+            call.Environment,
+            $"{effect}\nyou choose a new secret for it; afterwards the old one opens nothing",
+            "forgotten",
+            "run it in a terminal",
+            cancellation
+        );
+    }
+
+    private async Task<EnrollResult> ReplaceAsync(SecretBytes ownerKey, SecretBytes key, CancellationToken cancellation)
+    {
+        call.Progress.Pause();
+        using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
+        return await OwnerKeyInVault.ReplaceAsync(
+            call,
+            key,
+            bytes => call.Client.ReplaceAsync(ownerKey, bytes, secret.Span, options.Beside(call.Parsed), call.Progress, cancellation),
+            cancellation
+        );
+    }
+}

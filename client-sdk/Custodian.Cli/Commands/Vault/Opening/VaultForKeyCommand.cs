@@ -1,0 +1,121 @@
+using System.Security.Cryptography;
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State.Setup;
+using Custodian.Cli.Tokens;
+using Custodian.Vault;
+using Custodian.Vault.Protocol;
+
+namespace Custodian.Cli.Commands.Vault.Opening;
+
+/// <summary>The person's vault, as a command for the key needs it. It never begins an account there.</summary>
+internal sealed class VaultForKeyCommand : IAsyncDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    private readonly KeyCommandContext _call;
+    private readonly TokenSource? _login;
+
+    private VaultForKeyCommand(KeyCommandContext call, VaultAccess access)
+    {
+        SavedVault.RefuseCustodian(call.Set, login: null, access.Vault(call.Caller).Place);
+        _call = call;
+        _login = call.Login is null ? null : access.Tokens(call.Caller);
+        Options = access.Options(call.Caller, _login ?? call.Tokens) with { CreateAccount = false };
+    }
+
+    /// <summary>How a client of it works on this device.</summary>
+    internal VaultOptions Options { get; }
+
+    /// <summary>Whether the vault has answered <see cref="NeedsAsync"/>.</summary>
+    internal bool HasAnswered { get; private set; }
+
+    private TokenSource Tokens => _login ?? _call.Tokens;
+
+    /// <summary>
+    /// The vault of <c>--vault</c> or of this device; null if there is none. With <c>--set</c>, the key may be another app's.
+    /// </summary>
+    /// <exception cref="CommandFailedException">Its file cannot be used.</exception>
+    internal static VaultForKeyCommand? Find(KeyCommandContext call, VaultAccess access) =>
+        access.NamesVault(call.Parsed) || (call.State is not null && SavedVault.Find(call.Environment) is not null)
+            ? new VaultForKeyCommand(call, access)
+            : null;
+
+    /// <summary>Does a chore at the custodians and this device's vault, for a few seconds at most. No failure counts.</summary>
+    internal static async Task TryAsync(
+        KeyCommandContext call,
+        Func<UserServers, CancellationToken, Task> chore,
+        CancellationToken cancellation
+    )
+    {
+        using CancellationTokenSource patience = new(call.Environment.Timeouts.For(Patience), call.Environment.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellation);
+        await RunAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        async Task RunAsync()
+        {
+            await using VaultForKeyCommand? vault = Find(call, new VaultAccess());
+            await chore(new UserServers { Custodians = call.Client, Vault = vault?.Options }, either.Token);
+        }
+    }
+
+    /// <summary>The owner key that this device's vault keeps under this key, for the caller to dispose; null if there is none.</summary>
+    /// <exception cref="CustodyException">A custodian does not answer.</exception>
+    /// <exception cref="VaultException">The vault does not tell.</exception>
+    internal static async Task<SecretBytes?> FindOwnerKeyAsync(KeyCommandContext call, SecretBytes key, CancellationToken cancellation)
+    {
+        await using VaultForKeyCommand? vault =
+            key.WithBytes(VaultRoots.MadeFor) == RootHolder.Custodians ? Find(call, new VaultAccess()) : null;
+        UserServers servers = new() { Custodians = call.Client, Vault = vault?.Options };
+        call.Progress.Pause();
+        return vault is null
+            ? null
+            : await vault.Tokens.AtVaultAsync(vault.Options.Vault, () => servers.FindOwnerKeyAsync(key, cancellation), cancellation);
+    }
+
+    /// <summary>Whether the person has an account there, under whatever root.</summary>
+    /// <exception cref="VaultException">The vault does not tell.</exception>
+    internal async Task<bool> HasAccountAsync(CancellationToken cancellation)
+    {
+        _call.Progress.Pause();
+        using IDisposable wait = _call.Reporter.Wait("the vault");
+        try
+        {
+            byte[] anyRoot = RandomNumberGenerator.GetBytes(RootSpellings.LeastLength);
+            using VaultClient opened = await OpenAsync(anyRoot, Options with { Store = new MemoryVaultStore() }, cancellation);
+            return true;
+        }
+        catch (VaultException closed) when (closed.Failure is VaultFailure.WrongRoot or VaultFailure.NotFound)
+        {
+            return closed.Failure == VaultFailure.WrongRoot;
+        }
+    }
+
+    /// <summary>See <see cref="UserServers.VaultNeedsAsync"/>. False if this device has no token for the vault.</summary>
+    /// <exception cref="VaultException">The vault does not tell.</exception>
+    internal async Task<bool> NeedsAsync(SecretBytes? key, SecretBytes? staying, CancellationToken cancellation)
+    {
+        _call.Progress.Pause();
+        using IDisposable wait = _call.Reporter.Wait("the vault");
+        return await Tokens.AtVaultAsync(Options.Vault, AskAsync, cancellation);
+
+        // A renewal of the login can fail with the same code, and must stop the command. It runs outside of this.
+        async Task<bool> AskAsync()
+        {
+            try
+            {
+                bool isNeeded = await new UserServers { Vault = Options }.VaultNeedsAsync(key, staying, cancellation);
+                HasAnswered = true;
+                return isNeeded;
+            }
+            catch (CommandFailedException noToken) when (noToken.ExitCode == ExitCode.TokenRefused)
+            {
+                return false;
+            }
+        }
+    }
+
+    public ValueTask DisposeAsync() => _login?.DisposeAsync() ?? ValueTask.CompletedTask;
+
+    private Task<VaultClient> OpenAsync(byte[] root, VaultOptions options, CancellationToken cancellation) =>
+        Tokens.AtVaultAsync(options.Vault, () => VaultClient.OpenAsync(root, options, cancellation), cancellation);
+}

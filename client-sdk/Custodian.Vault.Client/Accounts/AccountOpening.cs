@@ -1,0 +1,202 @@
+using Custodian.Vault.NewKeys;
+
+namespace Custodian.Vault.Accounts;
+
+/// <summary>Opens an account with a root. Compares the vault's answer with the state in the device's store.</summary>
+internal static class AccountOpening
+{
+    /// <summary>Opens an account, and makes it if there is none.</summary>
+    internal static Task<VaultSession> OpenAsync(ReadOnlyMemory<byte> root, VaultOptions options, CancellationToken cancellation) =>
+        BeginAsync(root, options, session => OpenAsync(session, root, cancellation), cancellation);
+
+    /// <summary>
+    /// Cancels a reset, and opens the account. This works during the 30 days of the reset, after them, and even after another account took
+    /// its place.
+    /// </summary>
+    /// <param name="root">The root.</param>
+    /// <param name="isRecovered">Whether custody has just returned it.</param>
+    /// <param name="options">The vault's address, and the client's settings.</param>
+    /// <param name="cancellation">Cancels.</param>
+    internal static Task<VaultSession> UndoResetAsync(
+        ReadOnlyMemory<byte> root,
+        bool isRecovered,
+        VaultOptions options,
+        CancellationToken cancellation
+    ) => BeginAsync(root, options, session => UndoResetAsync(session, root, isRecovered, cancellation), cancellation);
+
+    /// <summary>Whether another account has taken the place of the one that this root opens.</summary>
+    internal static async Task<bool> IsReplacedAsync(ReadOnlyMemory<byte> root, VaultOptions options, CancellationToken cancellation)
+    {
+        // With DiscardStore, the call after this one still compares the vault with what the device knew.
+        VaultOptions unsaved = options with { Store = new UnsavedStore(options.Store) };
+        try
+        {
+            using VaultSession session = await BeginAsync(root, unsaved, opened => opened.SynchroniseAsync(cancellation), cancellation)
+                .ConfigureAwait(false);
+            return false;
+        }
+        catch (VaultException replaced) when (replaced.Failure == VaultFailure.Replaced)
+        {
+            return true;
+        }
+    }
+
+    /// <summary>If the root opens no account, it tries the keys that the root carries.</summary>
+    private static async Task<VaultSession> BeginAsync(
+        ReadOnlyMemory<byte> root,
+        VaultOptions options,
+        Func<VaultSession, Task> open,
+        CancellationToken cancellation
+    )
+    {
+        try
+        {
+            return await BeginAsync(root, carriedKey: null, options, open, cancellation).ConfigureAwait(false);
+        }
+        catch (VaultException closed) when (closed.Failure is VaultFailure.WrongRoot or VaultFailure.NotFound)
+        {
+            using var carried = CarriedKeys.Of(root.Span);
+            if (await FindOpeningAsync(carried, options, cancellation).ConfigureAwait(false) is not { } key)
+            {
+                throw;
+            }
+
+            return await BeginAsync(root, Pinned.Copy(key), options, open, cancellation).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>The carried key that opens an account of this login; null if none does.</summary>
+    private static async Task<byte[]?> FindOpeningAsync(CarriedKeys carried, VaultOptions options, CancellationToken cancellation) =>
+        carried.All.Count == 0 ? null : (await ShownKeyrings.AskAsync(options, cancellation).ConfigureAwait(false)).FindOpening(carried);
+
+    private static async Task<VaultSession> BeginAsync(
+        ReadOnlyMemory<byte> root,
+        byte[]? carriedKey,
+        VaultOptions options,
+        Func<VaultSession, Task> open,
+        CancellationToken cancellation
+    )
+    {
+        var session = new VaultSession(options, Keyring.DeriveKey(root.Span, options.Vault), RootLines.Of(root.Span), carriedKey);
+        try
+        {
+            session.Account = await session.Calls.AccountAsync(cancellation).ConfigureAwait(false);
+            if (Remembered(session) is { } before)
+            {
+                session.State = options.DiscardStore ? before.Discard() : before;
+                session.Discarded = options.DiscardStore ? before : null;
+            }
+
+            await open(session).ConfigureAwait(false);
+            return session;
+        }
+        catch
+        {
+            session.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>The state in the device's store; null if it has none for this root.</summary>
+    /// <exception cref="VaultException">The device has seen the account under the root, and now only a carried key opens it.</exception>
+    private static DeviceState? Remembered(VaultSession session)
+    {
+        string? saved = session.Options.Store.Load();
+        var state = DeviceState.Open(saved, session.Key);
+        if (state is not null || !session.IsFromBeforeNewKey)
+        {
+            return state;
+        }
+
+        var later = DeviceState.Open(saved, session.RootKey);
+        return later is null || session.Options.DiscardStore ? later : throw Synchronisation.OlderData();
+    }
+
+    private static async Task OpenAsync(VaultSession session, ReadOnlyMemory<byte> root, CancellationToken cancellation)
+    {
+        await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
+        if (session.State.Keyring.Length > 0)
+        {
+            await ReadMissedAnswersAsync(session, cancellation).ConfigureAwait(false);
+            await EndBroughtBackAsync(session, cancellation).ConfigureAwait(false);
+            return;
+        }
+
+        // A reset may have set an account aside that a carried key opens. A new one would take its place.
+        using var carried = CarriedKeys.Of(root.Span);
+        if (
+            !session.Options.CreateAccount
+            || await FindOpeningAsync(carried, session.Options, cancellation).ConfigureAwait(false) is not null
+        )
+        {
+            throw NoAccount();
+        }
+
+        await session.ChangeAsync(_ => { }, cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>Reads the whole account once, if an early SDK has dropped the answers that came with its Changes.</summary>
+    private static async Task ReadMissedAnswersAsync(VaultSession session, CancellationToken cancellation)
+    {
+        if (session.State.ReplyLog.LacksAnswers)
+        {
+            OpenAnswer all = await session.Calls.OpenAsync(since: 0, cancellation, withoutGrants: true).ConfigureAwait(false);
+            await session
+                .RememberAsync(state =>
+                    state with
+                    {
+                        ReplyLog = state.ReplyLog.With(all.Answers, state.Given) with { LacksAnswers = false },
+                    }
+                )
+                .ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>
+    /// Withdraws the grants that a backup brought back. If this device knows none, it makes no Change: after a restore, the vault lets
+    /// nobody read until the next Change, and another device may know a withdrawal that this one never saw. While the root is being
+    /// changed, the Change that settles it withdraws them.
+    /// </summary>
+    private static Task EndBroughtBackAsync(VaultSession session, CancellationToken cancellation) =>
+        session.IsReadOnly || !session.State.BroughtBack.Any() ? Task.CompletedTask : session.ChangeAsync(_ => { }, cancellation);
+
+    private static VaultException NoAccount() => new(VaultFailure.NotFound, "the vault has no account that this root opens");
+
+    private static async Task UndoResetAsync(
+        VaultSession session,
+        ReadOnlyMemory<byte> root,
+        bool isRecovered,
+        CancellationToken cancellation
+    )
+    {
+        try
+        {
+            await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
+        }
+        catch (VaultException replaced) when (replaced.Failure == VaultFailure.Replaced)
+        {
+            await ReplacedAccount.BringBackAsync(session, isRecovered, cancellation).ConfigureAwait(false);
+            await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
+            await EndBroughtBackAsync(session, cancellation).ConfigureAwait(false);
+            return;
+        }
+
+        if (session.State.Keyring.Length == 0)
+        {
+            throw NoAccount();
+        }
+
+        if (session.Received.State.ResetMs == 0)
+        {
+            await EndBroughtBackAsync(session, cancellation).ConfigureAwait(false);
+            return;
+        }
+
+        // Any Change ends a reset. With former keys and one root, settling is a Change that is allowed and drops nothing.
+        await (
+            (session.State.IsRootChanging ? isRecovered : session.HasFormerKeys)
+                ? RootChange.SettleAsync(session, root, cancellation)
+                : session.ChangeAsync(_ => { }, cancellation)
+        ).ConfigureAwait(false);
+    }
+}

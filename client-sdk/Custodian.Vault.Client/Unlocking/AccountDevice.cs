@@ -1,0 +1,155 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Custodian.Client;
+using Custodian.Client.Secrets;
+using Custodian.Vault.NewKeys;
+using Custodian.Vault.Transport;
+
+namespace Custodian.Vault.Unlocking;
+
+/// <summary>One user's servers, and what this device remembers of the user. It has no key.</summary>
+internal sealed class AccountDevice : IAsyncDisposable
+{
+    private readonly ConcurrentDictionary<int, CustodianClient> _clients = [];
+    private readonly bool _allowsWeakSecret;
+
+    internal AccountDevice(UserServers servers, AccountOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(servers);
+        UserServers.Require(servers.Custodians is not null || servers.Vault is not null, "Custodians or Vault should be given");
+
+        // The service's public secret would use up the attempts of users who have custodians.
+        bool isSameSet =
+            servers is { Custodians: { } own, Service: { } service } && own.Custodians.OwnId == service.Client.Custodians.OwnId;
+        UserServers.Require(!isSameSet, "the set_id of the service should differ from that of the custodians");
+        (Servers, Notes, _allowsWeakSecret) = (servers, new(options.Store("notes.json")), options.AllowWeakSecret);
+    }
+
+    internal UserServers Servers { get; }
+
+    internal NoteStore Notes { get; }
+
+    /// <summary>The number that the user has picked. The device notes it once it has proved right.</summary>
+    internal int? ChosenStart { get; set; }
+
+    internal int Start => ChosenStart ?? Notes.Read().Start ?? 0;
+
+    internal bool HasCustodians => Servers.Custodians is not null;
+
+    internal bool HasVault => Servers.Vault is not null;
+
+    internal ServiceCustody Service => Servers.Service ?? throw new InvalidOperationException("the account has no service");
+
+    internal VaultOptions Vault => Servers.Vault ?? throw new InvalidOperationException("the account has no vault");
+
+    internal IProgress<CustodyProgress>? Progress => Servers.Progress;
+
+    internal static ImmutableArray<KeptStart> Kept(IEnumerable<KeyValuePair<int, AccountDescription>> all) =>
+        [.. all.Where(at => at.Value.Record is not null).Select(at => new KeptStart(at.Key, at.Value.Record!.Created))];
+
+    internal CustodianClient Custodians(int start) =>
+        _clients.GetOrAdd(start, number =>
+            Servers.Custodians?.ForAccount(number, _allowsWeakSecret)
+            ?? throw new InvalidOperationException("the account has no custodians")
+        );
+
+    internal UserServers ServersAt(int start, bool withCustodians = true, bool withService = true) =>
+        new()
+        {
+            Custodians = HasCustodians && withCustodians ? Custodians(start) : null,
+            Service = withService ? Servers.Service : null,
+            Vault = Servers.Vault,
+            Progress = Progress,
+        };
+
+    internal void RememberStart(int start) => Notes.Change(notes => notes with { Start = ChosenStart = start });
+
+    internal void NoteLoginsToEnd(IReadOnlyDictionary<NodeId, LoginsEnded> nodes) =>
+        Notes.Change(notes =>
+            notes with
+            {
+                LoginsToEnd = [.. nodes.Where(at => at.Value == LoginsEnded.Failed).Select(at => at.Key.Value)],
+            }
+        );
+
+    /// <summary>Locks a thief out of the custodians that were down during the walk.</summary>
+    internal async Task EndLoginsLateAsync()
+    {
+        if (HasCustodians && Notes.Read().LoginsToEnd is [_, ..] names)
+        {
+            CustodianClient client = Custodians(Start);
+            var nodes = client.Custodians.Nodes.Where(node => names.Contains(node.Id.Value));
+            var outcomes = await client.EndLoginsAsync(nodes, CancellationToken.None).ConfigureAwait(false);
+            NoteLoginsToEnd(outcomes.ToDictionary(at => at.Key, at => LockOut.ResultOf(at.Value)));
+        }
+    }
+
+    internal async Task EnrolAsync(int start, SecretBytes key, TypedSecret secret, CancellationToken cancellation)
+    {
+        (await Custodians(start).EnrollAsync(key.Span, secret.Span, null, Progress, cancellation).ConfigureAwait(false)).Dispose();
+        RememberStart(start);
+    }
+
+    internal async Task<AccountStarts> StartsAsync(CancellationToken cancellation)
+    {
+        AccountDescription first = await Custodians(0).DescribeAsync(null, cancellation).ConfigureAwait(false);
+        var all = (await Custodians(0).DescribeRestartsAsync(cancellation).ConfigureAwait(false)).Prepend(new(0, first));
+
+        // The remains of a record open nothing, and still keep an enrolment out.
+        var taken = all.Where(at => at.Value.Certain().Absence is not RecordNotFoundException { Remains: [] }).ToDictionary();
+        return new(Start, Kept(taken), [.. Enumerable.Range(0, SetId.MaxFreshStarts + 1).Except(taken.Keys)]);
+    }
+
+    /// <summary>Whether the custodians certainly keep no key under this device's number.</summary>
+    internal async Task<bool> LacksRecordAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            (HasCustodians ? await Custodians(Start).PrepareRecoveryAsync(null, cancellation).ConfigureAwait(false) : null)?.Dispose();
+            return !HasCustodians;
+        }
+        catch (CustodyException failure)
+        {
+            return failure is RecordNotFoundException;
+        }
+    }
+
+    /// <summary>Throws unless the service says what it keeps.</summary>
+    internal async Task<AccountDescription> DescribeServiceAsync(CancellationToken cancellation)
+    {
+        AccountDescription kept = await Service.DescribeAsync(null, cancellation).ConfigureAwait(false);
+        return kept.Doubt is { } doubt ? throw AccountException.OfService(doubt) : kept;
+    }
+
+    /// <summary>Renews the service's record if that is due, and disposes the recovery. No user looks after these nodes.</summary>
+    internal async Task RenewAtServiceAsync(RecoverResult recovered)
+    {
+        using RecoverResult owned = recovered;
+        if ((await owned.Settlement.ConfigureAwait(false)).MayRenewalBeDue)
+        {
+            await Service.Client.RenewUnaskedAsync(owned, NewSecret.Public.AsMemory()).ConfigureAwait(false);
+        }
+        else if (!owned.MissingAt.IsEmpty)
+        {
+            (await Service.Client.RenewAsync(owned, NewSecret.Public).ConfigureAwait(false)).Dispose();
+        }
+    }
+
+    /// <summary>The vault's own word; null if the app has no vault.</summary>
+    internal async Task<Protocol.Wire.AccountState?> DescribeVaultAsync(CancellationToken cancellation)
+    {
+        using VaultCalls? calls = HasVault ? new(Vault) : null;
+        return calls is null ? null : await calls.StateAsync(cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>False if the user has a vault that these very bytes do not open. One that a reset has replaced counts as opened.</summary>
+    internal async Task<bool> FitsVaultAsync(SecretBytes key, CancellationToken cancellation)
+    {
+        ShownKeyrings? shown = HasVault ? await ShownKeyrings.AskAsync(Vault, cancellation).ConfigureAwait(false) : null;
+        using SecretBytes? fitting = shown?.SpellingOfAny(key);
+        return shown is null or { Present: [] } || fitting?.FixedTimeEquals(key) == true;
+    }
+
+    public async ValueTask DisposeAsync() =>
+        await Task.WhenAll(_clients.Values.Select(client => client.DisposeAsync().AsTask())).ConfigureAwait(false);
+}
