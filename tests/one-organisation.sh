@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# tests/one-organisation.sh FOLDER: runs the commands of docs/operators/one-organisation.md, with the four Debian packages in the folder.
+# tests/one-organisation.sh FOLDER: runs the commands of docs/operators/install.md, with the four Debian packages in the folder.
 # Six clean systems run under systemd, and share a network that has only loopback. Then a person keeps a key and a document there.
 # On each node, swtpm stands in for the TPM's device.
 set -euo pipefail
@@ -10,7 +10,7 @@ need_root
 mapfile -t missing < <(lacking debootstrap:debootstrap systemd-nspawn:systemd-container openssl:openssl)
 need_packages "${missing[@]}"
 
-page="$here/../docs/operators/one-organisation.md"
+page="$here/../docs/operators/install.md"
 machines=(admin node-1 node-2 node-3 vault app)
 work=$(mktemp -d)
 processes=() groups=()

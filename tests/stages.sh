@@ -75,7 +75,7 @@ script released-sheets "the custody of the third release, at a vault that recove
 script native "custody as a native program" native
 script release "a release, and its files in the hands of their users" release_folder
 script debian "the Debian packages under systemd; needs root" debian
-script organisation "the page for one organisation, command by command, on six systems; needs root" organisation
+script organisation "the page on installing, command by command, on six systems; needs root" organisation
 script container "the container images, with the Kubernetes manifests; needs root" container
 
 run_whole() { TESTS_EFFORT=whole bash "$here/run.sh" --no-build "$@"; }

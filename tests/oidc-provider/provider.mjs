@@ -41,7 +41,7 @@ const web = {
   redirect_uris: ['http://localhost:5173/'],
 };
 
-// docs/operators/access-tokens.md shows the lines between these marks.
+// docs/operators/appendix/access-tokens.md shows the lines between these marks.
 // page: begin
 const NODES = 'https://custody.acme.example/';
 

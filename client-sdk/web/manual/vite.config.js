@@ -1,7 +1,9 @@
 import { defineConfig } from "vite";
 import { licences } from "../app/licences.js";
 
-const forNode = { build: { ssr: true, target: "node20", rolldownOptions: { input: ["src/make-site.ts", "src/make-help.ts"] } } };
+/** The shared code lies beside the programs, because it finds the repository from its own folder. */
+const programs = { input: ["src/make-site.ts", "src/make-help.ts"], output: { chunkFileNames: "[name].js" } };
+const forNode = { build: { ssr: true, target: "node20", rolldownOptions: programs } };
 
 /** A browser runs no module from a file on the disk, so the search is a classic script. */
 const forBrowsers = {

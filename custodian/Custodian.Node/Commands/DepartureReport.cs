@@ -51,7 +51,7 @@ internal sealed record DepartureReport(string Set, string Node, string State, De
         }
     }
 
-    /// <summary>The numbers of docs/operators/monitoring.md, "Retired and gone nodes".</summary>
+    /// <summary>The numbers of docs/operators/custodians-leave.md#when-it-may-close.</summary>
     internal sealed class Counts
     {
         public long Naming { get; private set; }

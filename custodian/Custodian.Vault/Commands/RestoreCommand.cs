@@ -38,7 +38,7 @@ internal static class RestoreCommand
             "restore",
             """
             Puts a backup into a data folder that has no database. Do this only if the vault's own database is lost.
-            People's devices notice that the vault lacks their changes since the backup, and show a warning. Nobody can read the attributes
+            People's devices notice that the vault lacks their changes since the backup, and show a warning. Nobody can read the items
             that a person shared until that person changes something: the person may have stopped sharing them after the backup.
             A backup undoes each later 'account suspend', 'resume' and 'destroy'. Repeat those before the vault serves again.
             Without --from, accepts that the database in place is older than it was. The vault refuses Change and Read until you type

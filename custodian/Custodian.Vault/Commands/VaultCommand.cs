@@ -9,7 +9,7 @@ namespace Custodian.Vault.Service.Commands;
 internal static class VaultCommand
 {
     private const string About = """
-        Runs one vault. A vault keeps people's encrypted attributes, and can read none of them.
+        Runs one vault. A vault keeps people's encrypted items, and can read none of them.
 
         A vault is one configuration file and one data folder:
           custodian-vault doctor  --config vault.json             checks whether this machine can run a vault

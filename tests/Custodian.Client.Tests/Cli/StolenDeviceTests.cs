@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Custodian.Client.Tests.Cli;
 
-/// <summary>Runs the commands with which docs/people/vault.md changes the root, line by line, as after a theft.</summary>
+/// <summary>Runs the commands with which docs/custody.md changes the root, line by line, as after a theft.</summary>
 [Trait("Effort", "All")]
 public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
 {
@@ -247,7 +247,7 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
 
     private static string[] PrintedLines()
     {
-        string page = Repository.Read("docs/people/vault.md");
+        string page = Repository.Read("docs/custody.md");
         string section = page[page.IndexOf("To change to another key", StringComparison.Ordinal)..];
         string[] lines = [.. Line().Matches(section).Select(line => line.Groups["command"].Value).Take(4)];
         Assert.Equal(

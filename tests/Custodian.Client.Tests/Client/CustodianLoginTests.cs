@@ -22,11 +22,11 @@ public sealed class CustodianLoginTests
         Assert.Equal("profile https://acme.example/node-2/custody", login.Nodes[NodeId.Parse("node-2")].Scope);
     }
 
-    /// <summary>Parses the last JSON example of docs/operators/access-tokens.md.</summary>
+    /// <summary>Parses the last JSON example of docs/operators/appendix/access-tokens.md.</summary>
     [Fact]
     public void Parse_ExampleOfThePage_IsALoginForItsNodes()
     {
-        string example = Repository.Read("docs/operators/access-tokens.md").Split("```json\n")[^1].Split("```")[0];
+        string example = Repository.Read("docs/operators/appendix/access-tokens.md").Split("```json\n")[^1].Split("```")[0];
 
         var login = CustodianLogin.Parse(example, SetOf("node-1.eu-west", "node-2.us-east"));
 

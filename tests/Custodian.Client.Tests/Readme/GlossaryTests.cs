@@ -6,7 +6,7 @@ namespace Custodian.Client.Tests.Readme;
 public sealed partial class GlossaryTests
 {
     /// <summary>These pages speak of the attributes of PKCS #11 and of identity providers.</summary>
-    private static readonly string[] s_withForeignAttributes = ["hsm.md", "identity-providers.md", "moving-the-login.md"];
+    private static readonly string[] s_withForeignAttributes = ["hsm.md", "providers.md", "moving-the-login.md"];
 
     [Fact]
     public void Prose_OfThePages_HasNoRetiredWord()

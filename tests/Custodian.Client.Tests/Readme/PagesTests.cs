@@ -49,7 +49,6 @@ public sealed partial class PagesTests
     }
 
     [Theory]
-    [InlineData("docs/README.md")]
     [InlineData("docs/architecture.md")]
     [InlineData("docs/audit.md")]
     [InlineData("docs/tests.md")]
@@ -112,7 +111,7 @@ public sealed partial class PagesTests
     [Fact]
     public void SetFile_OfTheOperatorsPage_IsAUsableSetAndHasEveryFieldDescribed()
     {
-        string page = Repository.Read("docs/operators/sets.md").Split("\n## The set file\n")[1].Split("\n## ")[0];
+        string page = Repository.Read("docs/operators/appendix/sets.md").Split("\n## The set file\n")[1].Split("\n## ")[0];
         Assert.Equal(3, CustodianSet.Parse(page.Split("```json")[1].Split("```")[0]).Nodes.Length);
         using var schema = JsonDocument.Parse(CustodianSet.Schema);
         JsonElement set = schema.RootElement;
@@ -122,13 +121,6 @@ public sealed partial class PagesTests
             Assert.Contains($"| `{field.Name}` |", page, StringComparison.Ordinal)
         );
     }
-
-    [Fact]
-    public void ExitCodes_OfTheScriptsPage_AreThoseOfTheHelp() =>
-        Assert.Equal(
-            NumberedLine().Matches(Custodian.Cli.Reporting.ExitCode.Help).Select(m => m.Groups[1].Value),
-            NumberedLine().Matches(Repository.Read("docs/people/scripts.md")).Select(m => m.Groups[1].Value)
-        );
 
     private static IEnumerable<string> Sources(string folder) =>
         Directory
@@ -164,9 +156,6 @@ public sealed partial class PagesTests
 
     [GeneratedRegex(@"^(?:\d+\.|\|) .*$", RegexOptions.Multiline)]
     private static partial Regex StepOrRow();
-
-    [GeneratedRegex(@"^[| ] *(\d+) ", RegexOptions.Multiline)]
-    private static partial Regex NumberedLine();
 
     /// <summary>A type name, with or without its folder or a member.</summary>
     [GeneratedRegex(@"`(?:\w+/)?(?!Custodian\.)([A-Z]\w+)(?:\.\w+)?`")]

@@ -2,7 +2,7 @@ using Custodian.Client;
 
 namespace Custodian.EndToEnd.Tests.Clients;
 
-/// <summary>Operators create a set file for their nodes as docs/operators/sets.md describes.</summary>
+/// <summary>Operators create a set file for their nodes as docs/operators/appendix/sets.md describes.</summary>
 [Collection(FiveNodes.Collection)]
 [Trait("Effort", "All")]
 public sealed class SetFileTests(FiveNodes five)

@@ -18,7 +18,7 @@ internal sealed class OidcProvider : IAsyncDisposable
     /// <summary>Whether <c>npm ci</c> has run in its folder, as <c>tests/run.sh</c> does it.</summary>
     internal static bool IsInstalled => Directory.Exists(Path.Combine(Source, "node_modules", "oidc-provider"));
 
-    /// <summary>The part of its source that docs/operators/access-tokens.md shows.</summary>
+    /// <summary>The part of its source that docs/operators/appendix/access-tokens.md shows.</summary>
     internal static string Shown { get; } =
         File.ReadAllText(Path.Combine(Source, "provider.mjs")).Split("// page: begin\n")[1].Split("// page: end")[0];
 

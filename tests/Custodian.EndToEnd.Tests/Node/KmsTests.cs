@@ -272,7 +272,7 @@ public sealed partial class KmsTests : IDisposable
     private static string[][] PoliciesInTheManual() =>
         [
             .. JsonBlock()
-                .Matches(File.ReadAllText(Path.Combine(Programs.Root, "docs/operators/aws-kms.md")))
+                .Matches(File.ReadAllText(Path.Combine(Programs.Root, "docs/operators/appendix/aws-kms.md")))
                 .Select(block => JsonNode.Parse(block.Groups[1].Value)!["Statement"]!.AsArray())
                 .Select(policy => policy.SelectMany(part => part!["Action"]!.AsArray().GetValues<string>()).Distinct().Order().ToArray()),
         ];

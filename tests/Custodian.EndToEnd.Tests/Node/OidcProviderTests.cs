@@ -4,7 +4,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>
 /// A node knows only the address of a certified OpenID provider, and accepts the tokens that the provider issues for this node. Both are
-/// configured as docs/operators/access-tokens.md says.
+/// configured as docs/operators/appendix/access-tokens.md says.
 /// </summary>
 [Collection(LoginServer.Collection)]
 public sealed class OidcProviderTests(LoginServer server)
@@ -12,7 +12,7 @@ public sealed class OidcProviderTests(LoginServer server)
     private const string User = LoginServer.Machine;
     private const string Heading = "\n## oidc-provider 9\n";
 
-    private static readonly string Page = File.ReadAllText(Path.Combine(Programs.Root, "docs/operators/access-tokens.md"));
+    private static readonly string Page = File.ReadAllText(Path.Combine(Programs.Root, "docs/operators/appendix/access-tokens.md"));
 
     [Fact]
     public void Page_ExampleOfTheProvider_IsTheCodeThatRuns() =>

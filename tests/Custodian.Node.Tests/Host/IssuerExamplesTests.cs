@@ -8,7 +8,7 @@ public sealed class IssuerExamplesTests
 {
     [Theory]
     [InlineData("docs/operators/identity-providers.md")]
-    [InlineData("docs/operators/access-tokens.md")]
+    [InlineData("docs/operators/appendix/access-tokens.md")]
     public void Load_EveryExampleOfThePage_IsWithoutMistakes(string page)
     {
         JsonNode[] examples =

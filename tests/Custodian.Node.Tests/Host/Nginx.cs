@@ -17,7 +17,7 @@ internal sealed class NginxFactAttribute : FactAttribute
     }
 }
 
-/// <summary>nginx on loopback in front of a node, with the configuration from docs/operators/install.md.</summary>
+/// <summary>nginx on loopback in front of a node, with the configuration from docs/operators/appendix/containers.md.</summary>
 internal sealed partial class Nginx : IAsyncDisposable
 {
     private readonly Process _process;
@@ -87,7 +87,7 @@ internal sealed partial class Nginx : IAsyncDisposable
 
     private static string Documented(IPEndPoint address, IPEndPoint node)
     {
-        string block = Block().Match(Repository.Read("docs/operators/install.md")).Groups[1].Value;
+        string block = Block().Match(Repository.Read("docs/operators/appendix/containers.md")).Groups[1].Value;
         string changed = Listen().Replace(block, $"listen {address};");
         changed = Upstream().Replace(changed, $"proxy_pass {node};");
         Assert.NotEqual(block, changed);

@@ -4,7 +4,7 @@ namespace Custodian.Node.Tests.Reference;
 internal static class MetricsPage
 {
     private const string Introduction = """
-        It lists the metrics of a node and of a vault. [Monitoring](../operators/monitoring.md) shows how to collect them.
+        It lists the metrics of a node and of a vault. [The runbook](../operators/runbook.md#set-up-monitoring) shows how to collect them.
 
         - Each entry has the name for OpenTelemetry, and in brackets the name for Prometheus.
         - A *counter from 0* is there from the start. Another counter, or a histogram, appears with its first event.

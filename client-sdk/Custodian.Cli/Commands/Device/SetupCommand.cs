@@ -15,6 +15,8 @@ internal static class SetupCommand
         The fingerprint is 20 letters and digits that stand for these files. The makers of the app give it to you separately from the
         address, such as on paper. You type it on the first time, for a new vault or new keys, and whenever so many custodians have changed
         that false ones could guess your secret.
+
+        With --json, files names the files for your vault and your history that this device has.
         """;
 
     internal static Command Build(CommandEnvironment environment)

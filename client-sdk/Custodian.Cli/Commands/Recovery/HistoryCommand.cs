@@ -15,6 +15,8 @@ internal static class HistoryCommand
         Reads a file that 'custody history --save' wrote. Needs no login and no connection. It proves that the custodians signed these entries,
         and that each one says there are no others. It does not prove that a custodian wrote down everything that it did. Give --issuer and
         --subject, or it may be the history of somebody else.
+
+        It ignores custodians that have no keys in the file of --keys. The exit status is 0 only if the whole history is proven.
         """;
 
     internal static Command Build(CommandEnvironment environment)

@@ -13,6 +13,10 @@ internal static class StatusCommand
         device, a custodian lacks your key or has left, so few custodians can be reached that not one more may fail, they keep another
         version of your key too, or the key once opened your vault and may no longer do so. Let your system run this every day:
         custody status --check --quiet
+
+        With --json, the result has renewal_for, exhausted_at, unknown_nodes, and sheets as in custody sheet list. For each vault,
+        vault_roots says whether the custodians' key opens it: kept if it does, parted if it once did, apart if it never did, own, or
+        unknown.
         """;
 
     internal static Command Build(CommandEnvironment environment)

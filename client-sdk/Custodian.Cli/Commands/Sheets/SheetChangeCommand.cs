@@ -10,6 +10,9 @@ internal static class SheetChangeCommand
     private const string StopDetails = """
         Ends a claim, and refuses further ones. Needs only your login. The sheet is stopped when all custodians have done so: if some do not
         answer, run the command again. If you did not expect the claim, somebody has the code: then delete the sheet, too.
+
+        With --json, the error too_few_nodes names the custodians in missing, and in_effect says whether the others are enough. So it does
+        for resume and delete. These two can also fail with resume_delayed (exit status 4) and other_key (8).
         """;
 
     private const string ResumeDetails = """

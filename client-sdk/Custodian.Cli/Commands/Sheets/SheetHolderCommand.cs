@@ -6,6 +6,9 @@ internal static class SheetHolderCommand
     private const string CheckDetails = """
         Asks for the code of a sheet, and shows whether the sheet works and when it opens. It starts nothing, and the owner gets no message.
         You need no login. On a computer without custody setup, add --from with the address that the sheet shows.
+
+        With --json, the result has number, state, kind, wait_seconds, created, opens, closes, own, can_open, margin, silent and
+        unclaimed_at.
         """;
 
     private const string ClaimDetails = """
@@ -15,6 +18,11 @@ internal static class SheetHolderCommand
 
         If you are logged in, the sheet for your own drawer opens at once. The command then writes only the key, and says how you choose a
         new secret.
+
+        With --json, the result has number, key_file, vault (the folder, or null), issuer, subject, own and may_become_root. Enrol the key
+        only if the last one is true. If you have no vault, that proves only that your login made the sheet. The errors, with their exit
+        status, are mistyped_code (2), sheet_waiting (4, with opens and retry_after_seconds), too_few_nodes (5), wrong_clock (6), no_sheet,
+        sheet_deleted and sheet_worn_out (7), and sheet_stopped (8).
         """;
 
     internal static Command BuildCheck(CommandEnvironment environment)

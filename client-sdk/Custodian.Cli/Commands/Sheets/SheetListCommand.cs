@@ -9,6 +9,10 @@ internal static class SheetListCommand
     private const string Details = """
         Shows your recovery sheets, and whether somebody has claimed or opened one. Needs only your login. If this device has your key's
         file, it also shows which sheets hold another key, removes what is left of unfinished ones, and tells your vault which sheets may read.
+
+        With --json, each of sheets has number, label, state, kind, wait_seconds, created, claimed, opens, closes, opened_by_holder,
+        opened_by_login, holds_key, usable, margin, should_be_replaced, successor, nodes_disagree and missing_at. A state is idle, waiting,
+        open, stopped or deleted. The margin says how many more custodians the sheet can lose. A label needs your key's file.
         """;
 
     internal static Command Build(CommandEnvironment environment)

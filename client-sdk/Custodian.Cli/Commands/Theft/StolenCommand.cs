@@ -26,6 +26,11 @@ internal static class StolenCommand
         devices, get the new key with custody recover. Look with custody notices for a mail address that the thief has added.
 
         If a service keeps your key, this command cannot replace it: press "My device was stolen" in the app.
+
+        A script needs tokens from after the change of the password. With --json, the result has key_file, former_key_files, vault, resumed
+        and logins. For the vault and each custodian, logins says ended, failed, or unsupported at an old server. If custodians are missing,
+        the failure has logins and sharing_ended. After the errors former_record and logins_not_ended, run it again. To go on after
+        other_records, add --remove-others; after former_key_needed, --discard-former-key; after vault_needs_key, --without-vault.
         """;
 
     private static readonly InterruptionHint Interrupted = new(

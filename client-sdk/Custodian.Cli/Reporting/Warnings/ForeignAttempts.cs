@@ -8,14 +8,12 @@ internal static class ForeignAttempts
     /// </summary>
     internal const string Advice =
         "if that was you, all is well. If not: (1) change your login password, and sign out everywhere; (2) log in again with custody login; "
-        + "(3) run custody change-secret; (4) if your secret was easy to guess, somebody may have your key. Then also replace it; if you have a "
-        + "vault, begin with custody vault change-root, and add --stolen to its last step";
+        + "(3) run custody change-secret; (4) if your secret was easy to guess, somebody may have your key. Then replace it with custody stolen";
 
     /// <summary>The same while the person is changing the secret.</summary>
     internal const string AdviceBeforeNewSecret =
         "after this change, the secret that somebody tried to guess no longer works. If that was not you, also change your login password, and "
-        + "sign out everywhere; if the old secret was easy to guess, somebody may have your key. Then also replace it; if you have a vault, begin "
-        + "with custody vault change-root";
+        + "sign out everywhere; if the old secret was easy to guess, somebody may have your key. Then replace it with custody stolen";
 
     /// <summary>Warns if there were any.</summary>
     internal static void Warn(Reporter reporter, IReadOnlyDictionary<NodeId, int> atNodes, int threshold, string advice = Advice)

@@ -1,4 +1,4 @@
-/** Takes the main path of the pages for people. If SCREENSHOTS names a folder, it gets the pictures of docs/images. */
+/** Takes the main path of the app's help. If SCREENSHOTS names a folder, it gets the pictures of docs/images. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";

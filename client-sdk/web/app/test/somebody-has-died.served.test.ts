@@ -1,4 +1,4 @@
-/** Follows docs/people/somebody-has-died.md where the pass is missing, at each level. The heir never has the owner's secret. */
+/** Follows docs/help/somebody-has-died.md where the pass is missing, at each level. The heir never has the owner's secret. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { VaultFolders } from "../../sdk/src/folders/index.js";
@@ -17,7 +17,7 @@ import { choose, downloaded, eventually, rowsOf } from "./harness/things.js";
 
 const app = useApp();
 
-const PAGE = readFileSync(new URL("../../../../docs/people/somebody-has-died.md", import.meta.url), "utf8");
+const PAGE = readFileSync(new URL("../../../../docs/help/somebody-has-died.md", import.meta.url), "utf8");
 const DOCUMENTS = { "Papers/Passport.jpg": "a photo", "Bank account.txt": "DE89 3704" };
 
 /** The name of a button, which the page must have in bold. */

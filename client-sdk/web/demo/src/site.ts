@@ -6,7 +6,7 @@ import { writeSite } from "./site/folder.js";
 const USAGE = `npm run site -- SETTINGS FOLDER
 
 Builds the web app, checks the file SETTINGS, and writes the site into the new FOLDER: the static files in public/, nginx.conf with their
-headers, and SHA256SUMS. See docs/operators/web-app.md.
+headers, and SHA256SUMS. See docs/operators/appendix/site.md.
 `;
 
 function makeSite(settingsFile: string, folder: string): void {

@@ -11,6 +11,8 @@ internal static class VaultExportCommand
         Writes everything that is in your vault, with its folders and the trash, your consents and those that you got from others, their receipts,
         and your history. If something cannot be read, it writes the rest, and then says what is missing. Anybody who gets the folder can read it,
         without this program. custody vault import stores it in a vault again.
+
+        With --json, a failure has rest_is_written if the folder has everything except what the message names.
         """;
 
     internal static Command Build(CommandEnvironment environment)

@@ -11,6 +11,9 @@ internal static class VaultHistoryCommand
     private const string Details = """
         From the vault's log, which notes each reading before it sends anything. The command checks the vault's signature with the
         keys that custody setup took, or with those of --keys. Only that shows whether events are missing.
+
+        The last seconds may be missing. With --json, each event has by_sheet, sheet and operator_act: suspended, resumed, shown, destroyed
+        or null.
         """;
 
     internal static Command Build(CommandEnvironment environment)

@@ -10,8 +10,12 @@ namespace Custodian.Cli.Commands.Vault.Items;
 /// <summary><c>custody vault list</c>.</summary>
 internal static class VaultListCommand
 {
-    private const string Details =
-        "On a screen, it shows the text of each fact. It also shows uploads that broke off. With --json, it shows ids, old versions, the quota, and what has ended.";
+    private const string Details = """
+        On a screen, it shows the text of each fact. It also shows uploads that broke off.
+
+        With --json, it also shows ids and what has ended. The result has items, folders, trash, shares, shared_with_me, old_versions,
+        waiting, and the quota in bytes. An item in a folder has folder, and one in the trash has trashed.
+        """;
 
     /// <summary>Each fact that is shown costs a call. Further ones are listed like files.</summary>
     private const int MostFacts = 50;

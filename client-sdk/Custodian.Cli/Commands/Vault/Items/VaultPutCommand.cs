@@ -16,6 +16,8 @@ internal static class VaultPutCommand
           custody vault put --name "Date of birth" --text 1990-04-17
 
         Your shell may keep what you type. Pass a password on standard input instead, with - for FILE.
+
+        A fact has up to 1000 characters. It is stored as text/plain in UTF-8 and NFC, without blanks at its ends.
         """;
 
     private const string StandardInput = "-";

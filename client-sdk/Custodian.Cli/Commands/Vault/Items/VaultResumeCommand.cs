@@ -10,6 +10,8 @@ internal static class VaultResumeCommand
         If custody vault put breaks off while it uploads, this device keeps the encrypted file. custody vault list shows such uploads, and this
         command sends the rest. If the vault refuses one file, it still stores the others, and then says so.
         If you have stored the item again since, or removed it, its upload is held back. Name the upload to store it anyway, or to drop it.
+
+        A resumed upload lands in no folder. If an upload is held back, the exit status is 0, and --json lists it in waiting.
         """;
 
     internal static Command Build(CommandEnvironment environment)

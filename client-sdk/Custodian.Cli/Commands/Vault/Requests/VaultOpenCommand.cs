@@ -18,6 +18,11 @@ internal static class VaultOpenCommand
           custody vault open link.txt --text birthdate=1990-04-17 --file 3=passport.jpg --answer email=Work
 
         N is the number of a question, or its kind.
+
+        A script's first call fails with the error consent_needed, and has domain, terms, questions and agree. Check them, and repeat the
+        call with --agree. The result has domain, reference, code, return, shares and answered_before, so a call can be repeated after a
+        failure. Other errors, with their exit status, are request_expired, domain_mismatch and domain_unreachable (1), answer_needed,
+        link_damaged, other_vault and local_request (2), and other_key and unconfirmed_contact (8).
         """;
 
     private const string AgainName = "--again";
