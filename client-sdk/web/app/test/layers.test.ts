@@ -79,7 +79,7 @@ test("Screens_BeforeTheVaultIsOpen_NeedNoTextThatLoadsWithIt", async () => {
   expect(sections.filter(({ name }) => !(name in outerHalf))).toEqual([]);
 });
 
-test("Catalogues_WithTheirFurtherFiles_HaveTheSameSections", async () => {
+test("Catalogues_OfBothLanguages_HaveTheSameSections", async () => {
   const [english, german] = await Promise.all([loadCatalogue("en", true), loadCatalogue("de", true)]);
   expect(Object.keys(english)).toContain("sheetCode");
   expect(Object.keys(german).sort()).toEqual(Object.keys(english).sort());

@@ -1,8 +1,7 @@
 /** The language that the page shows, and its texts. */
 import { useSyncExternalStore } from "react";
 import { BUILT_IN } from "../texts/built-in.js";
-import { loadCatalogue } from "../texts/catalogues.js";
-import type { Outside, Texts } from "../texts/en.js";
+import { loadCatalogue, type Outside, type Texts } from "../texts/catalogues.js";
 import { type Language, LANGUAGES } from "../texts/languages.js";
 import { Store } from "./store.js";
 

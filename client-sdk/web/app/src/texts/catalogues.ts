@@ -1,20 +1,20 @@
-import type { Inside, Outside } from "./en.js";
+import type * as englishInside from "./en-inside.js";
+import type * as englishOutside from "./en-outside.js";
 import type { Language } from "./languages.js";
 
-// The query makes each half of a catalogue a module of its own. So the bundler gives each half a file.
-const OUTSIDE = import.meta.glob<Outside>("./??.tsx", { import: "outside", query: "?outside" });
-const INSIDE = import.meta.glob<Inside>("./??.tsx", { import: "inside", query: "?inside" });
+export type Outside = typeof englishOutside;
+export type Inside = typeof englishInside;
+export type Texts = Outside & Inside;
+
+/** The bundler gives each half a file of its own. By this type, the compiler checks that each language has all sections. */
+const CATALOGUES: Record<Language, { outside: () => Promise<Outside>; inside: () => Promise<Inside> }> = {
+  en: { outside: () => import("./en-outside.js"), inside: () => import("./en-inside.js") },
+  de: { outside: () => import("./de-outside.js"), inside: () => import("./de-inside.js") },
+};
 
 /** Fetches the texts of one language. */
 export async function loadCatalogue(language: Language, withInside: boolean): Promise<Outside & Partial<Inside>> {
-  const file = `./${language}.tsx`;
-  const [outside, inside, topics = []] = await Promise.all([
-    OUTSIDE[file]?.(),
-    withInside ? INSIDE[file]?.() : undefined,
-    withInside ? import("./topics.js").then(({ loadTopics }) => loadTopics(language)) : undefined,
-  ]);
-  if (!outside) {
-    throw new TypeError(`the catalogue ${file} is missing`);
-  }
-  return topics.reduce<Outside>((all, sections) => ({ ...all, ...sections }), { ...outside, ...inside });
+  const halves = CATALOGUES[language];
+  const [outside, inside] = await Promise.all([halves.outside(), withInside ? halves.inside() : undefined]);
+  return { ...outside, ...inside };
 }

@@ -1,4 +1,4 @@
-/** The app's languages, by their tag of two letters. Each has a catalogue of that name in this folder. */
+/** The app's languages, by their tag of two letters. Each has a folder of that name here. */
 export const LANGUAGES = {
   en: "English",
   de: "Deutsch",
@@ -6,7 +6,7 @@ export const LANGUAGES = {
 
 export type Language = keyof typeof LANGUAGES;
 
-/** For the few things that cannot be in a catalogue, such as names that the app recognises in all languages at once. */
+/** For the few texts that cannot be in a catalogue, such as names that the app recognises in all languages at once. */
 export type ByLanguage<T> = Readonly<{ en: T } & Partial<Record<Language, T>>>;
 
 /** A language without an entry gets the English one. */

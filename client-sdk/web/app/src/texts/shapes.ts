@@ -17,10 +17,7 @@ export interface LevelTexts {
   readonly present: string;
 }
 
-/**
- * Gives a part of the English catalogue its type, such as one text for each kind of problem.
- * @__NO_SIDE_EFFECTS__
- */
+/** Gives a part of an English section its type, such as one text for each level. */
 export function typed<T>(texts: T): T {
   return texts;
 }

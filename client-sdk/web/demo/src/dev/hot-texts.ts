@@ -1,5 +1,3 @@
-import { readdirSync } from "node:fs";
-import { dirname } from "node:path";
 import type { Plugin } from "vite";
 import { LANGUAGES } from "../../../app/src/texts/languages.js";
 
@@ -11,32 +9,20 @@ export function hotTexts(): Plugin {
       if (id.endsWith("/src/page/language.ts")) {
         return { code: `${code}\naddEventListener("catalogue-edited", () => chooseLanguage(document.documentElement.lang));`, map: null };
       }
-      const accepting = id.endsWith("/src/texts/catalogues.ts")
-        ? acceptHalves()
-        : id.endsWith("/src/texts/topics.ts")
-          ? acceptTopics(dirname(id))
-          : undefined;
-      return accepting && { code: [code, ...accepting].join("\n"), map: null };
+      if (id.endsWith("/src/texts/catalogues.ts")) {
+        const accepting = Object.keys(LANGUAGES).flatMap((tag) => [acceptHalf(tag, "outside"), acceptHalf(tag, "inside")]);
+        return { code: [code, ...accepting].join("\n"), map: null };
+      }
+      return undefined;
     },
   };
 }
 
-function acceptHalves(): string[] {
-  return Object.keys(LANGUAGES).flatMap((tag) =>
-    ["outside", "inside"].map((half) => accept(`./${tag}.tsx?${half}`, `${half.toUpperCase()}["./${tag}.tsx"]`, `edited.${half}`)),
-  );
-}
-
-function acceptTopics(folder: string): string[] {
-  const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => /\/inside-\w\w\.ts$/.test(file));
-  return files.map((file) => accept(`./${file}`, `TOPICS["./${file}"]`, "edited"));
-}
-
-function accept(module: string, loader: string, texts: string): string {
+function acceptHalf(tag: string, half: string): string {
   return `
-    import.meta.hot.accept("${module}", (edited) => {
+    import.meta.hot.accept("./${tag}-${half}.ts", (edited) => {
       if (edited) {
-        ${loader} = async () => ${texts};
+        CATALOGUES.${tag}.${half} = async () => edited;
         dispatchEvent(new Event("catalogue-edited"));
       }
     });`;

@@ -1,0 +1,67 @@
+import type { ReactNode } from "react";
+import type * as english from "../en/frame.js";
+
+export const frame: typeof english.frame = {
+  places: { things: "Ablage", shared: "Geteilt", contacts: "Kontakte", activity: "Verlauf", protection: "Schutz" },
+  lock: "Sperren",
+  signOut: "Abmelden",
+  busy: "Es läuft noch etwas",
+  breaksOff: "Das Sperren bricht es ab. Nach dem Entsperren können Sie es wiederholen.",
+  lockAnyway: "Trotzdem sperren",
+};
+
+export const banners: typeof english.banners = {
+  foreign: (count: number) => `Jemand hat ${count === 1 ? "ein Geheimnis" : `${count} Geheimnisse`} erfolglos versucht`,
+  foreignAdvice:
+    "Waren das nicht Sie, ändern Sie das Passwort Ihrer Anmeldung. Es war ein anderes Gerät, oder dieser Browser hat es vergessen.",
+  seeActivity: "Wann war das?",
+  itWasMe: "Das war ich",
+  liars: (names: string) => `Falsche Antworten kamen von ${names}`,
+  liarsAdvice: "Ihr Schlüssel kam von den anderen Verwahrern zurück und ist sicher. Bitte sagen Sie es dem Support.",
+  notStored: (count: number) => `${count === 1 ? "Eine Datei wurde" : `${count} Dateien wurden`} vielleicht nicht gespeichert`,
+  notSaved: "Ihre letzte Eingabe wurde nicht gespeichert",
+  notStoredAdvice: "Die App wurde vorher gesperrt oder neu geladen. Sehen Sie in Ihrer Ablage nach und ergänzen Sie, was fehlt.",
+  understood: "Verstanden",
+  reset: "Jemand will Ihren Tresor zurücksetzen",
+  resetAdvice: (date: string) =>
+    `Ab dem ${date} kann ein leerer Tresor an seine Stelle treten. Waren das nicht Sie, ändern Sie auch das Passwort Ihrer Anmeldung.`,
+  cancelReset: "Zurücksetzen abbrechen",
+  paused: "Ihr Tresor wurde aus einer Sicherung wiederhergestellt",
+  pausedAdvice:
+    "Was Sie nach der Sicherung gespeichert haben, fehlt. Bis zu Ihrer nächsten Änderung kann niemand lesen, was Sie teilen. Prüfen Sie vorher unter „Geteilt“, ob Sie das alles noch wollen.",
+};
+
+export const lostChanges: typeof english.lostChanges = {
+  title: "Das fehlt in Ihrem Tresor",
+  advice: "Fügen Sie es erneut hinzu, wenn Sie es noch haben. Mit dem Sperren verschwindet diese Liste.",
+  version: (name: string, version: number) => `${name}, Version ${version}`,
+  contact: (name: string) => `${name}, ein Kontakt`,
+  more: (count: number) => `und ${count} weitere`,
+  save: "Liste herunterladen",
+  file: "fehlt.txt",
+  understood: "Verstanden",
+};
+
+export const secretBanner: typeof english.secretBanner = {
+  due: "Wissen Sie Ihr Geheimnis noch?",
+  dueWhy: "Sie brauchen es, wenn Ihr Passkey weg ist. Geben Sie es ab und zu ein, damit Sie es behalten.",
+  practise: "Jetzt eingeben",
+  later: "In einer Woche fragen",
+  lost: "Ihr Geheimnis gilt nicht mehr",
+  lostWhy:
+    "Falls Sie noch keinen Neubeginn hatten, kommen Sie nur mit Passkey, Schlüsseldatei oder Wiederherstellungsblatt hinein. Waren die Fehlversuche nicht Ihre, ändern Sie auch das Passwort Ihrer Anmeldung.",
+  choose: "Neues Geheimnis wählen",
+  closedWhy:
+    "Wählen Sie ein neues, bevor Sie sperren. Verwahrer haben geschlossen, und zu wenige der anderen haben Ihren Schlüssel. Ihre Ablage bleibt.",
+  renew: "Geben Sie einmal Ihr Geheimnis ein",
+  renewWhy:
+    "Einige Ihrer Verwahrer haben gewechselt oder brauchen einen frischen Teil Ihres Schlüssels. Die App kann ihn nur mit Ihrem Geheimnis erneuern.",
+};
+
+export const passkeyBanners: typeof english.passkeyBanners = {
+  second: (name: ReactNode) => <>{name} auch hier einrichten</>,
+  secondWhy: "Verwenden Sie den Passkey noch einmal, auf demselben Weg wie vorhin.",
+  setUp: "Passkey verwenden",
+  no: "Nein, danke",
+  ready: "Ihr Passkey funktioniert jetzt auch hier",
+};

@@ -1,0 +1,120 @@
+import type { ReactNode } from "react";
+import type * as english from "../en/sharing.js";
+
+export const shareDialog: typeof english.shareDialog = {
+  title: (name: ReactNode) => <>„{name}“ teilen</>,
+  noContact: "Sie können mit Ihren Kontakten teilen und haben noch keine. Fügen Sie die Person erst hinzu.",
+  noneConfirmed: "Ihre Schlüssel wurden ersetzt, und Sie haben seitdem keinen Kontakt bestätigt. Bestätigen Sie die Person erst.",
+  toContacts: "Zu den Kontakten",
+  reader: "Mit wem",
+  choose: "Kontakt wählen",
+  unconfirmed: "Nicht bestätigt, siehe Kontakte",
+  purpose: "Wofür",
+  purposeHint: "Etwa „um unseren Flug zu buchen“. Ihr Kontakt sieht das.",
+  share: "Teilen",
+  shared: "Freigegeben. Beenden können Sie das unter „Geteilt“.",
+};
+
+export const agreement: typeof english.agreement = {
+  howLong: "Wie lange",
+  periods: { 1: "Bis morgen", 7: "Eine Woche", 30: "30 Tage", 365: "Ein Jahr", day: "Bis zu einem Tag meiner Wahl" },
+  lastDay: "Letzter Tag",
+  past: "Wählen Sie heute oder einen späteren Tag.",
+  sentence: (who: string, what: string, day: string) =>
+    `${who} kann „${what}“ bis einschließlich ${day} lesen, aber keine spätere Version davon. Sie können das jederzeit beenden. Kopien, die bis dahin entstehen, bleiben beim Empfänger.`,
+  withdraw: "in der App, unter „Geteilt“",
+};
+
+export const readingDialog: typeof english.readingDialog = { close: "Schließen" };
+
+export const shared: typeof english.shared = { title: "Geteilt", byMe: "Von mir", withMe: "Mit mir" };
+
+export const shareCards: typeof english.shareCards = {
+  more: "Mehr zeigen",
+  purpose: "Wofür",
+  controller: "Verantwortlich",
+  kept: "Aufbewahrt bis",
+  notSaid: "Nicht angegeben",
+  place: "Aufbewahrt in",
+};
+
+export const asks: typeof english.asks = {
+  title: "Wartet auf Ihre Antwort",
+  asked: (day: string) => `Gefragt am ${day}`,
+  asksFor: "Bittet um",
+  unconfirmed: "Sie haben diesen Kontakt nicht bestätigt, seit Ihre Schlüssel ersetzt wurden. Vielleicht fragt ein Dieb.",
+  toContacts: "Zu den Kontakten",
+  answer: "Antworten",
+  answerTitle: (name: ReactNode) => <>Antwort an {name}</>,
+  writes: "Ihr Kontakt schreibt",
+  thing: "Antworten mit",
+  choose: "Aus der Ablage wählen",
+  missing: "Ist es noch nicht in Ihrem Tresor, legen Sie es erst in die Ablage. Diese Bitte wartet so lange.",
+  share: "Teilen",
+  shared: "Freigegeben",
+  decline: "Ablehnen",
+  declineTitle: "Diese Bitte ablehnen?",
+  declineEffect: "Es wird nichts geteilt, und Ihr Kontakt erfährt es nicht. Er kann erneut fragen.",
+};
+
+export const sharedByMe: typeof english.sharedByMe = {
+  none: "Sie teilen gerade nichts",
+  begin: "Öffnen Sie etwas in Ihrer Ablage und wählen Sie „Teilen“. Auch Ihre Antworten an Unternehmen erscheinen hier.",
+  toThings: "Zur Ablage",
+  current: "Laufende Freigaben",
+  ended: "Beendet",
+  running: (time: string) => `Kann lesen bis ${time}`,
+  stopped: (time: string) => `Beendet am ${time}`,
+  over: (time: string) => `Abgelaufen am ${time}`,
+  formerContact: "Ein entfernter Kontakt",
+  deleted: "Etwas Gelöschtes",
+  oldVersion: (version: number) => `Ältere Version ${version}`,
+  lastRead: (time: string) => `Zuletzt gelesen am ${time}`,
+  looking: "Lesezeit wird nachgesehen …",
+  unknown: "Unbekannt, ob es gelesen wurde",
+  notRead: "Nicht gelesen",
+  notLately: "In letzter Zeit nicht gelesen",
+  unsigned: "Die Lesezeiten sind Angaben des Tresors. Diese App kann sie nicht prüfen.",
+  receipt: "Nachweis",
+  receiptFor: (name: string) => `Nachweis für ${name}`,
+  stop: "Freigabe beenden",
+  stopTitle: (name: ReactNode) => <>Freigabe für {name} beenden?</>,
+  stopEffect: "Von jetzt an ist nicht mehr lesbar:",
+  copiesStay: "Kopien, die der Empfänger schon gemacht hat, bleiben bei ihm. Bitten Sie ihn, wenn er sie löschen soll.",
+  hasStopped: "Freigabe beendet",
+};
+
+export const sharedWithMe: typeof english.sharedWithMe = {
+  none: "Mit Ihnen wird gerade nichts geteilt",
+  begin: "Wenn Sie etwas erwarten, prüfen Sie, ob Sie und die andere Person einander unter „Kontakte“ hinzugefügt haben.",
+  toContacts: "Zu den Kontakten",
+  current: "Laufende Freigaben",
+  ended: "Beendet",
+  running: (time: string) => `Für Sie lesbar bis ${time}`,
+  stopped: () => "Wird nicht mehr geteilt",
+  over: (time: string) => `Abgelaufen am ${time}`,
+  unconfirmed: "Kontakt nicht bestätigt",
+  isSeen: "Die Person kann sehen, wann Sie es öffnen.",
+  open: "Öffnen",
+  opening: "Wird geöffnet …",
+  receipt: "Nachweis",
+  from: "Von",
+  file: "Datei",
+  size: "Größe",
+  agreed: "Wozu die Person eingewilligt hat",
+  download: "Herunterladen",
+  downloading: "Wird heruntergeladen … Schließen Sie dieses Fenster, um abzubrechen.",
+};
+
+export const receiptDialog: typeof english.receiptDialog = {
+  title: "Nachweis",
+  what: "Diese Datei beweist, wer wann wozu eingewilligt hat. Das Geteilte selbst ist nicht darin.",
+  withEnd: "Sie zeigt auch, wann die Freigabe beendet wurde.",
+  withoutEnd: "Wird die Freigabe später beendet, laden Sie einen neuen Nachweis herunter, der das zeigt.",
+  code: "Dieser Nachweis enthält Ihren Code für das Unternehmen",
+  codeRisk:
+    "Mit dem Code könnten Fremde Ihre Antwort als ihre eigene ausgeben. Geben Sie den Nachweis nie jemandem, der Ihnen den Link geschickt hat.",
+  unchecked: "Diese App kann die Signatur des Tresors auf dem Nachweis nicht prüfen.",
+  download: "Herunterladen",
+  file: "nachweis",
+};

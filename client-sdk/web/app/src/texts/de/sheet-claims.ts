@@ -1,0 +1,26 @@
+import type * as english from "../en/sheet-claims.js";
+
+export const sheetNames: typeof english.sheetNames = {
+  name: (which) => `Blatt ${which}`,
+  quoted: (label) => `„${label}“`,
+  kinds: { drawer: "Für die eigene Schublade", trusted: "Für eine Vertrauensperson" },
+  made: (date) => `Erstellt am ${date}`,
+  existing: "Sie haben Wiederher\u00adstellungs\u00adblätter",
+  wayBack: "Ein Blatt bringt den Tresor zurück, für den es erstellt wurde. Wenn Sie eines davon haben, verwenden Sie es zuerst.",
+  use: "Ein Blatt verwenden",
+};
+
+export const sheetClaims: typeof english.sheetClaims = {
+  claimed: (which) => `Jemand verwendet Ihr Wiederher\u00adstellungs\u00adblatt ${which}`,
+  opens: (time) => `Wenn Sie es nicht stoppen, öffnet es Ihren Tresor am ${time}.`,
+  open: "Seine Wartezeit ist vorbei. Es öffnet Ihren Tresor jetzt.",
+  used: (time) => `Es wurde am ${time} geöffnet.`,
+  opened: (which, isFormer) => `Jemand hat Ihren Tresor mit ${isFormer ? "dem früheren " : ""}Blatt ${which} geöffnet`,
+  unlockFirst: "Wollten Sie das nicht, entsperren Sie Ihren Tresor, und ersetzen Sie Ihren Schlüssel.",
+  stop: "Stoppen",
+  inEffect: (which) => `Blatt ${which} ist gestoppt, sofern kein Verwahrer betrügt`,
+  partly: (which) => `Blatt ${which} ist noch nicht überall gestoppt`,
+  missing: (names) => `Es fehlt noch: ${names}. Lassen Sie diese Seite offen. Sie versucht es weiter.`,
+  stopped: (which) => `Blatt ${which} ist gestoppt`,
+  safe: "Niemand kann es jetzt verwenden.",
+};

@@ -1,0 +1,42 @@
+/** Texts that any screen can show. */
+import type { Step } from "../../bridge/topics.js";
+import { BUILT_IN } from "../built-in.js";
+
+export const languageChoice = BUILT_IN.languageChoice;
+
+export const brand = BUILT_IN.brand;
+
+export const gate = BUILT_IN.gate;
+
+export const dialog = { cancel: "Cancel", unsaved: "What you typed is not saved yet. To drop it, press Cancel." };
+
+export const secretField = { show: "Show the secret", hide: "Hide the secret" };
+
+export const progress: Record<Step["name"] | "loading", string> = {
+  loading: "One moment…",
+  describing: "Asking the custodians…",
+  stretching: "Working on your secret, on this device…",
+  preparing: "Preparing the custodians…",
+  depositing: "Handing over the parts of your key…",
+  activating: "Putting the key into effect…",
+  evaluating: "Collecting the parts of your key…",
+  confirming: "Confirming with the custodians…",
+  retiring: "Destroying the former key…",
+  deleting: "Destroying the key…",
+  opening: "Opening and checking your vault…",
+};
+
+export const notSaved = {
+  title: "The file was probably not saved",
+  advice: "This page runs inside another app, which cannot save files. Open this address in your browser, and download the file there:",
+  understood: "Understood",
+};
+
+export const unfitBrowser = {
+  title: "This browser cannot run the app",
+  lead: "Update it, or use another one. What you stored is safe.",
+  lockdown: "If Lockdown Mode is on, turn it off for this website alone. In Safari, that is in the website's settings, beside the address.",
+  missing: "The browser lacks:",
+};
+
+export const broken = BUILT_IN.broken;

@@ -1,0 +1,64 @@
+/** The navigation and the banners around the open vault. */
+import type { ReactNode } from "react";
+
+export const frame = {
+  places: { things: "My items", shared: "Shared", contacts: "Contacts", activity: "Activity", protection: "Protection" },
+  lock: "Lock",
+  signOut: "Sign out",
+  busy: "Something is still running",
+  breaksOff: "Locking breaks it off. You can do it again after you unlock.",
+  lockAnyway: "Lock anyway",
+};
+
+export const banners = {
+  foreign: (count: number) => `Somebody tried ${count === 1 ? "a secret" : `${count} secrets`} without success`,
+  foreignAdvice: "If that was not you, change the password of your sign-in. It was on another device, or this browser has forgotten it.",
+  seeActivity: "See when",
+  itWasMe: "That was me",
+  liars: (names: string) => `Wrong answers came from ${names}`,
+  liarsAdvice: "Your key came back from the other custodians, and is safe. Please tell support.",
+  notStored: (count: number) => `${count === 1 ? "One file" : `${count} files`} may not have been stored`,
+  notSaved: "What you were typing was not saved",
+  notStoredAdvice: "The app was locked or reloaded first. Look at your items, and add what is missing.",
+  understood: "Understood",
+  reset: "Somebody has asked to reset your vault",
+  resetAdvice: (date: string) =>
+    `From ${date}, an empty vault can take its place. If that was not you, also change the password of your sign-in.`,
+  cancelReset: "Cancel the reset",
+  paused: "Your vault was restored from a backup",
+  pausedAdvice:
+    "Items that you stored after the backup are missing. Nobody can read what you share until you next change something. First check under Shared that you still want all of it.",
+};
+
+export const lostChanges = {
+  title: "These are missing from your vault",
+  advice: "Add them again if you still have them. This list is gone when the app locks.",
+  version: (name: string, version: number) => `${name}, version ${version}`,
+  contact: (name: string) => `${name}, a contact`,
+  more: (count: number) => `and ${count} more`,
+  save: "Download the list",
+  file: "missing.txt",
+  understood: "Understood",
+};
+
+export const secretBanner = {
+  due: "Do you still know your secret?",
+  dueWhy: "You will need it when your passkey is gone. Type it now and then, so that you remember it.",
+  practise: "Type it now",
+  later: "Ask me in a week",
+  lost: "Your secret no longer works",
+  lostWhy:
+    "Unless you have made a fresh start before, only a passkey, a key file or a recovery sheet gets you in. If you made no wrong attempts, also change the password of your sign-in.",
+  choose: "Choose a new secret",
+  closedWhy: "Choose a new one before you lock. Custodians have closed, and too few of the others have your key. Your items stay.",
+  renew: "Type your secret once",
+  renewWhy: "Some of your custodians have changed, or need a fresh part of your key. The app can renew it only with your secret.",
+};
+
+export const passkeyBanners = {
+  second: (name: ReactNode) => <>Make {name} work here too</>,
+  secondWhy: "Use the passkey once more, in the same way as before.",
+  setUp: "Use the passkey",
+  no: "No, thanks",
+  ready: "Your passkey works here now",
+};

@@ -1,0 +1,150 @@
+/** A new key: after a theft, or for a move to another level. */
+import type { NewKeyStep } from "@custodian/client/new-key";
+import type { Level } from "../../settings/levels.js";
+import { type Pair, typed } from "../shapes.js";
+
+export const stolen = {
+  title: "My device was stolen",
+  lead: "A thief who can unlock your device may have your key. So you get a new one.",
+  fileMayBeFound: "Somebody may find the file. So you get a new key.",
+  replaces: "You choose a new secret. Your items stay.",
+  replacesKey: "Your items stay.",
+  ends: "All sharing ends. You can share again afterwards.",
+  resumes: "If it is interrupted, you can finish on any device.",
+  done: "The stolen key no longer works",
+  left: "This cannot take back what the thief has read.",
+  next: typed<Record<"addresses" | "items", Pair>>({
+    addresses: ["The thief may have changed your addresses for email alerts. Remove any that you do not know.", "Check my addresses"],
+    items: ["Above your items, the app shows what is left to do, one step at a time.", "Go to my items"],
+  }),
+  more: "What else has changed",
+  repeat: "Until then, the thief can get your new key too. So do all of this once more after that time.",
+  toldLater: "A custodian was away. The app signs the thief out there later, so unlock again in this browser in a day or two.",
+  changes: "Look under Activity whether the thief has changed or added items.",
+  contacts: "Confirm each contact again, because the thief may have changed them. Until then you cannot share with them.",
+  devices: typed<Record<Level, string>>({
+    service: "On your other devices, sign in again. A spare key from before no longer works: download a new one.",
+    custodians: "On your other devices, unlock with the new secret. A spare key from before no longer works: download a new one.",
+    own: "On your other devices, use the new key file.",
+  }),
+  files: "Your files were not re-encrypted. For a very important one: download it, delete it here, and add it again.",
+};
+
+export const move = {
+  title: "Change who keeps my key",
+  lead: "You get a new key, and the former one stops working.",
+  stays: "All your items stay.",
+  ends: "All sharing ends. You can share again afterwards.",
+  contacts: "You and each of your contacts must exchange links again.",
+  stopWorking: "Your passkeys, recovery sheets and former key files stop working. You can make new ones.",
+  files: "Your files are not re-encrypted. For a very important one, afterwards: download it, delete it here, and add it again.",
+  copied: (name: string) => `${name} could have copied what you have stored until now. A new key cannot take that back.`,
+  resumes: "If it is interrupted, you can finish on any device.",
+  next: "Continue",
+  highest: "You already have the strongest choice on offer.",
+  last: "Only the last steps are left",
+  rest: "Your new key works. Until the former one is gone, you can only read your items.",
+  finish: "Finish",
+  again: "Put your vault under your new key again",
+  checkFirst: "First look at your items. Somebody with your former key could have changed them. If something is wrong, tell the service.",
+  passkeysAgain: "Add your passkeys again afterwards.",
+  takeOver: "Use my new key for this vault",
+  interrupted: "A change of your key was interrupted",
+  readOnly: "Nothing is lost. Until you decide, you can only read your items. Whatever you choose, add your passkeys again afterwards.",
+  hasFile: "Go on with the new key file",
+  anew: "Begin again",
+  undo: "Keep my key as it was",
+  undone: "Your key stays as it was. If you saved a new key file, delete it.",
+  done: "You have a new key",
+  former: "Key files from before no longer work.",
+  toThings: "Go to my items",
+};
+
+export const walkQuestions = {
+  present: "Type your secret",
+  either: "Type the secret that the app named when it stopped. If you do not know which, try the new one first, and then the former one.",
+  toReplace: "The custodians need it to replace your key.",
+  toLeave: "The custodians need it to destroy your former key.",
+  leave: "Destroy the former key",
+  forgot: "I forgot my secret",
+  next: "Continue",
+  whose: "Did you choose this secret after the theft?",
+  begun: (time: string | undefined) => `It seems to be from a replacement of your key that was interrupted${time ? ` (${time})` : ""}.`,
+  doubt: "Say yes only if you chose it then, and no device was stolen since. In doubt, begin again: that does no harm.",
+  yes: "Yes, go on from there",
+  no: "No, begin again",
+  unseen: "The custodians keep another key of yours",
+  origin: "It is probably from an earlier try that was interrupted. If you chose a new secret then and still know it, go on with that.",
+  destroys: "Otherwise that other key must be destroyed. Your vault does not need it.",
+  otherSecret: "Type the other secret",
+  agree: "I use that other key for nothing else.",
+  destroy: "Go on, and destroy it",
+  choose: "Choose a new secret",
+  why: "The thief may have found the present one on your device. Keep both secrets until this is finished.",
+  same: "The thief may know this secret. Choose another one.",
+  replace: "Replace my key",
+  chooseFirst: "Choose your secret",
+  whyFirst: "With your sign-in and this secret, the custodians give your key back on any device.",
+  move: "Move my key",
+  file: "Save your new key",
+  keepBoth:
+    "If you have a key file already, keep that too until this is finished. The new file opens your vault at once: delete it if you stop here.",
+  ready: (file: string) => `Your new key is in ${file}, and that file works.`,
+};
+
+export const saveKey = {
+  former: {
+    title: "Save your former key",
+    why: "The new key may not open everything that this one does.",
+    download: "Download the former key",
+  },
+  new: {
+    title: "Save your new key",
+    why: "The last steps were interrupted. Until they are done, this file is your safest way in.",
+    download: "Download the new key",
+  },
+  required: "Other files, programs or an earlier vault may need this key too, and it will be destroyed. So you must save it.",
+  skip: "Go on without the file",
+  revoke: "Wherever else you use it, revoke it: the thief has it too.",
+  saved: "I have the file in a safe place.",
+  again: "It was offered as a file when this began. If you no longer have that, type your secret from before the theft.",
+  formerSecret: "Your secret from before the theft",
+  attemptsLeft: (left: number) => `Attempts left for the former secret: ${left}`,
+  limited: "You have only a few attempts. They do not count against your new secret.",
+  next: "Continue",
+};
+
+export const walkSteps = {
+  running: "Replacing your key",
+  stay: "Keep this page open.",
+  broken: "Your key is not fully replaced yet",
+  goOn: (isNew: boolean) =>
+    `Nothing of yours is lost, but the stolen key may still work. Go on with your ${isNew ? "new" : "former"} secret, here or on another device.`,
+  nothingLost: "Nothing of yours is lost. Open your vault again, here or on another device, and the app leads you on.",
+  count: (number: number, all: number) => `Step ${number} of ${all}`,
+  again: "Go on",
+  looking: "One moment",
+  notBegun: "Your key is not replaced yet",
+  comeBack: "Nothing is lost. The app reminds you until it is done.",
+  retry: "Try again",
+  steps: typed<Record<NewKeyStep, string>>({
+    prepare: "Make a new key",
+    addRoot: "Give it to your vault, and end all sharing",
+    deposit: "Put it in its place",
+    recover: "Check that it comes back",
+    useNewKey: "Go on with the new key",
+    settle: "Close your vault to any other key",
+    replaceKeys: "Replace the keys inside your vault",
+    destroyFormer: "Destroy the former key",
+  }),
+};
+
+export const unfinishedBanner = {
+  title: "Your key is not fully replaced yet",
+  why: "Nothing of yours is lost. But until you finish, the former key may still work, and you may be unable to change your items.",
+  finish: "Finish now",
+  before: "Your vault is from before your new key",
+  beforeWhy: "The service may have restored a backup. You can read your items, but not change them yet.",
+  goOn: "See the next step",
+  wasMoving: "I was moving to a key file",
+};
