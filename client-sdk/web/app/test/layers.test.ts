@@ -1,9 +1,8 @@
 /** The app's folders have an order, as those of the C# projects have. An import of a type counts, and so does a dynamic import. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { posix } from "node:path";
+import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import ts from "typescript";
 import { expect, test } from "vitest";
+import { circlesIn, importsIn, sourcesIn } from "../../sdk/test/harness/imports.js";
 import { loadCatalogue } from "../src/texts/catalogues.js";
 
 /** For each folder, all that is directly in it. Each uses only those before it. */
@@ -27,8 +26,8 @@ const DOORS = ["screens/rescue/later.ts", "screens/new-key/stolen.tsx", "screens
 const WITH_INSIDE_TEXTS = ["screens/frame/inside.tsx", "screens/frame/with-sheet.tsx"];
 
 const SOURCE = fileURLToPath(new URL("../src/", import.meta.url));
-const FILES = readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).filter((file) => /\.tsx?$/.test(file));
-const IMPORTS = FILES.flatMap(importsOf);
+const FILES = sourcesIn(SOURCE);
+const IMPORTS = importsIn(SOURCE);
 
 test.each(Object.entries(ORDERS))("Order_OfSrc/%s_NamesAllThatIsThere", (folder, order) => {
   expect(order.split(" ").sort()).toEqual(readdirSync(SOURCE + folder).sort());
@@ -40,15 +39,7 @@ test.each(Object.entries(ORDERS))("Imports_InSrc/%s_NeverRunUpwards", (folder, o
 });
 
 test("Imports_BetweenFiles_FormNoCircle", () => {
-  const cleared = new Set<string>();
-  function follow(file: string, way: string[]): void {
-    expect(way, `a circle: ${[...way.slice(way.indexOf(file)), file].join(" > ")}`).not.toContain(file);
-    if (!cleared.has(file)) {
-      IMPORTS.filter(({ from }) => from === file).forEach(({ to }) => follow(to, [...way, file]));
-      cleared.add(file);
-    }
-  }
-  FILES.forEach((file) => follow(file, []));
+  expect(circlesIn(IMPORTS)).toEqual([]);
 });
 
 test("Screens_OfDifferentFolders_TakeNoPartsFromOneAnother", () => {
@@ -84,18 +75,6 @@ test("Catalogues_OfBothLanguages_HaveTheSameSections", async () => {
   expect(Object.keys(english)).toContain("sheetCode");
   expect(Object.keys(german).sort()).toEqual(Object.keys(english).sort());
 });
-
-function importsOf(from: string): { from: string; to: string; isType: boolean }[] {
-  const text = readFileSync(SOURCE + from, "utf8");
-  return ts
-    .preProcessFile(text)
-    .importedFiles.filter(({ fileName }) => fileName.startsWith("."))
-    .map(({ fileName, pos }) => {
-      const path = posix.join(posix.dirname(from), fileName);
-      const to = [".ts", ".tsx"].map((ending) => path.replace(/\.js$/, ending)).find((file) => existsSync(SOURCE + file)) ?? path;
-      return { from, to, isType: /\bimport type [^;]*$/.test(text.slice(0, pos)) };
-    });
-}
 
 function importsWithin(folder: string) {
   return IMPORTS.filter(({ from, to }) => from.startsWith(folder) && to.startsWith(folder));

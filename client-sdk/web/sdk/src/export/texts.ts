@@ -1,7 +1,8 @@
 /** The texts of an export, for people. `custody` writes the same ones. */
 import { base64Encode } from "@bufbuild/protobuf/wire";
 import type { VaultHistoryEvent } from "../vault/history/results.js";
-import type { SharedItem, VaultConsent, VaultContact, VaultShare } from "../vault/sharing/results.js";
+import type { VaultContact } from "../vault/results.js";
+import type { SharedItem, VaultConsent, VaultShare } from "../vault/sharing/results.js";
 
 /** These could begin a line, move the cursor, or turn the direction of the text around them. */
 const DECEPTIVE = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;

@@ -2,15 +2,7 @@
 import { CompactSign } from "jose/jws/compact/sign";
 import { toBase64Url } from "../base/base64.js";
 import { bytesOf, labelled, randomBytes, sha256 } from "../base/bytes.js";
-import { isLostInStorage } from "./login-store.js";
-
-export interface LoginKey {
-  /** WebCrypto does not export it. Only a browser that cannot store a `CryptoKey` has it as a JWK. */
-  readonly privateKey: CryptoKey | JsonWebKey;
-  /** The members of its thumbprint, in their order. */
-  readonly jwk: { readonly crv: "P-256"; readonly kty: "EC"; readonly x: string; readonly y: string };
-  readonly salt: Uint8Array;
-}
+import { isLostInStorage, type LoginKey } from "./login-store.js";
 
 export type Scope = "custody" | "vault";
 

@@ -1,6 +1,5 @@
 import { createStore, get, promisifyRequest, update } from "idb-keyval";
 import { LoginError } from "./errors.js";
-import type { LoginKey } from "./login-key.js";
 
 /** A user, as the identity provider names them. After a move of the login, issuer and subject are the former ones. */
 export interface OpenIdUser {
@@ -8,6 +7,15 @@ export interface OpenIdUser {
   readonly subject: string;
   /** For display. The provider's text, or the subject. */
   readonly name: string;
+}
+
+/** The key that a device binds to one login. */
+export interface LoginKey {
+  /** WebCrypto does not export it. Only a browser that cannot store a `CryptoKey` has it as a JWK. */
+  readonly privateKey: CryptoKey | JsonWebKey;
+  /** The members of its thumbprint, in their order. */
+  readonly jwk: { readonly crv: "P-256"; readonly kty: "EC"; readonly x: string; readonly y: string };
+  readonly salt: Uint8Array;
 }
 
 /** A login whose user is at the provider. */

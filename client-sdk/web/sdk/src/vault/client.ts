@@ -4,6 +4,7 @@ import type { OpenedSheet } from "../sheets/opened-sheet.js";
 import type { TransportOptions } from "../transport/server.js";
 import { Calls } from "./account/calls.js";
 import { heldVersion, inForce, newestVersion } from "./account/device-state.js";
+import { askIfDeviceIsNew } from "./account/open-call.js";
 import { ReadAhead } from "./account/read-ahead.js";
 import type { Session } from "./account/session.js";
 import { openByPass, refusingAll } from "./flows/by-pass.js";
@@ -101,7 +102,7 @@ export class VaultClient {
    * the result to {@link open}, which checks the list as usual.
    */
   static readAhead(options: VaultOptions): ReadAhead {
-    return new ReadAhead(options);
+    return new ReadAhead(askIfDeviceIsNew(options));
   }
 
   /** Asks whether the user has an account. It needs no root, so it takes the vault's word. */

@@ -1,5 +1,3 @@
-import type { VaultContact } from "./sharing/results.js";
-
 /** 22 characters of base64url. */
 export type AttributeId = string;
 
@@ -63,6 +61,14 @@ export interface VaultDescription {
   readonly isRootChanging: boolean;
   /** When a reset sets the account aside, or has done so. */
   readonly resetTime: Date | undefined;
+}
+
+/** A person or business that the user knows. */
+export interface VaultContact {
+  /** The user's name for them. Empty if they are no contact any more. */
+  readonly name: string;
+  readonly issuer: string;
+  readonly subject: string;
 }
 
 /** The things that a device knew, and that a restored vault lacks. */

@@ -2,22 +2,11 @@ import { create } from "@bufbuild/protobuf";
 import { toBase64Url } from "../../base/base64.js";
 import { mapInBatches } from "../../base/batches.js";
 import { breathe } from "../../base/breath.js";
-import { equalBytes } from "../../base/bytes.js";
 import { FieldError } from "../../base/json.js";
-import {
-  AccountStateSchema,
-  type OlderAccount,
-  type OpenResponse,
-  type ReceivedAsk,
-  Vault,
-} from "../../generated/custodian/vault/v1/vault_pb.js";
+import { AccountStateSchema, type OlderAccount, type OpenResponse, type ReceivedAsk } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { type Change, changes } from "../formats/change.js";
 import { type Hash, quickHashOf } from "../formats/forms.js";
 import { keyrings } from "../formats/keyring.js";
-import type { Calls } from "./calls.js";
-
-/** The objects of an account with 10,000 items have about 100 MB. */
-const LONGEST_ANSWER = 1024 ** 3;
 
 /** Objects are hashed while the answer arrives, whenever so many wait. */
 const HASHED_AT_ONCE = 24;
@@ -39,34 +28,18 @@ export class OpenAnswer {
   readonly #unhashed: Uint8Array[] = [];
   #read: Promise<[Change, Hash][]> | undefined;
 
-  /** @param since The counter of the last Change that the device knows. */
-  static async ask(calls: Calls, since: number): Promise<OpenAnswer> {
-    const read = async (messages: AsyncIterable<OpenResponse>): Promise<OpenAnswer> => {
-      const answer = new OpenAnswer();
-      for await (const { part } of messages) {
-        if (part.case === "state") {
-          calls.setClock(part.value.timeMs);
-        }
-        answer.#add(part);
-        await (answer.#unhashed.length < HASHED_AT_ONCE ? breathe() : answer.#hash());
+  /** @param onTime Hears the vault's time as soon as it arrives, in Unix ms. */
+  static async read(messages: AsyncIterable<OpenResponse>, onTime: (vaultMs: bigint) => void): Promise<OpenAnswer> {
+    const answer = new OpenAnswer();
+    for await (const { part } of messages) {
+      if (part.case === "state") {
+        onTime(part.value.timeMs);
       }
-      await answer.#hash();
-      return answer;
-    };
-    return calls.stream(Vault.method.open, () => ({ since: BigInt(since), withoutGrants: true }), read, { limit: LONGEST_ANSWER });
-  }
-
-  /**
-   * The answer with all Changes.
-   * @param earlier If the account's last Change is still that of this answer, the vault need not send the Changes again.
-   */
-  static async askAll(calls: Calls, earlier?: OpenAnswer): Promise<OpenAnswer> {
-    const news = earlier?.changes.length ? await OpenAnswer.ask(calls, Number(earlier.state.counter)) : undefined;
-    if (!earlier || !news || !equalBytes(news.state.change, earlier.state.change)) {
-      return OpenAnswer.ask(calls, 0);
+      answer.#add(part);
+      await (answer.#unhashed.length < HASHED_AT_ONCE ? breathe() : answer.#hash());
     }
-    const { state, asks, older, confirmations } = news;
-    return Object.assign(earlier, { state, asks, older, confirmations });
+    await answer.#hash();
+    return answer;
   }
 
   /**

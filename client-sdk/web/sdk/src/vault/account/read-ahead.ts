@@ -1,15 +1,13 @@
-import type { VaultOptions } from "../options.js";
-import { Calls } from "./calls.js";
-import { OpenAnswer } from "./open-answer.js";
+import type { OpenAnswer } from "./open-answer.js";
 
 /** An account's encrypted list, on its way to a new device that has no root yet. One opening can use it. */
 export class ReadAhead {
   #answer: Promise<OpenAnswer | undefined> | undefined;
 
   /** @internal */
-  constructor(options: VaultOptions) {
+  constructor(answer: Promise<OpenAnswer | undefined>) {
     // After a failure, the opening asks by itself.
-    this.#answer = askIfNew(options).catch(() => undefined);
+    this.#answer = answer.catch(() => undefined);
   }
 
   /** @internal */
@@ -18,11 +16,4 @@ export class ReadAhead {
     this.#answer = undefined;
     return answer;
   }
-}
-
-async function askIfNew(options: VaultOptions): Promise<OpenAnswer | undefined> {
-  const answer = (await options.store?.load()) ? undefined : await OpenAnswer.ask(new Calls(options), 0);
-  // This needs no root either. If it fails, the opening gets the same error.
-  await answer?.readChanges().catch(() => undefined);
-  return answer;
 }

@@ -11,6 +11,7 @@ import { send } from "./delivery.js";
 import { broughtBack, type DeviceState, discard, inForce, NO_ACCOUNT, sealState } from "./device-state.js";
 import { findOlder } from "./older-account.js";
 import { OpenAnswer } from "./open-answer.js";
+import { askForAllChanges, askForChanges } from "./open-call.js";
 import { synchronise, withoutAccount } from "./synchronisation.js";
 
 const MOST_ROUNDS = 20;
@@ -175,7 +176,7 @@ export class Session {
   async #refresh(): Promise<OpenAnswer> {
     const known = this.#state;
     const earlier = this.calls.options.readAhead?.take();
-    const answer = await (known.keyring ? OpenAnswer.ask(this.calls, known.counter) : OpenAnswer.askAll(this.calls, await earlier));
+    const answer = await (known.keyring ? askForChanges(this.calls, known.counter) : askForAllChanges(this.calls, await earlier));
     const { carriedKey, ...own } = this.#root;
     // A walk may have given the account to the session's root by now.
     const root: RootFacts = carriedKey && (await answer.hasKeyringUnder(own.key)) ? own : this.#root;
@@ -273,7 +274,7 @@ export class Session {
       return;
     }
     const [before, formerKey, formerRoot] = [this.#state, this.#key, this.#root];
-    const state = await synchronise(discard(before), await OpenAnswer.ask(this.calls, 0), this.account, key);
+    const state = await synchronise(discard(before), await askForChanges(this.calls, 0), this.account, key);
     if (state.lastChange !== before.lastChange) {
       throw new VaultError("contended", "another device changed the account at the same time; try again");
     }

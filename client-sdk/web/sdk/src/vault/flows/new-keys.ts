@@ -4,7 +4,8 @@ import { zero } from "../../base/bytes.js";
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { type ChangeDraft, drawOwn } from "../account/change-draft.js";
 import { inForce, NO_ACCOUNT } from "../account/device-state.js";
-import { OpenAnswer } from "../account/open-answer.js";
+import type { OpenAnswer } from "../account/open-answer.js";
+import { askForChanges } from "../account/open-call.js";
 import { factsOf, type RootFacts, rootIsChanging, type Session } from "../account/session.js";
 import { openKey, synchronise } from "../account/synchronisation.js";
 import { isFailure, VaultError } from "../errors.js";
@@ -111,7 +112,7 @@ export async function isFormerRoot(session: Session, root: Uint8Array): Promise<
     if (session.isFromBeforeNewKey && session.isKeyOfRoot(key)) {
       return false;
     }
-    const answer = await OpenAnswer.ask(session.calls, 0);
+    const answer = await askForChanges(session.calls, 0);
     const { isRootChanging, keyring } = await synchronise(NO_ACCOUNT, answer, session.account, key);
     return isRootChanging && changes.readUnverified(answer.changes.at(-1) ?? "").former_keyring === hashOf(keyring);
   });
@@ -138,7 +139,7 @@ export async function replaceKeys(session: Session): Promise<void> {
         draft.forgetsKeyrings = true;
         draft.withdraw(inForce(draft.state));
         // The device does not keep the wrapped keys, so it reads the whole account.
-        const all = await OpenAnswer.ask(session.calls, 0);
+        const all = await askForChanges(session.calls, 0);
         await withOwn(former, (formerOwn) => withOwn(draft.keyring, (own) => wrapAnew(draft, all, formerOwn, own)));
       }),
     ),

@@ -3,7 +3,7 @@ import { Calls } from "../account/calls.js";
 import { send } from "../account/delivery.js";
 import { broughtBack, discard, NO_ACCOUNT, openState } from "../account/device-state.js";
 import { changeAfter, findOlder } from "../account/older-account.js";
-import { OpenAnswer } from "../account/open-answer.js";
+import { askForChanges } from "../account/open-call.js";
 import { factsOf, type RootFacts, rootIsChanging, Session } from "../account/session.js";
 import { olderData } from "../account/synchronisation.js";
 import { fromVault, isFailure, VaultError } from "../errors.js";
@@ -127,7 +127,7 @@ async function endBroughtBack(session: Session): Promise<void> {
 
 async function bringBack(session: Session, isRecovered: boolean): Promise<void> {
   return session.inTurn(async ({ key }) => {
-    const older = await findOlder(await OpenAnswer.ask(session.calls, session.state.counter), key);
+    const older = await findOlder(await askForChanges(session.calls, session.state.counter), key);
     if (older?.isRootChanging && !isRecovered) {
       throw rootIsChanging();
     }

@@ -3,7 +3,7 @@ import { toBase64Url } from "../../base/base64.js";
 import { zero } from "../../base/bytes.js";
 import { type AccountState, Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { Calls } from "../account/calls.js";
-import { OpenAnswer } from "../account/open-answer.js";
+import { askForChanges } from "../account/open-call.js";
 import { contradiction, fromVault } from "../errors.js";
 import { carriedKeys } from "../formats/carried-keys.js";
 import { keyOfRoot, keyrings } from "../formats/keyring.js";
@@ -62,7 +62,7 @@ export async function askState(calls: Calls): Promise<AccountState> {
 }
 
 async function askKeyrings(calls: Calls): Promise<{ present: string[]; older: string[]; isSetAside: boolean }> {
-  const answer = await OpenAnswer.ask(calls, Math.max(0, Number((await askState(calls)).counter) - 1));
+  const answer = await askForChanges(calls, Math.max(0, Number((await askState(calls)).counter) - 1));
   return {
     present: await fromVault(() => Promise.resolve(answer.state.keyrings.map((hash) => answer.find(toBase64Url(hash))))),
     older: answer.older.flatMap((account) => account.keyrings.map((bytes) => new TextDecoder().decode(bytes))),

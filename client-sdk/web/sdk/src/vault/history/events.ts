@@ -3,7 +3,8 @@ import type { VaultEntry } from "../../log/entry.js";
 import { type DeviceState, type GivenGrant, nameOf } from "../account/device-state.js";
 import { itemOf } from "../flows/listing.js";
 import type { Hash, User } from "../formats/forms.js";
-import type { GrantId, VaultContact } from "../sharing/results.js";
+import type { VaultContact } from "../results.js";
+import type { GrantId } from "../sharing/results.js";
 import type { VaultSlot } from "../slots/results.js";
 import type { OperatorAct, VaultEvent, VaultHistoryEvent } from "./results.js";
 

@@ -1,6 +1,6 @@
 import type { VaultEntry } from "../../log/entry.js";
-import type { AttributeId, VaultItem } from "../results.js";
-import type { GrantId, VaultContact } from "../sharing/results.js";
+import type { AttributeId, VaultContact, VaultItem } from "../results.js";
+import type { GrantId } from "../sharing/results.js";
 import type { VaultSlot } from "../slots/results.js";
 
 /** The events of vault.md, section 10. */

@@ -3,8 +3,8 @@ import type { CustodianLogKeys } from "../../log/log-keys.js";
 import type { NoteKey } from "../../log/note-key.js";
 import { moment } from "../formats/forms.js";
 import { thumbprintOf } from "../formats/keys.js";
-import type { AttributeId } from "../results.js";
-import type { GrantId, VaultConsent, VaultContact } from "../sharing/results.js";
+import type { AttributeId, VaultContact } from "../results.js";
+import type { GrantId, VaultConsent } from "../sharing/results.js";
 import { consentOf } from "../sharing/words.js";
 import { type CheckedReceipt, checkReceipt, readReceipt, type Receipt } from "./rule.js";
 

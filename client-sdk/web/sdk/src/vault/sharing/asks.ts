@@ -10,7 +10,8 @@ import { readingKeyOf } from "../formats/keyring.js";
 import { keep, knownContact, withKeys } from "./contact-rules.js";
 import { keysOf } from "./contacts.js";
 import { openAsks } from "./received.js";
-import type { ChosenItem, VaultAsk, VaultConsent, VaultContact, VaultShare } from "./results.js";
+import type { VaultContact } from "../results.js";
+import type { ChosenItem, VaultAsk, VaultConsent, VaultShare } from "./results.js";
 import { Shares } from "./shares.js";
 import { termsOf } from "./words.js";
 

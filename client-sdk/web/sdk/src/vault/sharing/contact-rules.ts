@@ -14,7 +14,8 @@ import {
   withOwn,
 } from "../formats/keyring.js";
 import { type PublicPoint, thumbprintOf } from "../formats/keys.js";
-import type { RequestWarning, VaultContact } from "./results.js";
+import type { VaultContact } from "../results.js";
+import type { RequestWarning } from "./results.js";
 
 export function findContact({ contacts }: Keyring, user: User): Contact | undefined {
   return contacts.find((known) => isSameUser(known, user));

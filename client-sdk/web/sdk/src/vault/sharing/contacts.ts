@@ -26,7 +26,7 @@ import {
   withKeys,
 } from "./contact-rules.js";
 import { openAsks, type OpenedIntroduction, openGrants, openIntroductions } from "./received.js";
-import type { VaultContact } from "./results.js";
+import type { VaultContact } from "../results.js";
 
 /** Each false introduction is one guess at a number. */
 const MOST_INTRODUCTIONS = 100;

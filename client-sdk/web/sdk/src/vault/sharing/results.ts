@@ -1,19 +1,11 @@
 /** What apps see of contacts, grants, asks and requests. All of it is plain data, so it can pass between a worker and its page. */
-import type { AttributeId, VaultItem } from "../results.js";
+import type { AttributeId, VaultContact, VaultItem } from "../results.js";
 
 /** 22 characters of base64url. */
 export type GrantId = string;
 
 /** The version that the user chose. A {@link VaultItem} is one. */
 export type ChosenItem = Pick<VaultItem, "id" | "version">;
-
-/** A person or business that the user knows. */
-export interface VaultContact {
-  /** The user's name for them. Empty if they are no contact any more. */
-  readonly name: string;
-  readonly issuer: string;
-  readonly subject: string;
-}
 
 /** The words of a consent. Owner and reader keep them; the vault cannot read them. */
 export interface VaultConsent {

@@ -12,13 +12,13 @@ import { drawId, type Hash, hashOf, isSameAccount } from "../formats/forms.js";
 import { type Grant, readings } from "../formats/grant.js";
 import type { Contact, Keyring } from "../formats/keyring.js";
 import type { DownloadOptions } from "../options.js";
-import type { VaultItem } from "../results.js";
+import type { VaultContact, VaultItem } from "../results.js";
 import { keep, knownContact, unconfirmedIn, withKeys } from "./contact-rules.js";
 import { keysOf } from "./contacts.js";
 import { openGiven } from "./given.js";
 import { findGift, give } from "./giving.js";
 import { openGrants, verifyGrant } from "./received.js";
-import type { ChosenItem, GrantId, SharedItem, VaultConsent, VaultContact, VaultShare } from "./results.js";
+import type { ChosenItem, GrantId, SharedItem, VaultConsent, VaultShare } from "./results.js";
 import { termsOf } from "./words.js";
 
 const decoder = new TextDecoder();
