@@ -12,7 +12,7 @@ import { SiteContext } from "./page/site.js";
 import { inheritTabRecord } from "./page/tab-record.js";
 import { carryOverReloads, dropped, NOTHING } from "./page/unsaved.js";
 import { App } from "./screens/app.js";
-import { Broken, Safety } from "./screens/broken.js";
+import { AppStopped, ErrorBoundary } from "./screens/app-stopped.js";
 import { parseSettings, type Settings } from "./settings/settings.js";
 import "./ui/base.css";
 import "./ui/controls.css";
@@ -36,7 +36,7 @@ void Promise.allSettled([catalogue, start()]).then(([language, screen]) => {
 
 function stop(thrown: unknown): void {
   stopEngine();
-  root.render(<Broken thrown={thrown} />);
+  root.render(<AppStopped thrown={thrown} />);
 }
 
 /** Returns the first screen. */
@@ -70,9 +70,9 @@ async function start(): Promise<ReactNode> {
   }
   return (
     <SiteContext value={{ settings, login, user }}>
-      <Safety>
+      <ErrorBoundary>
         <App isAnswered={isAnswered} refusal={refusal} />
-      </Safety>
+      </ErrorBoundary>
     </SiteContext>
   );
 }

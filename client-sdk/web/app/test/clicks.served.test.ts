@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { Person } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";
-import { open } from "./harness/things.js";
+import { open } from "./harness/items.js";
 
 const app = useApp();
 

@@ -6,7 +6,7 @@ import { Person } from "../../sdk/test/harness/person.js";
 import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { choose, chooseFolder, contentsOf, downloaded, drop, eventually, file, open, rowsOf } from "./harness/things.js";
+import { choose, chooseFolder, contentsOf, downloaded, drop, eventually, file, open, rowsOf } from "./harness/items.js";
 
 const app = useApp();
 

@@ -10,7 +10,7 @@ import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, chooseLevel, keyFile, saveNewKey } from "./harness/levels.js";
 import type { Tab } from "./harness/tab.js";
 import { typeSecret } from "./harness/theft.js";
-import { choose } from "./harness/things.js";
+import { choose } from "./harness/items.js";
 
 const [ANNA, THIEF] = ["anna@example.com", "a.very.long.address.that.nobody.knows@somewhere-else.example"];
 
@@ -164,7 +164,7 @@ test("TestMail_ServersOfEveryKind_NamesThoseThatWriteAndWhyTheOthersDoNot", asyn
   expect(all.map(({ testMails }) => testMails)).toEqual([1, 0, 0, 0, 1, 1]);
 });
 
-test("Theft_TheThiefHasPutHisAddressInPlaceOfTheOwners_TheOwnerSeesAndMendsThat", async () => {
+test("Theft_TheThiefHasPutHisAddressInPlaceOfTheOwners_TheOwnerSeesAndCorrectsThat", async () => {
   const [person, { tab, nodes, all }] = [new Person(), await setUp()];
   await person.settleIn();
   all.forEach((server) => server.store([ANNA]));

@@ -42,7 +42,7 @@ test.each([
   const requests = new Requests(sessionOf(vault));
   line.cut([VAULT], "Open");
   await expect(requests.store(given, "Passport")).rejects.toMatchObject({ mayHaveChanged: true });
-  line.mend();
+  line.repair();
 
   const { id } = await requests.store(given, "Passport");
 

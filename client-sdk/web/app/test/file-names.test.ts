@@ -27,6 +27,6 @@ test.each([
   ["Lease", "scan.pdf", "Lease.pdf"],
   ["trip/day/notes.txt", "notes.txt", "notes.txt"],
   ["new scan.txt", "scan.txt", "new scan.txt"],
-])("DownloadName_OfTheThing %s from the file %s_Is %s", (name, file, expected) => {
+])("DownloadName_OfTheItem %s from the file %s_Is %s", (name, file, expected) => {
   expect(downloadName({ name, file, type: DATA })).toBe(expected);
 });

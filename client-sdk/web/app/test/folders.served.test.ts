@@ -3,7 +3,7 @@ import { VaultFolders } from "../../sdk/src/folders/index.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
-import { chooseFolder, downloaded, drop, eventually, open, rowsOf } from "./harness/things.js";
+import { chooseFolder, downloaded, drop, eventually, open, rowsOf } from "./harness/items.js";
 
 const app = useApp();
 

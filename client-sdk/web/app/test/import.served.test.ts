@@ -6,7 +6,7 @@ import { Person } from "../../sdk/test/harness/person.js";
 import { run } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
-import { choose, eventually, file, open, rowsOf } from "./harness/things.js";
+import { choose, eventually, file, open, rowsOf } from "./harness/items.js";
 
 const app = useApp();
 

@@ -9,21 +9,21 @@ import { loadCatalogue } from "../src/texts/catalogues.js";
 const ORDERS: Record<string, string> = {
   "": "settings extension bridge engine texts page ui parts screens main.tsx",
   "engine/":
-    "account entrance things sharing activity sheets protection passkeys new-key sheet-holder features.ts engine.ts engine.worker.ts",
-  "parts/": "things sharing secret key-file levels logins passkeys email sheets safety tasks",
+    "account entrance items sharing activity sheets protection passkeys new-key sheet-holder features.ts engine.ts engine.worker.ts",
+  "parts/": "items sharing secret key-file levels logins passkeys email sheets safety tasks",
   "screens/":
-    "rescue entrance key-only things shared contacts request activity new-key protection sheet-holder frame " +
-    "allow-sites.tsx not-saved.tsx unfit-browser.tsx broken.tsx later.ts app.tsx",
+    "rescue entrance key-only items shared contacts request activity new-key protection sheet-holder frame " +
+    "allow-sites.tsx not-saved.tsx unfit-browser.tsx app-stopped.tsx lazy.ts app.tsx",
 };
 
 /** These put the screens together. */
-const HOSTS = ["frame", "later.ts", "app.tsx"];
+const HOSTS = ["frame", "lazy.ts", "app.tsx"];
 
 /** Whole screens that another screen leads to. Anything else that two screens need belongs in parts/. */
-const DOORS = ["screens/rescue/later.ts", "screens/new-key/stolen.tsx", "screens/new-key/move.tsx"];
+const DOORS = ["screens/rescue/lazy.ts", "screens/new-key/stolen.tsx", "screens/new-key/move.tsx"];
 
 /** The inner half of the catalogue loads with these. */
-const WITH_INSIDE_TEXTS = ["screens/frame/inside.tsx", "screens/frame/with-sheet.tsx"];
+const WITH_INSIDE_TEXTS = ["screens/frame/vault-screens.tsx", "screens/frame/with-sheet.tsx"];
 
 const SOURCE = fileURLToPath(new URL("../src/", import.meta.url));
 const FILES = sourcesIn(SOURCE);
@@ -80,7 +80,7 @@ function importsWithin(folder: string) {
   return IMPORTS.filter(({ from, to }) => from.startsWith(folder) && to.startsWith(folder));
 }
 
-/** `things` for `engine/` and `engine/things/names.ts`. */
+/** `items` for `engine/` and `engine/items/names.ts`. */
 function childOf(folder: string, file: string): string {
   return file.slice(folder.length).split("/")[0]!;
 }

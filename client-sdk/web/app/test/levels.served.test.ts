@@ -7,7 +7,7 @@ import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, chooseLevel, enterAs, finishMove, keyFile, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
 import { dieAt, SETTLE } from "./harness/theft.js";
-import { choose, downloaded, file, open } from "./harness/things.js";
+import { choose, downloaded, file, open } from "./harness/items.js";
 
 const app = useApp(ALL_LEVELS);
 

@@ -7,11 +7,11 @@ import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, chooseLevel, enterAs, finishMove, keyFile, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
 import type { Tab } from "./harness/tab.js";
 import { ADD_ROOT, beginTheft, dieAt, REPLACE_KEYS, seesBroken, SETTLE, skipFormerKey } from "./harness/theft.js";
-import { choose, downloaded, eventually } from "./harness/things.js";
+import { choose, downloaded, eventually } from "./harness/items.js";
 
 const app = useApp(ALL_LEVELS);
 
-const recordAt = async (holder: Promise<{ describe(): Promise<{ record: unknown }> }>) => (await (await holder).describe()).record;
+const recordAt = async (client: Promise<{ describe(): Promise<{ record: unknown }> }>) => (await (await client).describe()).record;
 
 async function signedIn(person: Person): Promise<Tab> {
   const tab = await app.newDevice();

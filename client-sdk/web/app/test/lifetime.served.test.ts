@@ -7,7 +7,7 @@ import { custody, realm, User } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { ALL_LEVELS, chooseLevel, SERVICE_LINE } from "./harness/levels.js";
-import { choose, downloaded, eventually, file, open, PASSPORT } from "./harness/things.js";
+import { choose, downloaded, eventually, file, open, PASSPORT } from "./harness/items.js";
 
 const app = useApp(ALL_LEVELS);
 

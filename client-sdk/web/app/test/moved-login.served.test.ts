@@ -13,7 +13,7 @@ import { PATIENT, realm } from "../../sdk/test/harness/user.js";
 import { sharedText } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
-import { downloaded, open } from "./harness/things.js";
+import { downloaded, open } from "./harness/items.js";
 
 const NODES = ["moving-1", "moving-2", "moving-3"];
 const VAULT = "moving-vault";

@@ -7,10 +7,10 @@ import { useApp } from "./harness/app.js";
 import { unlockWithPasskey } from "./harness/authenticator.js";
 import { keyFile } from "./harness/levels.js";
 import { longTest } from "./harness/long.js";
-import { NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
+import { NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-owner.js";
 import type { Tab } from "./harness/tab.js";
 import { beginAgain, beginTheft, breakWalk, SETTLE, seesAmongChanges, typeSecret } from "./harness/theft.js";
-import { choose, downloaded, eventually } from "./harness/things.js";
+import { choose, downloaded, eventually } from "./harness/items.js";
 
 const app = useApp(NAMED_CUSTODIANS);
 

@@ -4,7 +4,7 @@ import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { useApp } from "./harness/app.js";
 import { ownVault } from "./harness/own-vault.js";
-import { choose, file } from "./harness/things.js";
+import { choose, file } from "./harness/items.js";
 
 const app = useApp();
 

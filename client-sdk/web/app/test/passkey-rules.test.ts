@@ -9,7 +9,7 @@ test.each([
   ["own", true, true],
   ["own", false, false],
   ["service", true, false],
-] as const)("Passkeys_AboveTheServiceAndBackFromTheHolder_MayChange: %s, %s", (level, isFromHolder, may) => {
+] as const)("Passkeys_AboveTheServiceAndBackFromItsLevel_MayChange: %s, %s", (level, isFromHolder, may) => {
   expect(mayChangePasskeys({ level, isFromHolder })).toBe(may);
 });
 

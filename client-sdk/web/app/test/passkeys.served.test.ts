@@ -4,8 +4,8 @@ import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { longTest } from "./harness/long.js";
-import { countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
-import { eventually } from "./harness/things.js";
+import { countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-owner.js";
+import { eventually } from "./harness/items.js";
 
 const app = useApp(NAMED_CUSTODIANS);
 

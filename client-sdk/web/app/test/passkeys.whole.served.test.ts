@@ -7,10 +7,10 @@ import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { ALL_LEVELS, enterAs, keyFile } from "./harness/levels.js";
-import { ageSlot, copySlot, countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
+import { ageSlot, copySlot, countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-owner.js";
 import type { Tab } from "./harness/tab.js";
 import { seesAmongChanges, typeSecret } from "./harness/theft.js";
-import { choose, eventually } from "./harness/things.js";
+import { choose, eventually } from "./harness/items.js";
 
 const app = useApp(NAMED_CUSTODIANS);
 
@@ -212,7 +212,7 @@ test("Unlock_TheLoginIsTooOldForTheSecret_OpensWithThePasskey", async () => {
   await unlockWithPasskey(tab);
 });
 
-test("Unlock_AThiefOfTheLoginHasLockedTheSecret_OpensAndStartsOverWithTheSameKey", async () => {
+test("Unlock_AThiefOfTheLoginHasLockedTheSecret_OpensAndMakesAFreshStartWithTheSameKey", async () => {
   const { tab, person, root, authenticator } = await withPasskey(await app.newDevice(), 2);
   const custody = await person.custody();
   // A change by another client leaves the vault with the owner key of a former record.

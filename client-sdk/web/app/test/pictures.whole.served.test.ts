@@ -12,7 +12,7 @@ import { contactFileBy, DAY_MS, linkBy } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS } from "./harness/levels.js";
 import type { Tab } from "./harness/tab.js";
-import { open } from "./harness/things.js";
+import { open } from "./harness/items.js";
 
 const app = useApp(ALL_LEVELS);
 

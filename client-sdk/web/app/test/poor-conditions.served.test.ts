@@ -9,7 +9,7 @@ import { PATIENT, realm } from "../../sdk/test/harness/user.js";
 import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, enterAs, SERVICE_LINE } from "./harness/levels.js";
-import { downloaded, eventually } from "./harness/things.js";
+import { downloaded, eventually } from "./harness/items.js";
 
 const app = useApp();
 

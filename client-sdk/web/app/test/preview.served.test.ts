@@ -6,7 +6,7 @@ import { headersOf } from "../src/settings/headers.js";
 import { useApp } from "./harness/app.js";
 import { ALL_INK, inkOf, pdfOf, WITH_PASSWORD } from "./harness/pdf.js";
 import type { Tab } from "./harness/tab.js";
-import { eventually, open } from "./harness/things.js";
+import { eventually, open } from "./harness/items.js";
 
 const app = useApp();
 
@@ -36,7 +36,7 @@ test("Pdf_WithScansAScriptALinkAndAForm_GivesOnlyPixelsFromAFrameWithoutOriginOr
   expect(await page.locator("canvas").count()).toBeLessThan(5);
   await page.locator("canvas").first().click();
   expect(await page.getByRole("document", { name: "Lease" }).locator("a, input, form").count()).toBe(0);
-  await tab.inspect("thing-pdf");
+  await tab.inspect("item-pdf");
 
   const widthOfPage = () =>
     page
@@ -76,7 +76,7 @@ test("Pdf_WithScansAScriptALinkAndAForm_GivesOnlyPixelsFromAFrameWithoutOriginOr
 
   await open(tab, "Payslip");
   await tab.sees("This PDF has a password of its own");
-  await tab.inspect("thing-pdf-password");
+  await tab.inspect("item-pdf-password");
   await page.goBack();
   await open(tab, "torn.PDF");
   await tab.sees("It may be damaged");
@@ -179,7 +179,7 @@ test("Phone_APhotoAndAFact_AreTakenAndCopiedWhileTheToastCoversNothing", async (
   expect(await camera.element().getAttribute("capture")).toBe("environment");
   await camera.setFiles({ name: "image.heic", mimeType: "image/heic", buffer: Buffer.from("photo") });
   await tab.sees("The file is stored");
-  await tab.inspect("things-phone");
+  await tab.inspect("items-phone");
   await page.getByRole("link", { name: /^Photo \d{4}-\d\d-\d\d/ }).click();
   await tab.sees("HEIC files cannot be shown here");
   await page.goBack();

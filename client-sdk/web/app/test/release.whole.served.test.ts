@@ -11,7 +11,7 @@ import { Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { ownVault } from "./harness/own-vault.js";
 import { BUILT } from "./harness/site.js";
 import type { Tab } from "./harness/tab.js";
-import { choose, downloaded, file, open, PASSPORT } from "./harness/things.js";
+import { choose, downloaded, file, open, PASSPORT } from "./harness/items.js";
 
 const RELEASE = join(ROOT, "artifacts/releases/469ac0ce");
 const RELEASED = { node: join(RELEASE, "node/custodian"), vault: join(RELEASE, "vault/custodian-vault") };

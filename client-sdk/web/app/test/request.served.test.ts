@@ -100,7 +100,7 @@ test("Request_ConnectionBreaksWithinALargeFile_StoresItOnce", async () => {
   await tab.press("Agree and share");
 
   await tab.seesHeading("Your answer is shared");
-  // An encrypted copy that stayed on the device would be sent later, as a second thing.
+  // An encrypted copy that stayed on the device would be sent later, as a second item.
   const waiting = await tab.page.evaluate(async () => {
     const names = [];
     for await (const folder of (await navigator.storage.getDirectory()).values()) {
@@ -164,7 +164,7 @@ longTest("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnc
       text: `Hello${"\n".repeat(300)}<b>you</b>`,
     },
   });
-  // The newest thing with a fitting name would be proposed, if it were not in the trash.
+  // The newest item with a fitting name would be proposed, if it were not in the trash.
   const former = await vault.put("9 Former Street", { name: "Address" });
   await (await VaultFolders.open(vault)).edit([{ kind: "trash", items: [former.id] }]);
   await tab.visit(hostile);

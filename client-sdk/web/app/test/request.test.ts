@@ -4,7 +4,7 @@ import { fewLines, oneLine } from "../src/parts/sharing/foreign-text.js";
 import { nameOf, propose } from "../src/parts/sharing/kinds.js";
 
 /** A later one is newer. A name with a full stop is that of a file. */
-function things(...names: string[]): VaultItem[] {
+function items(...names: string[]): VaultItem[] {
   return names.map((name, at) => {
     const card = { name, type: "text/plain", file: name.includes(".") ? name : undefined };
     return { id: name, version: 1, card, size: 1, changed: new Date(at) };
@@ -20,7 +20,7 @@ test.each([
   ["Tax number", ["tax-number"], "tax-number"],
   ["?", ["", "!"], undefined],
 ])("Propose_%sAmong%j_Takes%s", (kind, names, proposed) => {
-  expect(propose(kind, things(...names))?.id).toBe(proposed);
+  expect(propose(kind, items(...names))?.id).toBe(proposed);
 });
 
 test("NameOf_KindsThatTheAppDoesNotKnow_AreVisibleText", () => {

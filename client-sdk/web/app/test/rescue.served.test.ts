@@ -24,7 +24,7 @@ async function chooseKeyFile({ page }: Tab, key: Uint8Array): Promise<void> {
   await page.locator("input[type=file]").setInputFiles({ name: "private.key", mimeType: "text/plain", buffer: Buffer.from(key) });
 }
 
-test("CantGetIn_AllAttemptsAreUsedAndTheKeyFileIsThere_StartsOverAndKeepsEverything", async () => {
+test("CantGetIn_AllAttemptsAreUsedAndTheKeyFileIsThere_MakesAFreshStartAndKeepsEverything", async () => {
   const [person, root] = [new Person(), makeRoot("custodians")];
   const custody = await person.custody({ maxAttempts: 1 });
   await custody.enroll(root, SECRET);
@@ -131,7 +131,7 @@ longTest("Unlock_TheVaultHidesTheAccount_AsksBeforeAnEmptyOneBegins", async () =
   await tab.press("Back");
   await tab.trySecret(SECRET);
   await tab.sees("Your vault was deleted");
-  await tab.inspect("troubled");
+  await tab.inspect("vault-not-open");
   expect((await VaultClient.describe(await person.vaultOptions())).hasAccount).toBe(false);
 
   await tab.press("Begin an empty vault");

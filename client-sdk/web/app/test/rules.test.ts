@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { madeFor, makeRoot, rootInFile } from "../../sdk/src/new-key/index.js";
-import { isOfService, replacing } from "../../sdk/src/vault/formats/root.js";
+import { isOfService, withReplacementTag } from "../../sdk/src/vault/formats/root.js";
 import { entriesOf } from "../src/engine/activity/entries.js";
 import { accentsOf, contrastOf } from "../src/page/accent.js";
 import { formatsOf } from "../src/page/formats.js";
@@ -37,7 +37,7 @@ test.each<[string, (text: string) => Buffer]>([
   ["without its last line end", (text) => Buffer.from(text.trim())],
   ["among blanks", (text) => Buffer.from(`\n  ${text} \n\n`)],
 ])("KeyFile_OfTheAppSaved %s_GivesTheSameRootAndLeavesOtherKeysAlone", (_, saved) => {
-  const root = replacing(makeRoot("own"), "A".repeat(43));
+  const root = withReplacementTag(makeRoot("own"), "A".repeat(43));
   const other = new Uint8Array(saved("-----BEGIN PRIVATE KEY-----\nAAAA\n"));
   expect([rootInFile(new Uint8Array(saved(Buffer.from(root).toString()))), rootInFile(other)]).toEqual([root, other]);
 });

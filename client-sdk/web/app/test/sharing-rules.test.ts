@@ -45,9 +45,9 @@ test("Entries_OfAnswersAndEndedShares_GroupOnlyWhatBeganAndEndsTogether", () => 
   const entries = entriesOf(shares, [item(2)], [item(1)], new Date(5));
 
   expect(entries).toMatchObject([
-    { reader: "bank.example", state: "running", things: [{ name: "Name 2", isOld: false }] },
-    { state: "stopped", end: new Date(3), things: [{ name: undefined, isOld: false }] },
-    { state: "running", things: [{ share: "first", name: "Name 1", isOld: true }, { share: "second" }] },
+    { reader: "bank.example", state: "running", items: [{ name: "Name 2", isOld: false }] },
+    { state: "stopped", end: new Date(3), items: [{ name: undefined, isOld: false }] },
+    { state: "running", items: [{ share: "first", name: "Name 1", isOld: true }, { share: "second" }] },
     { reader: "Ben Müller", state: "over", end: new Date(4) },
     { state: "over" },
   ]);

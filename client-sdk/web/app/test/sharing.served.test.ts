@@ -128,7 +128,7 @@ test("Sharing_FromALinkToItsEnd_LetsTheContactReadOnlyMeanwhile", async () => {
   expect(receipt).toMatchObject({ signed: { grant: given!.id }, confirmation: { withdrawn: expect.any(Date) } });
 });
 
-test("Contacts_ByOneLinkAndItsNumber_HearOfASharedThingByNameAndOfAnAsk", async () => {
+test("Contacts_ByOneLinkAndItsNumber_HearOfASharedItemByNameAndOfAnAsk", async () => {
   const { person, anna } = await annaAndBen();
   const other = new Person("ben");
   const ben = await other.settleIn();
@@ -199,7 +199,7 @@ longTest("Receiving_HostileTextsAndAnHtmlFile_StayTextAndADownload_AndAsksAreSet
   expect((await saved(tab)).name).toBe("Note.txt");
   await press("Open", MARKUP);
   await tab.sees("HTML files cannot be shown here");
-  await tab.inspect("received-thing");
+  await tab.inspect("received-item");
   expect(await tab.page.locator("img, iframe, object, embed").count()).toBe(0);
   expect(await tab.page.getByText("Inside the file").count()).toBe(0);
   expect(await saved(tab)).toEqual({

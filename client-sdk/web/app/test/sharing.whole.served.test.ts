@@ -13,8 +13,8 @@ test("Shared_AnAnswerToABusiness_IsOneEntryWhoseReceiptWarnsOfTheCode", async ()
   const [bank] = await Promise.all([opened(), person.settleIn(root)]);
   const fetchContactFile = async () => ({ status: 200, body: await contactFileBy(bank) });
   const anna = await VaultClient.open(root, { ...(await person.vaultOptions()), fetchContactFile });
-  const things = [await anna.put("Anna Example", { name: "Full name" }), null, await anna.put("1 Mill Lane", { name: "Address" })];
-  await anna.requests.answer(await anna.requests.open(await linkBy(bank)), things, []);
+  const items = [await anna.put("Anna Example", { name: "Full name" }), null, await anna.put("1 Mill Lane", { name: "Address" })];
+  await anna.requests.answer(await anna.requests.open(await linkBy(bank)), items, []);
 
   const tab = await (await app.newDevice()).enter(person, "#/shared");
   await tab.seesHeading("bank.example");

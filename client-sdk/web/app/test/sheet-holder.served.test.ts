@@ -13,7 +13,7 @@ import { ALL_LEVELS, keyFile } from "./harness/levels.js";
 import { longTest } from "./harness/long.js";
 import { downloadPlain, exportAll, giveCode, START } from "./harness/sheet-holder.js";
 import type { Tab } from "./harness/tab.js";
-import { choose, contentsOf, downloaded, eventually, open, rowsOf } from "./harness/things.js";
+import { choose, contentsOf, downloaded, eventually, open, rowsOf } from "./harness/items.js";
 
 const app = useApp();
 
@@ -95,13 +95,13 @@ test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async 
   await tab.page.context().unrouteAll();
   await tab.press("Try again");
   await eventually(() => rowsOf(tab, "Stored items")).toEqual(["Will", "Address"]);
-  await tab.inspect("holder-things");
+  await tab.inspect("holder-items");
   await open(tab, "Will", "Stored items");
   expect([await rowsOf(tab, "Stored items"), await tab.page.getByRole("main").getByRole("button").count()]).toEqual([["Copies"], 0]);
   await tab.page.goBack();
   await open(tab, "Address", "Stored items");
   await tab.sees("2 Side Road");
-  await tab.inspect("holder-thing");
+  await tab.inspect("holder-item");
   const offered = await tab.page
     .getByRole("main")
     .getByRole("button")

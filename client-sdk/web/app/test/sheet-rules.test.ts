@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { bannerOf, DAY_MS, firstWait, needsCare, waitsFrom } from "../src/bridge/sheets.js";
 import { entriesOf, withSheets } from "../src/engine/activity/entries.js";
-import { newsOf, sheetsLeftOf, withUnanswered } from "../src/engine/sheets/news.js";
+import { overviewOf, sheetsLeftOf, withUnanswered } from "../src/engine/sheets/overview.js";
 
 const NODES: any[] = ["Alder", "Birch", "Cedar"].map((operator) => ({ id: operator[0], operator }));
 
@@ -18,7 +18,7 @@ function listed(all: object[], known = {}) {
     shouldBeReplaced: false,
   };
   const list: any = { sheets: all.map((changes) => ({ ...sheet, ...changes })), silent: [], tooOld: [], nodes: new Map() };
-  return newsOf(list, { stops: new Map(), labels: new Map(), hasSheets: true, withoutPass: [], vaultError: undefined, ...known }, NODES)
+  return overviewOf(list, { stops: new Map(), labels: new Map(), hasSheets: true, withoutPass: [], vaultError: undefined, ...known }, NODES)
     .sheets;
 }
 
@@ -34,12 +34,12 @@ test.each([
   expect([firstWait("drawer", shortest), firstWait("trusted", shortest)]).toEqual([drawer * DAY_MS, trusted * DAY_MS]);
 });
 
-test("SheetNews_RowsOfOneNumber_GetNamesThatDiffer", () => {
+test("SheetOverview_RowsOfOneNumber_GetNamesThatDiffer", () => {
   const rows = listed(["idle", "deleted", "waiting", "deleted"].map((state) => ({ number: 1, state })));
   expect(rows.map(({ repeat }) => repeat)).toEqual([undefined, undefined, 2, 2]);
 });
 
-test("SheetNews_WithoutTheKeyAndWithoutAPass_HasTheNotedLabelAndNeedsCare", () => {
+test("SheetOverview_WithoutTheKeyAndWithoutAPass_HasTheNotedLabelAndNeedsCare", () => {
   const [sheet, stopped] = listed([{}, { state: "stopped" }], { labels: new Map([["1", "For Erik"]]), withoutPass: ["1"] });
   expect([sheet!.label, needsCare(sheet!), needsCare(stopped!)]).toEqual(["For Erik", true, false]);
 });
@@ -79,7 +79,7 @@ test.each([
   ["one lacks it", { nodes: ["A", "C"], disagreeing: ["B"] }, [], ["Birch"], true],
   ["one has left the set", { shouldBeReplaced: true }, [], [], true],
   ["one is unknown", { unknownNodes: ["X"] }, [], [], true],
-])("SheetNews_%s_NamesTheOperators", (_, changes, onlyStoppedAt, lackingAt, isInNeed) => {
+])("SheetOverview_%s_NamesTheOperators", (_, changes, onlyStoppedAt, lackingAt, isInNeed) => {
   expect(shown(changes)).toMatchObject({ onlyStoppedAt, lackingAt });
   expect(needsCare(shown(changes))).toBe(isInNeed);
 });
@@ -100,7 +100,7 @@ test("Entries_OfASheetsPass_NameTheSheetAndNeverSayReadByMe", () => {
   const events = [event(3, "read", { attribute: "a", item: { card: { name: "Passport" } } }), event(2, "read"), event(1, "keyringChanged")];
   const made: any = { time: new Date(1), kind: "made", number: 2, id: "b", nodes: ["A", "B"] };
   expect(withSheets(entriesOf([], events, new Map()), [made], new Map([["b", "For Erik"]]))).toMatchObject([
-    { kind: "sheet.read", thing: "Passport", sheet: 2 },
+    { kind: "sheet.read", item: "Passport", sheet: 2 },
     { kind: "sheet.opened", sheet: 2 },
     { kind: "sheet.made", sheet: 2, label: "For Erik", custodians: 2 },
   ]);

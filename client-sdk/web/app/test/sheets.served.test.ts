@@ -17,7 +17,7 @@ import { giveCode } from "./harness/sheet-holder.js";
 import { makeSheet, printSheet, seesInActivity, typeLastGroup } from "./harness/sheets.js";
 import type { Tab } from "./harness/tab.js";
 import { seesAmongChanges, typeSecret } from "./harness/theft.js";
-import { choose, eventually, file } from "./harness/things.js";
+import { choose, eventually, file } from "./harness/items.js";
 
 const OPERATORS = ["Alder Trust", "Birch Notaries", "Cedar Bank", "Dogwood Cooperative", "Elm University"];
 
@@ -127,7 +127,7 @@ test("Sheet_InAWebViewThatDoesNotPrint_SaysWhatToDo", async () => {
   await tab.inspect("sheet-not-printed");
 });
 
-test("MakeSheet_AfterTheFirstThing_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGroup", async () => {
+test("MakeSheet_AfterTheFirstItem_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGroup", async () => {
   const { person, states, passes } = await settle();
   const tab = await (await app.newDevice()).enter(person);
   const sent: string[] = [];
@@ -381,7 +381,7 @@ longTest("DeleteEverything_WithSheets_NamesThoseThatGoAndTheNextStartNamesTheRes
   await tab.inspect("sheet-existing");
 });
 
-longTest("List_OfAnotherKeyAndPartlyStopped_ShowsThatAndMendsOnlyWhenAsked", async () => {
+longTest("List_OfAnotherKeyAndPartlyStopped_ShowsThatAndRepairsOnlyWhenAsked", async () => {
   const { person, print, states, passes } = await settle();
   await print({ kind: "drawer" });
   await print({ key: makeRoot("custodians"), vault: undefined });

@@ -9,7 +9,7 @@ import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { ownVault } from "./harness/own-vault.js";
 import { BUILT } from "./harness/site.js";
-import { choose, contentsOf, downloaded, file, open } from "./harness/things.js";
+import { choose, contentsOf, downloaded, file, open } from "./harness/items.js";
 
 const app = useApp();
 

@@ -13,7 +13,7 @@ import { ALL_LEVELS, keyFile } from "./harness/levels.js";
 import { ownVault } from "./harness/own-vault.js";
 import { downloadPlain, giveCode, START } from "./harness/sheet-holder.js";
 import type { Tab } from "./harness/tab.js";
-import { choose, downloaded, eventually, rowsOf } from "./harness/things.js";
+import { choose, downloaded, eventually, rowsOf } from "./harness/items.js";
 
 const app = useApp();
 

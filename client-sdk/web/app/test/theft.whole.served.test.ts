@@ -6,7 +6,7 @@ import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, chooseLevel, keyFile, saveNewKey } from "./harness/levels.js";
 import { ownVault } from "./harness/own-vault.js";
 import { ADD_ROOT, beginAgain, breakWalk, goOn, REPLACE_KEYS, SETTLE, typeSecret } from "./harness/theft.js";
-import { choose, file } from "./harness/things.js";
+import { choose, file } from "./harness/items.js";
 
 const app = useApp();
 

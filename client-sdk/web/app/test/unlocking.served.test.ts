@@ -8,7 +8,7 @@ import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { choose, file } from "./harness/things.js";
+import { choose, file } from "./harness/items.js";
 
 const app = useApp();
 
@@ -41,8 +41,8 @@ test("Unlock_WrongSecrets_ShowsAttemptsAndTheWaitAlsoOnAnotherDevice", async () 
   await tab.sees("Is Caps Lock on?");
   await tab.sees("9 of 10 attempts left");
   await tab.page.keyboard.press("Enter");
-  await tab.page.keyboard.type("anew");
-  expect(await tab.page.getByLabel("Your secret", { exact: true }).inputValue()).toBe("anew");
+  await tab.page.keyboard.type("again");
+  expect(await tab.page.getByLabel("Your secret", { exact: true }).inputValue()).toBe("again");
   await tab.page.reload();
   await tab.sees("9 of 10 attempts left");
   expect(await tab.page.getByText("another device").count()).toBe(0);

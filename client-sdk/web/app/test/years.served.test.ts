@@ -8,9 +8,9 @@ import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { keyFile } from "./harness/levels.js";
 import { longTest } from "./harness/long.js";
-import { NAMED_CUSTODIANS } from "./harness/passkey-holder.js";
+import { NAMED_CUSTODIANS } from "./harness/passkey-owner.js";
 import type { Tab } from "./harness/tab.js";
-import { choose } from "./harness/things.js";
+import { choose } from "./harness/items.js";
 
 const app = useApp(NAMED_CUSTODIANS);
 const { nodes } = NAMED_CUSTODIANS.custodians;

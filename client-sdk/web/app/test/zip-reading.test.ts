@@ -69,7 +69,7 @@ test.each([
   const inCodePage = (path: string) => Buffer.from(path.replaceAll(name, Buffer.from(bytes, "hex").toString("latin1")), "latin1");
   const zip = zipOf(Object.entries(files).map(([path, text]) => ({ name: inCodePage(`${name}/${path}`), data: Buffer.from(text) })));
 
-  const { attributes, skipped } = await readContents(await filesOfZip(new Blob([zip])), () => true);
+  const { items, skipped } = await readContents(await filesOfZip(new Blob([zip])), () => true);
 
   const texts = await Promise.all(attributes.flatMap(({ versions }) => versions).map(async ({ file }) => (await file.read()).text()));
   expect([texts, skipped]).toEqual([["v1", "v2"], []]);

@@ -59,7 +59,7 @@ test("Dev_EditedTextAndComponent_ShowInTheOpenVault", async () => {
   await tab.press("Not now");
   await tab.seesHeading("My items");
 
-  await edit("texts/en/items.ts", 'things = { title: "My items"', 'things = { title: "My treasures"');
+  await edit("texts/en/items.ts", 'items = { title: "My items"', 'items = { title: "My treasures"');
   await tab.seesHeading("My treasures");
   await edit("ui/brand.tsx", "?.settings.name}", "?.settings.name} (edited)");
   await tab.sees("Acme Vault (edited)");

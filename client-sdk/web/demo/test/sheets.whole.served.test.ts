@@ -9,7 +9,7 @@ import { downloadPlain, giveCode, START } from "../../app/test/harness/sheet-hol
 import { makeSheet, seesInActivity } from "../../app/test/harness/sheets.js";
 import { serveApp } from "../../app/test/harness/site.js";
 import { Tab } from "../../app/test/harness/tab.js";
-import { choose, downloaded, eventually, file, open, rowsOf } from "../../app/test/harness/things.js";
+import { choose, downloaded, eventually, file, open, rowsOf } from "../../app/test/harness/items.js";
 import { launchOptions } from "../../sdk/test/harness/browser.js";
 import { NEW_SECRET, THIRD_SECRET } from "../../sdk/test/harness/owner.js";
 import { nextSecond, SECRET } from "../../sdk/test/harness/person.js";

@@ -7,7 +7,7 @@ const UNSAFE = /[\p{C}\p{Zl}\p{Zp}/\\:*?"<>|]/gu;
 const DEVICE_OF_WINDOWS = /^(con|prn|aux|nul|conin\$|conout\$|(com|lpt)[\d¹²³]) *(\.|$)/i;
 const ENDING = /\.[a-z0-9]{1,10}$/i;
 
-/** A thing is saved under the name that the person sees. A file from a dropped folder has its path in that name, and loses it. */
+/** An item is saved under the name that the person sees. A file from a dropped folder has its path in that name, and loses it. */
 export function downloadName(card: VaultItem["card"]): string {
   return shortened(card.file !== undefined && `/${card.name}`.endsWith(`/${card.file}`) ? card.file : nameOf(card));
 }

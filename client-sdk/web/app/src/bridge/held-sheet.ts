@@ -4,7 +4,7 @@ import type { Level } from "../settings/levels.js";
 import type { Problem } from "./problem.js";
 
 export type SheetStage =
-  | Standing
+  | HeldSheetStatus
   /** The sheet opens nothing. */
   | { readonly name: "deleted" | "wornOut" | "damaged" }
   /** The key is back, and the vault does not let the sheet in. */
@@ -20,7 +20,7 @@ export type SheetStage =
 export type OwnersLogin = Pick<OpenedSheet, "issuer" | "subject">;
 
 /** What the custodians say of a sheet whose key is not back yet. */
-export interface Standing {
+export interface HeldSheetStatus {
   readonly name: "idle" | "waiting" | "open" | "stopped";
   readonly kind: SheetKind;
   readonly waitMs: number;

@@ -6,10 +6,10 @@ import type { PasskeyInput } from "@custodian/client/passkey";
 import type { Settings } from "../settings/settings.js";
 
 /** Nine bytes in base64url. */
-const MARK = "ExtensionKey";
+const EXTENSION_PREFIX = "ExtensionKey";
 
 export function isOfExtension({ salt }: PasskeyInput): boolean {
-  return salt.startsWith(MARK);
+  return salt.startsWith(EXTENSION_PREFIX);
 }
 
 /** Whether this app can ask for the passkey. The extension can ask for both kinds. */
@@ -18,8 +18,8 @@ export function isUsable(input: PasskeyInput, { packaged }: Settings): boolean {
 }
 
 /** For a passkey that this app has just made. */
-export function marked(input: PasskeyInput, { packaged }: Settings): PasskeyInput {
-  return packaged ? { ...input, salt: MARK + input.salt.slice(MARK.length) } : input;
+export function withDomainPrefix(input: PasskeyInput, { packaged }: Settings): PasskeyInput {
+  return packaged ? { ...input, salt: EXTENSION_PREFIX + input.salt.slice(EXTENSION_PREFIX.length) } : input;
 }
 
 /** Undefined stands for the page's own host. */

@@ -4,7 +4,7 @@ import { DAY_MS } from "./sheets.js";
 export type SafetyStep = "contacts" | "shares" | "sheet" | "passkey" | "address";
 
 /** Says of each step whether it is done. A step that the person cannot take, or need not take, is undefined. */
-export type Standing = { readonly [step in SafetyStep]?: boolean | undefined };
+export type SafetyStatus = { readonly [step in SafetyStep]?: boolean | undefined };
 
 /** What this browser remembers for the card, in Unix ms. */
 export interface SafetyNotes {
@@ -18,7 +18,7 @@ const ORDER: readonly SafetyStep[] = ["contacts", "sheet", "passkey", "address",
 
 const MONTH_MS = 30 * DAY_MS;
 
-export function stepsOf(standing: Standing): { name: SafetyStep; isDone: boolean }[] {
+export function stepsOf(standing: SafetyStatus): { name: SafetyStep; isDone: boolean }[] {
   return ORDER.flatMap((name) => (standing[name] === undefined ? [] : { name, isDone: standing[name] }));
 }
 

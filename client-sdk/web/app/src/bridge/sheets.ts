@@ -13,17 +13,17 @@ export interface Sheet extends Omit<OwnSheet, "nodes" | "disagreeing" | "stopped
   /** It gives the key, but the vault would not let its holder in. */
   readonly lacksPass: boolean;
   /** Undefined unless the person has stopped it since the app was last locked. */
-  readonly stop: Stop | undefined;
+  readonly stop: StopOutcome | undefined;
 }
 
-export interface Stop {
+export interface StopOutcome {
   /** The app goes on asking these. */
   readonly missing: readonly string[];
   readonly isInEffect: boolean;
   readonly isLoginEnded: boolean;
 }
 
-export interface SheetNews {
+export interface SheetOverview {
   readonly sheets: readonly Sheet[];
   readonly silent: readonly string[];
   /** False if a custodian is silent that a new sheet needs. It needs no retired one. */
@@ -53,8 +53,8 @@ export function isClaimed({ state }: Pick<Sheet, "state">): boolean {
 }
 
 /** The sheets that are not deleted. */
-export function liveSheets(news: SheetNews | undefined): Sheet[] {
-  return news?.sheets.filter(({ state }) => state !== "deleted") ?? [];
+export function liveSheets(overview: SheetOverview | undefined): Sheet[] {
+  return overview?.sheets.filter(({ state }) => state !== "deleted") ?? [];
 }
 
 /** Whether the vault lacks its pass, the custodians disagree about it, or it may have lost some of them. */

@@ -8,26 +8,26 @@ export type Stage =
   | { readonly name: "unknown"; readonly problem: Problem }
   /** The custodians keep fresh starts, and this browser does not know which key the person uses. */
   | { readonly name: "choosingStart"; readonly starts: readonly KeptStart[] }
-  | New
+  | NewUserStage
   /** The person has a vault, and nobody else keeps its key. After a loss, that is because their custodians have closed. */
   | { readonly name: "keyless"; readonly loss: AccountState["loss"] }
   /** The service keeps the key, and the custodians keep none. */
   | { readonly name: "service" }
-  | Locked
+  | LockedStage
   /** The key is back by the last attempt, and the custodians have not given that back. This tab may have the only copy. */
   | { readonly name: "endangered" }
   /** The key is back, and the vault does not open. */
-  | { readonly name: "troubled"; readonly problem: Problem }
+  | { readonly name: "vaultNotOpen"; readonly problem: Problem }
   | { readonly name: "open" };
 
 /** The person has neither a key nor a vault. Only here may the app make a root. */
-export interface New {
+export interface NewUserStage {
   readonly name: "new";
   /** False after a fresh start, because the custodians keep an earlier key, and if the service keeps a locked one. */
   readonly mayUseService: boolean;
 }
 
-export interface Locked {
+export interface LockedStage {
   readonly name: "locked";
   readonly attemptsLeft: number;
   readonly maxAttempts: number;
@@ -57,7 +57,7 @@ export function stageOf(state: AccountState, now: number): Stage {
 }
 
 /** For a person whose custodians keep their key. */
-export function lockedStage({ description, start }: AccountState, now: number): Locked {
+export function lockedStage({ description, start }: AccountState, now: number): LockedStage {
   const { record, attemptsLeft = 0, isExhausted = false, delayMs = 0, foreignAttempts } = description ?? {};
   return {
     name: "locked",

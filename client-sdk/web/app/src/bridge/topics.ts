@@ -5,7 +5,7 @@ import type { VaultStage } from "@custodian/client/vault";
 import type { Level } from "../settings/levels.js";
 import type { SheetStage } from "./held-sheet.js";
 import type { Problem } from "./problem.js";
-import type { SheetNews } from "./sheets.js";
+import type { SheetOverview } from "./sheets.js";
 import type { Stage } from "./stage.js";
 
 export interface Topics {
@@ -16,14 +16,14 @@ export interface Topics {
   readonly step: Step | undefined;
   /** It rises when the vault may have changed. */
   readonly revision: number;
-  /** It rises when the page has asked for news. Readings of shares change no vault, so only this tells of them. */
+  /** It rises when the page has asked the servers for changes. Readings of shares change no vault, so only this tells of them. */
   readonly refreshes?: number;
   /** It rises when a tab of this browser may have changed what the custodians keep. */
   readonly keyChanges: number;
   /** How many operations are running that the user should not break off. */
   readonly busy: number;
   /** The person's own recovery sheets. Undefined until the custodians have answered. */
-  readonly sheets?: SheetNews;
+  readonly sheets?: SheetOverview;
   readonly passkeys?: PasskeyOffer;
   readonly transfers?: TransferList;
   /** Undefined unless the worker has the code of a recovery sheet. */
@@ -71,4 +71,11 @@ export interface TransferList {
 
 export type Publish = <Name extends keyof Topics>(name: Name, value: Topics[Name]) => void;
 
-export const AT_FIRST: Topics = { stage: { name: "looking" }, level: "custodians", step: undefined, revision: 0, keyChanges: 0, busy: 0 };
+export const INITIAL_TOPICS: Topics = {
+  stage: { name: "looking" },
+  level: "custodians",
+  step: undefined,
+  revision: 0,
+  keyChanges: 0,
+  busy: 0,
+};

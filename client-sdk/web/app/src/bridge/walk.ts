@@ -4,7 +4,7 @@ import type { OwnSheet } from "@custodian/client/sheets";
 import type { Level } from "../settings/levels.js";
 import type { SheetsLeft } from "./sheets.js";
 
-export interface Wish {
+export interface WalkRequest {
   /** `leave` destroys a key that a move has left with the custodians. */
   readonly goal: NewKeyGoal | "leave";
   readonly newHolder?: Level;
@@ -13,14 +13,14 @@ export interface Wish {
 }
 
 /** What the walk waits for. */
-export type Prompt =
+export type WalkPrompt =
   | { readonly name: "secret" | "showFile" | "giveUp" | "newSecret" | "newFile" | "done" }
   | { readonly name: "ownWalk"; readonly stored: Date | undefined }
   | { readonly name: "deleteSheets"; readonly sheets: readonly OwnSheet[] }
   | ({ readonly name: "saveKey" } & Omit<KeyToSave, "read">);
 
 /** How far the walk is. */
-export interface WalkNews {
+export interface WalkStatus {
   readonly lockOut?: LockOut;
   /** Whether this walk has ended a recovery sheet, and a passkey. The page notes both. */
   readonly hadSheets?: boolean;
@@ -32,7 +32,7 @@ export interface WalkNews {
 }
 
 /** What a walk that was broken off has left. */
-export interface Unfinished {
+export interface UnfinishedWalk {
   /** This tab has the new root of a move. */
   readonly hasLastSteps: boolean;
   /** The vault is from before this tab's root. It has last steps then, too. */

@@ -89,7 +89,7 @@ function startEntrance(account: Account): SignedIn {
     const { featuresOfKey, featuresOfVault } = await import("./features.js");
     Object.assign(engine, featuresOfKey(key), session && featuresOfVault(session, sheetWatch));
   });
-  redeem = async (record, keepMs) => (await import("./entrance/staying.js")).redeemRecord(account, entrance, record, keepMs);
+  redeem = async (record, keepMs) => (await import("./entrance/stay-unlocked.js")).redeemRecord(account, entrance, record, keepMs);
   const withPasskey = new PasskeyUnlocking(account, entrance);
   // If the vault fails, the person has the other ways in, and they say what is wrong.
   withPasskey.look().catch(() => undefined);

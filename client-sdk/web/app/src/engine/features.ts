@@ -2,16 +2,16 @@
 import type { HeldKey, Session } from "./account/session.js";
 import { Activity } from "./activity/activity.js";
 import { Alerts } from "./activity/alerts.js";
-import { Staying } from "./entrance/staying.js";
-import { LooseEnds } from "./new-key/loose-ends.js";
+import { StayUnlocked } from "./entrance/stay-unlocked.js";
+import { UnfinishedWalks } from "./new-key/unfinished-walks.js";
 import { Walk } from "./new-key/walk.js";
 import { Passkeys } from "./passkeys/passkeys.js";
-import { Practice } from "./passkeys/practice.js";
+import { SecretPractice } from "./passkeys/practice.js";
 import { Deletion } from "./protection/deletion.js";
 import { EmailAlerts } from "./protection/email-alerts.js";
 import { Export } from "./protection/export.js";
 import { Import } from "./protection/import.js";
-import { Key } from "./protection/key.js";
+import { KeyActions } from "./protection/key.js";
 import { Safety } from "./protection/safety.js";
 import { Arrivals } from "./sharing/arrivals.js";
 import { Contacts } from "./sharing/contacts.js";
@@ -20,15 +20,15 @@ import { Shares } from "./sharing/shares.js";
 import { SheetMaking } from "./sheets/making.js";
 import { Sheets } from "./sheets/sheets.js";
 import type { SheetWatch } from "./sheets/watch.js";
-import { filingOf } from "./things/filing.js";
-import { Things } from "./things/things.js";
-import { Transfers } from "./things/transfers.js";
+import { filingOf } from "./items/filing.js";
+import { Items } from "./items/items.js";
+import { Transfers } from "./items/transfers.js";
 
 /* eslint-disable @typescript-eslint/explicit-function-return-type -- These two lists are the definition of the type. */
 
 /** These need no vault. */
 export function featuresOfKey(key: HeldKey) {
-  return { emailAlerts: new EmailAlerts(key), key: new Key(key) };
+  return { emailAlerts: new EmailAlerts(key), key: new KeyActions(key) };
 }
 
 export function featuresOfVault(session: Session, watch: SheetWatch) {
@@ -47,16 +47,16 @@ export function featuresOfVault(session: Session, watch: SheetWatch) {
     deletion: new Deletion(session, transfers),
     export: new Export(session),
     import: new Import(session),
-    looseEnds: new LooseEnds(session),
+    unfinishedWalks: new UnfinishedWalks(session),
     passkeys: new Passkeys(session),
-    practice: new Practice(session),
+    practice: new SecretPractice(session),
     requests: new Requests(session),
     safety: new Safety(session),
     shares,
     sheetMaking: new SheetMaking(session, watch, () => new EmailAlerts(session.key).forSheet()),
     sheets: new Sheets(session, watch),
-    staying: new Staying(session),
-    things: new Things(session, transfers),
+    stayUnlocked: new StayUnlocked(session),
+    items: new Items(session, transfers),
     transfers,
     walk: new Walk(session, watch),
   };

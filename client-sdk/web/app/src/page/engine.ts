@@ -3,7 +3,7 @@ import type { OpenIdUser } from "@custodian/client/login";
 import { type Remote, transfer, wrap } from "comlink";
 import { useSyncExternalStore } from "react";
 import { problemOf } from "../bridge/problem.js";
-import { AT_FIRST, type Topics } from "../bridge/topics.js";
+import { INITIAL_TOPICS, type Topics } from "../bridge/topics.js";
 import type { Engine } from "../engine/engine.js";
 import type { Settings } from "../settings/settings.js";
 import { hasDraft } from "./drafts.js";
@@ -17,7 +17,7 @@ export type RemoteEngine = { readonly [Feature in keyof Engine]: Remote<Engine[F
 export const IDLE_MS = 15 * 60_000;
 
 const locking = new BroadcastChannel("lock");
-export const topics = new Store(AT_FIRST);
+export const topics = new Store(INITIAL_TOPICS);
 let running: { readonly remote: RemoteEngine; stop(): Promise<void> | undefined; restart(): void } | undefined;
 /** If the tab stayed unlocked, this settles when the vault has deleted its half, or after a few seconds. */
 export let stopping: Promise<void> | undefined;
@@ -39,7 +39,7 @@ export function startEngine(settings: Settings, user: OpenIdUser | undefined): v
   const remote = wrap(calling) as unknown as RemoteEngine;
   const { port1: listening, port2: telling } = new MessageChannel();
   listening.onmessage = ({ data: [name, value] }: MessageEvent<[keyof Topics, unknown]>) => topics.set({ ...topics.get(), [name]: value });
-  const fail = (thrown: unknown): void => topics.set({ ...AT_FIRST, stage: { name: "unknown", problem: problemOf(thrown) } });
+  const fail = (thrown: unknown): void => topics.set({ ...INITIAL_TOPICS, stage: { name: "unknown", problem: problemOf(thrown) } });
   worker.onerror = () => {
     stopEngine();
     fail(new Error("the app's worker has failed"));
@@ -59,7 +59,7 @@ export function startEngine(settings: Settings, user: OpenIdUser | undefined): v
       return record ? ended : undefined;
     },
   };
-  topics.set(AT_FIRST);
+  topics.set(INITIAL_TOPICS);
   remote.life
     .start(settings, user, transfer(telling, [telling]))
     .then(() => user && enter(remote))
@@ -99,7 +99,7 @@ export function unsavedNow(): Unsaved {
 /** Ends the worker for good. Do this before a reload: a person can refuse that. */
 export function stopEngine(): void {
   stopping = running?.stop();
-  topics.set(AT_FIRST);
+  topics.set(INITIAL_TOPICS);
 }
 
 /** The files to store that only the worker knows of. */

@@ -1,4 +1,4 @@
-/** The place in the app is in the address's fragment, which no server sees. It never has a name of the person's things. */
+/** The place in the app is in the address's fragment, which no server sees. It never has a name of the person's items. */
 import { useSyncExternalStore } from "react";
 
 function subscribe(listener: () => void): () => void {

@@ -36,7 +36,7 @@ export function followSheetRoute(settings: Settings, user: OpenIdUser | undefine
     const { stage, busy } = topics.get();
     const isWanted = `${location.hash}/`.startsWith(`${SHEET_ROUTE}/`);
     cameFrom = isWanted ? cameFrom : location.hash;
-    if (isForSheet.get() && ["open", "troubled", "endangered"].includes(stage.name)) {
+    if (isForSheet.get() && ["open", "vaultNotOpen", "endangered"].includes(stage.name)) {
       // The sheet has brought its owner in. This worker goes on.
       leaveSheet();
       isForSheet.set(false);

@@ -6,17 +6,17 @@ import { engine, useTopic } from "../page/engine.js";
 import { useAutomaticLock, useLeaveWarning } from "../page/guards.js";
 import { useLocale } from "../page/language.js";
 import { isForOtherTab } from "../page/login.js";
-import { useQuietRounds } from "../page/presence.js";
+import { useBackgroundPolling } from "../page/polling.js";
 import { isForSheet } from "../page/sheet-route.js";
 import { useSite } from "../page/site.js";
 import { GateBanners } from "../ui/gate.js";
-import { Endangered } from "./entrance/endangered.js";
-import { ChooseStart, FirstAddress, FirstTime, Keyless, WithService } from "./entrance/later.js";
-import { Looking, Unknown } from "./entrance/looking.js";
+import { KeyEndangered } from "./entrance/key-endangered.js";
+import { ChooseStart, FirstAddress, FirstTime, OpenWithKeyFile, OpenWithService } from "./entrance/lazy.js";
+import { LookingForKey, KeyUnknown } from "./entrance/looking-for-key.js";
 import { OrPasskey } from "./entrance/or-passkey.js";
 import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
 import { Unlock } from "./entrance/unlock.js";
-import { Inside, KeepKey, KeyIsBack, NotSaved, SheetClaims, Troubled, warmUp, WithSheet } from "./later.js";
+import { VaultScreens, KeepKey, KeyIsBack, NotSaved, SheetClaims, VaultNotOpen, warmUp, WithSheet } from "./lazy.js";
 
 interface AppProps {
   /** Whether the provider has just sent the person back. */
@@ -33,7 +33,7 @@ export function App({ isAnswered, refusal }: AppProps): ReactNode {
       {isForOtherTab() ? (
         <SignInForOtherTab isAnswered={isAnswered} refusal={refusal} />
       ) : hasSheet ? (
-        <Suspense fallback={<Looking />}>
+        <Suspense fallback={<LookingForKey />}>
           <WithSheet />
         </Suspense>
       ) : user ? (
@@ -50,7 +50,7 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   const stage = useTopic("stage");
   const { login, settings } = useSite();
   const { vault } = settings;
-  const hasKey = stage.name === "open" || stage.name === "troubled";
+  const hasKey = stage.name === "open" || stage.name === "vaultNotOpen";
   const hasSheets = Boolean(useTopic("sheets")?.sheets.length);
   const [isFirstUse, setIsFirstUse] = useState(false);
   if (stage.name === "new" && !isFirstUse) {
@@ -58,7 +58,7 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   }
   useAutomaticLock(hasKey);
   useLeaveWarning();
-  useQuietRounds(async () => engine().sheetWatch.look());
+  useBackgroundPolling(async () => engine().sheetWatch.look());
   // The custodians show claims only to a fresh login. If this fails, unlocking looks again.
   useEffect(
     () =>
@@ -75,7 +75,7 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
     addEventListener("input", warmUp, { once: true });
     return () => removeEventListener("input", warmUp);
   }, []);
-  const screen = <Suspense fallback={<Looking />}>{screenOf()}</Suspense>;
+  const screen = <Suspense fallback={<LookingForKey />}>{screenOf()}</Suspense>;
   return (
     <GateBanners
       value={
@@ -93,25 +93,25 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   function screenOf(): ReactNode {
     switch (stage.name) {
       case "looking":
-        return <Looking />;
+        return <LookingForKey />;
       case "unknown":
-        return stage.problem.kind === "login.ended" ? <SignIn refusal={refusal} /> : <Unknown problem={stage.problem} />;
+        return stage.problem.kind === "login.ended" ? <SignIn refusal={refusal} /> : <KeyUnknown problem={stage.problem} />;
       case "choosingStart":
         return <ChooseStart starts={stage.starts} />;
       case "new":
         return vault ? <FirstTime stage={stage} /> : <KeepKey />;
       case "service":
-        return <WithService />;
+        return <OpenWithService />;
       case "locked":
         return <Unlock stage={stage} />;
       case "keyless":
-        return <Keyless loss={stage.loss} />;
+        return <OpenWithKeyFile loss={stage.loss} />;
       case "endangered":
-        return <Endangered />;
-      case "troubled":
-        return <Troubled problem={stage.problem} />;
+        return <KeyEndangered />;
+      case "vaultNotOpen":
+        return <VaultNotOpen problem={stage.problem} />;
       case "open":
-        return isFirstUse ? <FirstAddress onDone={() => setIsFirstUse(false)} /> : vault ? <Inside /> : <KeyIsBack />;
+        return isFirstUse ? <FirstAddress onDone={() => setIsFirstUse(false)} /> : vault ? <VaultScreens /> : <KeyIsBack />;
     }
   }
 }

@@ -4,8 +4,8 @@ import type { ReactNode } from "react";
 /** A title, and the text below it. */
 export type Pair = readonly [string, string];
 
-/** A line of the activity. It may name a thing and another person. */
-export type Sentence = string | ((thing: ReactNode, other: ReactNode) => ReactNode);
+/** A line of the activity. It may name an item and another person. */
+export type Sentence = string | ((item: ReactNode, other: ReactNode) => ReactNode);
 
 export interface LevelTexts {
   readonly title: string;

@@ -9,7 +9,7 @@ import { Button, LinkButton } from "./button.js";
 import { Notice } from "./notice.js";
 import { Waiting } from "./progress.js";
 
-/** Only the operator can mend these. */
+/** Only the operator can fix these. */
 const FOR_SUPPORT: readonly ProblemKind[] = [
   "unexpected",
   "serviceFails",

@@ -30,10 +30,10 @@ export function toast(text: string, Icon = Check, action?: ToastAction): void {
 
 export function Toast(): ReactNode {
   const message = useSyncExternalStore(shown.subscribe, shown.get);
-  // A message may name a thing, and its action needs the open vault.
+  // A message may name an item, and its action needs the open vault.
   useEffect(() => () => shown.set(undefined), []);
   return (
-    // The attribute keeps an open dialog from hiding the toast from screen readers.
+    // The HTML attribute keeps an open dialog from hiding the toast from screen readers.
     <div className="toast" role="status" data-react-aria-top-layer>
       {message && <Shown key={message.id} {...message} />}
     </div>

@@ -2,7 +2,7 @@
 import type { CDPSession } from "playwright-core";
 import { SECRET } from "../../../sdk/test/harness/person.js";
 import type { Tab } from "./tab.js";
-import { choose, type file } from "./things.js";
+import { choose, type file } from "./items.js";
 
 export class Authenticator {
   private constructor(
@@ -59,10 +59,10 @@ export class Authenticator {
 }
 
 /** From any screen of an open vault. It gives the secret, or else the key file. */
-export async function addPasskey(tab: Tab, name = "My phone", holder: string | ReturnType<typeof file> = SECRET): Promise<void> {
+export async function addPasskey(tab: Tab, name = "My phone", proof: string | ReturnType<typeof file> = SECRET): Promise<void> {
   await tab.page.getByRole("navigation").getByRole("link", { name: "Protection" }).click();
   await tab.press(/^Add a passkey/);
-  await (typeof holder === "string" ? tab.trySecret(holder, "Continue") : choose(tab, "Choose the key file", holder));
+  await (typeof proof === "string" ? tab.trySecret(proof, "Continue") : choose(tab, "Choose the key file", proof));
   await tab.fill("Name of the passkey", name);
   await tab.press("Create the passkey");
   await tab.control(`Remove ${name}`).waitFor();

@@ -4,7 +4,7 @@ import { SECRET } from "../../../sdk/test/harness/person.js";
 import { realm } from "../../../sdk/test/harness/user.js";
 import type { Tab } from "./tab.js";
 import { skipFormerKey } from "./theft.js";
-import { choose, downloaded, file } from "./things.js";
+import { choose, downloaded, file } from "./items.js";
 
 export const ALL_LEVELS = { levels: ["service", "custodians", "own"], service: realm.service };
 

@@ -1,7 +1,7 @@
 /** What a person does in the app to make a recovery sheet. */
 import { SECRET } from "../../../sdk/test/harness/person.js";
 import type { Tab } from "./tab.js";
-import { eventually } from "./things.js";
+import { eventually } from "./items.js";
 
 export const KINDS = { drawer: /^For my own drawer/, trusted: /^For somebody I trust/ };
 

@@ -13,7 +13,7 @@ async function givePassword(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Sign-in" }).click({ noWaitAfter: true });
 }
 
-/** A tab with the app. It finds things as a screen reader does: by role, label and text. */
+/** A tab with the app. It finds controls as a screen reader does: by role, label and text. */
 export class Tab {
   constructor(readonly page: Page) {}
 

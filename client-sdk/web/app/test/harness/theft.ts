@@ -26,7 +26,7 @@ export async function typeSecret(tab: Tab, secret: string): Promise<void> {
   await tab.trySecret(secret, "Continue");
 }
 
-/** The app offers a key that a holder keeps from a walk that was broken off. */
+/** The app offers a key that a level keeps from a walk that was broken off. */
 export async function skipFormerKey(tab: Tab): Promise<void> {
   await tab.seesHeading("Save your former key");
   await tab.press("Go on without the file");

@@ -8,7 +8,7 @@ import { Person, SECRET } from "../../../sdk/test/harness/person.js";
 import { custody, realm } from "../../../sdk/test/harness/user.js";
 import { useApp } from "../harness/app.js";
 import type { Tab } from "../harness/tab.js";
-import { drop } from "../harness/things.js";
+import { drop } from "../harness/items.js";
 import { arrive, HOUR_MS, longestFrame, personWith, timeUnlock, vaultOptionsOf } from "./measuring.js";
 import { compare, state } from "./rows.js";
 

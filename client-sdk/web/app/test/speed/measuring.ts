@@ -8,7 +8,7 @@ import { APP, startVault } from "../../../sdk/test/harness/servers.js";
 import { realm } from "../../../sdk/test/harness/user.js";
 import type { useApp } from "../harness/app.js";
 import type { Tab } from "../harness/tab.js";
-import { storeMany } from "./many-things.js";
+import { storeMany } from "./many-items.js";
 
 type App = ReturnType<typeof useApp>;
 
@@ -38,7 +38,7 @@ export async function personWith(app: App, count: number, root = makeRoot("custo
 export async function timeUnlock(tab: Tab): Promise<number> {
   await tab.fill("Your secret", SECRET);
   // A person types for longer than the rest of the app needs to load.
-  await tab.page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => /inside-.*js/.test(name)));
+  await tab.page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => /vault-screens-.*js/.test(name)));
   await tab.page.waitForTimeout(1000);
   return tab.page.evaluate(
     () =>

@@ -7,7 +7,7 @@ import { memoryOf } from "../../../sdk/test/harness/memory.js";
 import { Person } from "../../../sdk/test/harness/person.js";
 import { realm } from "../../../sdk/test/harness/user.js";
 import { useApp } from "../harness/app.js";
-import { choose, open } from "../harness/things.js";
+import { choose, open } from "../harness/items.js";
 import { HOUR_MS, longestFrame } from "./measuring.js";
 import { compare, state } from "./rows.js";
 

@@ -11,7 +11,7 @@ const ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
 /** WebKit's driver never answers a call if the page moves to another process meanwhile. So a test stops waiting, and looks again. */
 const UNANSWERED_MS = 10_000;
 
-/** The page is not there yet, or has just drawn itself anew. */
+/** The page is not there yet, or has just drawn itself again. */
 const TOO_EARLY = /^(unanswered|no such element|no such frame|stale element reference|element not interactable)/;
 
 /**

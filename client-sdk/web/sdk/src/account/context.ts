@@ -9,7 +9,7 @@ import type { VaultOptions } from "../vault/options.js";
 import { ofService } from "./errors.js";
 import { type AccountNotes, notesInMemory, type NoteStore } from "./notes.js";
 import type { AccountOptions } from "./options.js";
-import { certain, type Starts } from "./state.js";
+import { requireKnownState, type Starts } from "./state.js";
 import type * as VaultCode from "./vault-code.js";
 
 const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -81,7 +81,7 @@ export class Context {
     if (!this.servers.custodians) {
       return { present: 0, kept: [], free: [0] };
     }
-    const all = (await Promise.all(NUMBERS.map((number) => this.custodians(number).describe()))).map(certain);
+    const all = (await Promise.all(NUMBERS.map((number) => this.custodians(number).describe()))).map(requireKnownState);
     return {
       present: await this.start(),
       kept: all.flatMap(({ record }, number) => (record ? [{ number, created: record.created }] : [])),
@@ -92,7 +92,7 @@ export class Context {
 
   /** Throws unless the service says what it keeps. */
   async describeService(): Promise<AccountDescription> {
-    return this.service.describe().then(certain).catch(ofService);
+    return this.service.describe().then(requireKnownState).catch(ofService);
   }
 
   /** False if the user has a vault that this key does not open. One that a reset has replaced counts as opened. */

@@ -1,7 +1,7 @@
 import { equalBytes, zero } from "../base/bytes.js";
 import type { RecoverySession } from "../custody/client.js";
 import type { RecoverOptions } from "../custody/options.js";
-import { isBeingReplaced } from "../new-key/mark.js";
+import { isBeingReplaced } from "../new-key/replacement-tag.js";
 import type { UserServers } from "../new-key/options.js";
 import { madeFor, makeRoot, rootInFile } from "../new-key/roots.js";
 import type { PasskeyTouch } from "../passkey/ceremonies.js";
@@ -182,18 +182,18 @@ export class CustodianAccount {
    * @throws {AccountError} `otherKey`. An account without a vault cannot check the key.
    */
   async unlockWithKey(key: Uint8Array, { isCopy = false, level }: KeyOptions = {}): Promise<UnlockedAccount> {
-    const [given, mended] = [copyOf(key), rootInFile(key)];
+    const [given, normalised] = [copyOf(key), rootInFile(key)];
     try {
       // An editor may have changed the line ends of the file, or the vault may have begun under that very spelling.
       const { vault } = this.servers;
-      const isExact = vault && !equalBytes(given, mended) && (await (await vaultCode()).opensVault(given, vault));
-      const root = isExact ? given : mended;
+      const isExact = vault && !equalBytes(given, normalised) && (await (await vaultCode()).opensVault(given, vault));
+      const root = isExact ? given : normalised;
       const made = madeFor(root) ?? "custodians";
       level ??= made === "custodians" && (await this.#finder.lacksRecord()) ? "own" : made;
       const source = { key: root, level, isFromHolder: level === "own" && !isCopy, mayBeginVault: false };
       return await (await unlockedCode()).byKey(this.#context, source, { readAhead: this.#readAhead, checksKey: true });
     } finally {
-      zero(given, mended);
+      zero(given, normalised);
     }
   }
 

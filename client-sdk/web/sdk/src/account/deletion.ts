@@ -35,7 +35,7 @@ export async function deleteEverything(held: HeldKey): Promise<Pick<SheetsDeleti
   return { left, missing };
 }
 
-/** The vault stays if the key's holder would refuse its part. */
+/** The vault stays if the key's level would refuse its part. */
 async function requireDeletableKey(held: HeldKey): Promise<void> {
   if (held.level === "service") {
     // Neither the service nor a vault has vouched for this key. The service may keep another, which a vault needs.

@@ -3,14 +3,14 @@ import type { CustodianClient } from "../custody/client.js";
 import { RecordNotFoundError } from "../custody/errors.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { SettlementReport } from "../custody/results.js";
-import { isWalkUnfinished, mayBeginVault } from "../new-key/mark.js";
+import { isWalkUnfinished, mayBeginVault } from "../new-key/replacement-tag.js";
 import { madeFor, type RootHolder } from "../new-key/roots.js";
 import type { VaultClient } from "../vault/client.js";
 import { SHORTEST_ROOT } from "../vault/formats/root.js";
 import type { VaultOptions } from "../vault/options.js";
 import { type Context, vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
-import { certain } from "./state.js";
+import { requireKnownState } from "./state.js";
 
 /** @internal */
 export interface KeySource {
@@ -147,10 +147,10 @@ export class HeldKey {
     await this.context.note(this.vault.hasFormerKeys ? {} : { level: this.level });
   }
 
-  /** Another device may have deleted the key since the unlocking. While its holder is silent, no vault begins. */
+  /** Another device may have deleted the key since the unlocking. While its level is silent, no vault begins. */
   async mayStillBeginVault(): Promise<boolean> {
     try {
-      const { isKept = true, isInEffect = true } = this.mayBeginVault && this.level !== "own" ? await this.#askHolder() : {};
+      const { isKept = true, isInEffect = true } = this.mayBeginVault && this.level !== "own" ? await this.#askLevel() : {};
       this.mayBeginVault &&= isKept;
       return this.mayBeginVault && isInEffect;
     } catch (thrown) {
@@ -186,12 +186,12 @@ export class HeldKey {
     this.vault?.dispose();
   }
 
-  async #askHolder(): Promise<{ isKept: boolean; isInEffect?: boolean }> {
+  async #askLevel(): Promise<{ isKept: boolean; isInEffect?: boolean }> {
     if (this.level === "service") {
       const now = await this.context.service.recover();
       return this.withKey((key) => Promise.resolve({ isKept: equalBytes(now.privateKey, key) })).finally(() => now.dispose());
     }
-    const { record, isExhausted, isInEffect } = certain(await this.custodians.describe());
+    const { record, isExhausted, isInEffect } = requireKnownState(await this.custodians.describe());
     return { isKept: record !== undefined && record.id === this.recovered?.record.id && !isExhausted, isInEffect };
   }
 

@@ -1,6 +1,6 @@
 import { type Context, vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
-import { type AccountState, certain, type KeptStart, stateWithoutCustodians, withLoss } from "./state.js";
+import { type AccountState, requireKnownState, type KeptStart, stateWithoutCustodians, withLoss } from "./state.js";
 
 /**
  * Asks the servers who keeps a user's key (keys.md, section 4). It costs no attempt.
@@ -17,7 +17,7 @@ export class LevelFinder {
     const { context } = this;
     const { custodians, vault } = context.servers;
     const start = await context.start();
-    const description = custodians && certain(await context.custodians(start).describe());
+    const description = custodians && requireKnownState(await context.custodians(start).describe());
     this.hasNoRecord = !description?.record;
     if (description?.record) {
       return { status: "locked", level: "custodians", description, start };

@@ -18,7 +18,7 @@ export interface KeyOptions {
   readonly level?: RootHolder;
 }
 
-/** The account fills in the servers, the holder and the present key. */
+/** The account fills in the servers, the level and the present key. */
 export interface ReplaceKeyOptions extends Omit<
   NewKeyOptions,
   "custodians" | "service" | "vault" | "holder" | "root" | "leavesVaultOut" | "progress" | "signal"

@@ -98,7 +98,7 @@ export function doubtIn({ absence }: AccountDescription): Error | undefined {
  * Throws unless the nodes have said what they keep.
  * @internal
  */
-export function certain(found: AccountDescription): AccountDescription {
+export function requireKnownState(found: AccountDescription): AccountDescription {
   const doubt = doubtIn(found);
   if (doubt) {
     throw doubt;

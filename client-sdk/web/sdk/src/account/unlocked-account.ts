@@ -1,7 +1,7 @@
 import { equalBytes, zero } from "../base/bytes.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { RecordSummary } from "../custody/results.js";
-import { isBeingReplaced } from "../new-key/mark.js";
+import { isBeingReplaced } from "../new-key/replacement-tag.js";
 import type { FormerKeyOptions, UserServers } from "../new-key/options.js";
 import { type RootHolder, rootInFile } from "../new-key/roots.js";
 import type { SheetsDeletion } from "../sheets/results.js";
@@ -129,7 +129,7 @@ export class UnlockedAccount {
     return this.#held.hasSecret;
   }
 
-  /** False after a passkey, a sheet, a spare file and a copy. Those do not show that the level's holder still has the key. */
+  /** False after a passkey, a sheet, a spare file and a copy. Those do not show that the level still has the key. */
   get isFromHolder(): boolean {
     return this.#held.isFromHolder;
   }
@@ -245,7 +245,7 @@ export class UnlockedAccount {
   }
 
   /**
-   * Gives the user a new key, after a theft or for another holder, and goes on with that. If it fails, nothing is lost: call it again.
+   * Gives the user a new key, after a theft or for another level, and goes on with that. If it fails, nothing is lost: call it again.
    * @throws {NewKeyError | CustodyError | VaultError}
    */
   async replaceKey(options: ReplaceKeyOptions): Promise<void> {

@@ -27,7 +27,7 @@ import { prepareStretching } from "./secrets/stretching.js";
 import { TypedSecret } from "./secrets/typed-secret.js";
 import type { CustodianSet } from "./set.js";
 
-const RESTARTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+const FRESH_STARTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 /** A recovery that has asked the nodes while the user types. */
 export interface RecoverySession {
@@ -156,13 +156,13 @@ export class CustodianClient {
   }
 
   /**
-   * The client for a user who has lost the secret, still has the key, and starts over. Use only a number that the user has picked: a
-   * thief of the login could have enrolled a guess of the secret under any other.
+   * The client for a user who has lost the secret, still has the key, and makes a fresh start. Use only a number that the user has picked:
+   * a thief of the login could have enrolled a guess of the secret under any other.
    * @param number 1 to 9.
    */
   forRestart(number: number): CustodianClient {
     const name = `${ownNameOf(this.custodians.id)}.again-${number}`;
-    if (!RESTARTS.includes(number) || !isName(name)) {
+    if (!FRESH_STARTS.includes(number) || !isName(name)) {
       throw new RangeError("number should be 1 to 9, and the set_id at most 55 characters");
     }
     return new CustodianClient(this.custodians.named(name), this.#settings);
@@ -170,7 +170,9 @@ export class CustodianClient {
 
   /** What the nodes hold under each number of {@link forRestart}. Numbers under which they certainly hold no key are left out. */
   async describeRestarts({ signal }: CallOptions = {}): Promise<Map<number, AccountDescription>> {
-    const all = await Promise.all(RESTARTS.map(async (number) => [number, await this.forRestart(number).describe({ signal })] as const));
+    const all = await Promise.all(
+      FRESH_STARTS.map(async (number) => [number, await this.forRestart(number).describe({ signal })] as const),
+    );
     return new Map(all.filter(([, { absence }]) => absence?.name !== "RecordNotFoundError"));
   }
 

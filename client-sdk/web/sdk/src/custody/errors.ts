@@ -46,7 +46,7 @@ export class LockedError extends CustodyError {
   override readonly isTransient: boolean;
   readonly attemptsLeft: number;
   readonly delayMs: number;
-  /** No wait helps. Somebody who still has the key can start over. */
+  /** No wait helps. Somebody who still has the key can make a fresh start. */
   readonly isExhausted: boolean;
 
   constructor({ attemptsLeft, delayMs, isExhausted }: RecordAttempts, nodes: NodeOutcomes) {

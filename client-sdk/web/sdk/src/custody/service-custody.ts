@@ -47,7 +47,7 @@ export class ServiceCustody {
     return this.client.recover(PUBLIC_SECRET, { ...options, tryOlderRecords: true });
   }
 
-  /** Makes the record anew, for nodes that lack it. */
+  /** Makes a new record, for nodes that lack it. */
   async renew(recovered: RecoverResult, options: CallOptions = {}): Promise<EnrollResult> {
     return this.client.renew(recovered, PUBLIC_SECRET, options);
   }

@@ -1,10 +1,10 @@
 /** Finds the list among an export's files, and the file of each entry (export.md, section 3). */
 import { FieldError } from "../base/json.js";
 import { printable } from "../base/text.js";
-import type { Card } from "../vault/formats/attribute.js";
+import type { Card } from "../vault/formats/item.js";
 import { bytesIn } from "../vault/formats/content.js";
 import { ImportError } from "./errors.js";
-import { type List, type ListedItem, readList } from "./list.js";
+import { type List, type ListEntry, readList } from "./list.js";
 import { isSafePath, keyOf, versionIn } from "./names.js";
 
 /** The most files and directories of an export. */
@@ -43,13 +43,13 @@ export interface ListedVersion {
   readonly file: ImportFile;
 }
 
-export interface ListedAttribute extends Pick<ListedItem, "renamed" | "folder" | "trashed"> {
+export interface ListedItem extends Pick<ListEntry, "renamed" | "folder" | "trashed"> {
   /** The oldest first. Never empty. */
   readonly versions: readonly ListedVersion[];
 }
 
 export interface Contents {
-  readonly attributes: readonly ListedAttribute[];
+  readonly items: readonly ListedItem[];
   readonly folders: readonly string[];
   readonly skipped: readonly SkippedFile[];
 }
@@ -66,8 +66,8 @@ export async function readContents(given: readonly ImportFile[], fits: (size: nu
   const skipped = list.missing.map((name): SkippedFile => ({ name, reason: "missing" }));
   const byVersion = keysByVersion(files);
 
-  const attributes = groupsOf(list.items).flatMap((items): ListedAttribute[] => {
-    const versions = items.flatMap(({ path, id, version, name, type, file: fileName, size, changed }) => {
+  const items = groupsOf(list.items).flatMap((entries): ListedItem[] => {
+    const versions = entries.flatMap(({ path, id, version, name, type, file: fileName, size, changed }) => {
       // Windows packs names in the machine's own code page, and a zip does not say which that is.
       const found = files.has(top + keyOf(path)) ? top + keyOf(path) : (byVersion.get(`${id} v${version}`) ?? "");
       const file = files.get(found);
@@ -79,13 +79,13 @@ export async function readContents(given: readonly ImportFile[], fits: (size: nu
       }
       return [{ file, card: { name: name || "?", type, file: fileName, size: file.size, changed } }];
     });
-    const { renamed, folder, trashed } = items.at(-1) ?? {};
+    const { renamed, folder, trashed } = entries.at(-1) ?? {};
     return versions.length > 0 ? [{ versions, renamed, folder, trashed }] : [];
   });
 
   const unlisted = [...files].filter(([other]) => !(other.startsWith(top) && NOT_IMPORTED.test(other.slice(top.length))));
   return {
-    attributes,
+    items,
     folders: list.folders,
     skipped: [...skipped, ...unlisted.map(([, { path }]): SkippedFile => ({ name: path, reason: "unlisted" }))],
   };
@@ -148,9 +148,9 @@ async function openList(file: ImportFile, field: "items" | "things"): Promise<Li
   }
 }
 
-/** The entries of each attribute, the oldest first. */
-function groupsOf(items: readonly ListedItem[]): ListedItem[][] {
-  const groups = new Map(items.map(({ id }) => [id, new Array<ListedItem>()]));
+/** The entries of each item, the oldest first. */
+function groupsOf(items: readonly ListEntry[]): ListEntry[][] {
+  const groups = new Map(items.map(({ id }) => [id, new Array<ListEntry>()]));
   items.toSorted((one, other) => one.version - other.version).forEach((item) => groups.get(item.id)?.push(item));
   return [...groups.values()];
 }

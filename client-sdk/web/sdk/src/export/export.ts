@@ -8,7 +8,7 @@ import { withAnyOwn } from "../vault/formats/keyring.js";
 import type { VaultContact, VaultItem } from "../vault/results.js";
 import { openGiven } from "../vault/sharing/given.js";
 import { openGrants } from "../vault/sharing/received.js";
-import { attributesIn, type PlacedVersion, placeVersions } from "./layout.js";
+import { itemsDirectoryOf, type PlacedVersion, placeVersions } from "./layout.js";
 import { fileNameOf, keyOf } from "./names.js";
 import { PlainPaths } from "./plain-paths.js";
 import { jsonOf, textOfEvent, textOfGiven, textOfReceived } from "./texts.js";
@@ -91,7 +91,7 @@ export class VaultExport {
     const { filed, trash, folders } = await this.#list();
     const versions = placeVersions([...filed, ...trash], vault.listOldVersions());
     for (const directory of new Set([
-      ...["", ...folders].map(attributesIn),
+      ...["", ...folders].map(itemsDirectoryOf),
       "consents",
       ...(vault.isOpenedWithSheet ? [] : ["received"]),
     ])) {

@@ -5,7 +5,7 @@ import { rootIsChanging } from "../vault/account/session.js";
 import type { VaultClient } from "../vault/client.js";
 import { ciphertextSize } from "../vault/formats/content.js";
 import { drawId } from "../vault/formats/forms.js";
-import { type Contents, type ImportFile, type ListedAttribute, readContents, type SkippedFile } from "./contents.js";
+import { type Contents, type ImportFile, type ListedItem, readContents, type SkippedFile } from "./contents.js";
 import { ImportError } from "./errors.js";
 import { planner, samenessOf } from "./plan.js";
 import { batchesOf, type NewVersion, storeBatch } from "./storing.js";
@@ -24,11 +24,11 @@ export interface ImportOptions {
 
 /** What an export holds, and what of it is new to the account. */
 export interface ImportSummary {
-  /** The attributes of which something is stored. */
+  /** The items of which something is stored. */
   readonly added: number;
   /** Those among them that go into the trash. */
   readonly trashed: number;
-  /** The attributes that the account has already. */
+  /** The items that the account has already. */
   readonly present: number;
   /** Those among them that lie at the top, and get their folder or their name. A crash may have left them there. */
   readonly filed: number;
@@ -42,9 +42,9 @@ export interface ImportSummary {
   readonly skipped: readonly SkippedFile[];
 }
 
-/** One attribute of the list, and what becomes of it. */
+/** One item of the list, and what becomes of it. */
 interface Task {
-  readonly listed: ListedAttribute;
+  readonly listed: ListedItem;
   readonly id: string;
   readonly isNew: boolean;
   readonly versions: readonly NewVersion[];
@@ -87,10 +87,10 @@ export class VaultImport {
 
   /** After {@link store}, it says what that call has done. */
   get summary(): ImportSummary {
-    const { attributes, folders, skipped } = this.#contents;
+    const { items, folders, skipped } = this.#contents;
     const added = this.#tasks.filter(({ versions }) => versions.length > 0);
     const versions = added.flatMap((task) => task.versions);
-    const isFiled = folders.length > 0 || attributes.some(({ folder, renamed, trashed }) => (folder ?? renamed ?? trashed) !== undefined);
+    const isFiled = folders.length > 0 || items.some(({ folder, renamed, trashed }) => (folder ?? renamed ?? trashed) !== undefined);
     return {
       added: added.length,
       trashed: this.#keepsFolders ? added.filter(({ isNew, listed }) => isNew && listed.trashed !== undefined).length : 0,
@@ -164,7 +164,7 @@ export class VaultImport {
       held.get(attribute)?.cards.push(about ? samenessOf(about) : "unreadable");
     }
     const decide = planner([...held.values()]);
-    return this.#contents.attributes.map((listed) => {
+    return this.#contents.items.map((listed) => {
       const { into, known } = decide(listed.versions.map(({ card }) => samenessOf(card)));
       const { id, version } = into ?? { id: drawId(), version: 0 };
       const versions = listed.versions.slice(known).map((next, at) => ({ ...next, attribute: id, version: version + 1 + at }));
@@ -191,7 +191,7 @@ export class VaultImport {
     }
   }
 
-  /** The tasks that need an edit of the folders. An attribute that the owner has filed, renamed or trashed stays as it is. */
+  /** The tasks that need an edit of the folders. An item that the owner has filed, renamed or trashed stays as it is. */
   #unfiled(tasks: readonly Task[]): Task[] {
     const atTop = new Set(this.#folders.list().flatMap(({ id, folder, name, card }) => (folder === "" && name === card.name ? id : [])));
     return tasks.filter((task) => this.#keepsFolders && atTop.has(task.id) && editsOf(task).length > 0);

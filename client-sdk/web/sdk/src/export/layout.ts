@@ -9,12 +9,12 @@ export interface PlacedVersion {
   readonly entry: { readonly path: string } & Readonly<Record<string, string | number | undefined>>;
 }
 
-/** The versions of one attribute follow each other, the oldest first. */
+/** The versions of one item follow each other, the oldest first. */
 export function placeVersions(newest: readonly (FiledItem & { trashed?: Date })[], old: readonly VaultItem[]): PlacedVersion[] {
   const versions = new Map(newest.map((item) => [item.id, new Array<VaultItem>(item)]));
   old.forEach((item) => versions.get(item.id)?.push(item));
   return newest.flatMap((filed) => {
-    const directory = filed.trashed ? "trash" : attributesIn(filed.folder);
+    const directory = filed.trashed ? "trash" : itemsDirectoryOf(filed.folder);
     return (versions.get(filed.id) ?? [])
       .sort((one, other) => one.version - other.version)
       .map((item) => {
@@ -28,7 +28,7 @@ export function placeVersions(newest: readonly (FiledItem & { trashed?: Date })[
   });
 }
 
-export function attributesIn(folder: string): string {
+export function itemsDirectoryOf(folder: string): string {
   return `attributes/${directoryOf(folder)}`.replace(/\/$/, "");
 }
 

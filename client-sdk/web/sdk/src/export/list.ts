@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { FieldError, parseJson, read, textThat, wholeNumber } from "../base/json.js";
 import { isFolderPath, PATH_RULE } from "../folders/paths.js";
-import { CardText } from "../vault/formats/attribute.js";
+import { CardText } from "../vault/formats/item.js";
 import { Id, Version } from "../vault/formats/forms.js";
 import { isSafePath, keyOf } from "./names.js";
 
@@ -32,10 +32,10 @@ const Rest = v.object({
   missing: v.optional(shortList(v.object({ what: v.optional(v.string()), name: v.optional(v.string()) }), MOST_ITEMS), []),
 });
 
-export type ListedItem = v.InferOutput<typeof Item>;
+export type ListEntry = v.InferOutput<typeof Item>;
 
 export interface List {
-  readonly items: readonly ListedItem[];
+  readonly items: readonly ListEntry[];
   readonly folders: readonly string[];
   readonly missing: readonly string[];
 }

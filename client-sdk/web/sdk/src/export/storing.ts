@@ -3,7 +3,7 @@ import type { DeviceState } from "../vault/account/device-state.js";
 import type { Session } from "../vault/account/session.js";
 import { VaultError } from "../vault/errors.js";
 import { AT_ONCE, BATCH_VERSIONS, inParallel, putAll, sendContent } from "../vault/flows/batches.js";
-import { AttributeKey } from "../vault/formats/attribute.js";
+import { ItemKey } from "../vault/formats/item.js";
 import type { Hash } from "../vault/formats/forms.js";
 import type { ListedVersion } from "./contents.js";
 import { samenessOf } from "./plan.js";
@@ -42,7 +42,7 @@ export async function storeBatch(
   onBytes: (bytes: number) => void,
   signal?: AbortSignal,
 ): Promise<void> {
-  const puts = batch.map((version) => ({ ...version, key: new AttributeKey(), content: "" }));
+  const puts = batch.map((version) => ({ ...version, key: new ItemKey(), content: "" }));
   try {
     await inParallel(puts, AT_ONCE, async (put) => {
       put.content = await send(session, put, put.key, onBytes, signal);
@@ -59,7 +59,7 @@ export async function storeBatch(
   }
 }
 
-/** Another tab may import the same export, or change an attribute that gets versions here. */
+/** Another tab may import the same export, or change an item that gets versions here. */
 function requireUndisturbed({ versions }: DeviceState, batch: readonly NewVersion[], known: ReadonlySet<Hash>): void {
   const cards = new Set(batch.map(({ card }) => samenessOf(card)));
   const newest = new Map(versions.toSorted((one, other) => one.version - other.version).map((held) => [held.attribute, held.version]));
@@ -73,7 +73,7 @@ function requireUndisturbed({ versions }: DeviceState, batch: readonly NewVersio
 async function send(
   session: Session,
   { attribute, file, card }: NewVersion,
-  key: AttributeKey,
+  key: ItemKey,
   onBytes: (bytes: number) => void,
   signal?: AbortSignal,
 ): Promise<Hash> {

@@ -1,31 +1,31 @@
 /** The edits of an index (folders.md, section 3). */
 import { FieldError, read } from "../base/json.js";
-import { CardText } from "../vault/formats/attribute.js";
+import { CardText } from "../vault/formats/item.js";
 import type { AttributeId } from "../vault/results.js";
-import { isKept, type Layout, type Place } from "./layout.js";
+import { isKept, type FolderLayout, type ItemLocation } from "./layout.js";
 import { foldOf, isWithin, join, requirePath } from "./paths.js";
 
-/** One step of the owner. It passes over an attribute or a folder that is gone, because another device may have been faster. */
+/** One step of the owner. It passes over an item or a folder that is gone, because another device may have been faster. */
 export type FolderEdit =
   /** Also makes the folders above it. */
   | { readonly kind: "makeFolder"; readonly path: string }
-  /** `to` is a path, or empty for the top. It makes missing folders. An attribute in the trash stays there. */
+  /** `to` is a path, or empty for the top. It makes missing folders. An item in the trash stays there. */
   | { readonly kind: "move"; readonly items: readonly AttributeId[]; readonly to: string }
   | { readonly kind: "rename"; readonly item: AttributeId; readonly name: string }
   /** Renames or moves a folder: `to` is its whole new path. If a folder has that path, the two are merged. */
   | { readonly kind: "moveFolder"; readonly path: string; readonly to: string }
-  /** Ends the attributes' grants. With `from`, they count as having lain in that folder, which need not exist. */
+  /** Ends the items' grants. With `from`, they count as having lain in that folder, which need not exist. */
   | { readonly kind: "trash"; readonly items: readonly AttributeId[]; readonly from?: string }
-  /** Deletes a folder and those below it. Their attributes go into the trash, and their grants end. */
+  /** Deletes a folder and those below it. Their items go into the trash, and their grants end. */
   | { readonly kind: "trashFolder"; readonly path: string }
-  /** Takes attributes out of the trash, into the folders where they lay. */
+  /** Takes items out of the trash, into the folders where they lay. */
   | { readonly kind: "restore"; readonly items: readonly AttributeId[] };
 
 /**
  * @param now The vault's time, in Unix ms.
  * @throws {FieldError}
  */
-export function applyEdits(layout: Layout, edits: readonly FolderEdit[], now: number): Layout {
+export function applyEdits(layout: FolderLayout, edits: readonly FolderEdit[], now: number): FolderLayout {
   const draft = new Draft(layout, now);
   edits.forEach((edit) => draft.apply(edit));
   return { folders: draft.folders, places: draft.places };
@@ -34,12 +34,12 @@ export function applyEdits(layout: Layout, edits: readonly FolderEdit[], now: nu
 /** A copy of a layout that the edits change in place. */
 class Draft {
   readonly folders: Set<string>;
-  readonly places: Map<string, Place>;
+  readonly places: Map<string, ItemLocation>;
   /** The folders by their folded paths. */
   readonly #spellings: Map<string, string>;
 
   constructor(
-    layout: Layout,
+    layout: FolderLayout,
     private readonly now: number,
   ) {
     this.folders = new Set(layout.folders);
@@ -84,7 +84,7 @@ class Draft {
     }
   }
 
-  #trash(places: readonly Place[], from?: string): void {
+  #trash(places: readonly ItemLocation[], from?: string): void {
     this.#change(places.filter(isKept), ({ folder }) => ({ folder: from ?? folder, trashed: this.now }));
   }
 
@@ -129,15 +129,15 @@ class Draft {
     return this.folders.has(path) ? path : (this.#spellings.get(foldOf(path)) ?? path);
   }
 
-  #placesOf(ids: readonly AttributeId[]): Place[] {
+  #placesOf(ids: readonly AttributeId[]): ItemLocation[] {
     return ids.flatMap((id) => this.places.get(id) ?? []);
   }
 
-  #placesWithin(path: string): Place[] {
+  #placesWithin(path: string): ItemLocation[] {
     return [...this.places.values()].filter(({ folder }) => isWithin(folder, path));
   }
 
-  #change(places: readonly Place[], change: (place: Place) => Partial<Place>): void {
+  #change(places: readonly ItemLocation[], change: (place: ItemLocation) => Partial<ItemLocation>): void {
     places.forEach((place) => this.places.set(place.id, { ...place, ...change(place) }));
   }
 }

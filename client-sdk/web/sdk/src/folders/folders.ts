@@ -13,7 +13,7 @@ import { withOwn } from "../vault/formats/keyring.js";
 import type { VaultItem } from "../vault/results.js";
 import { applyEdits, type FolderEdit } from "./edits.js";
 import { type Index, indexes, LONGEST_INDEX, NO_INDEX, openIndex, updates } from "./format.js";
-import { indexOf, type Layout, layoutOf } from "./layout.js";
+import { indexOf, type FolderLayout, layoutOf } from "./layout.js";
 import type { FiledItem, FoldersState, TrashedItem } from "./results.js";
 
 const MOST_ROUNDS = 20;
@@ -39,13 +39,13 @@ interface Known {
  * folders.list(); // [{ name: "Scan 1", folder: "Taxes/2026", ... }]
  * ```
  *
- * The lists follow the `VaultClient`: an attribute that it has just stored lies at the top. The client's own lists know nothing of this
+ * The lists follow the `VaultClient`: an item that it has just stored lies at the top. The client's own lists know nothing of this
  * class, and include what is in the trash. It holds no key, so it needs no disposal.
  */
 export class VaultFolders {
   readonly #vault: VaultClient;
   #known: Known = { state: "ready", index: NO_INDEX };
-  #shown: { state: DeviceState; known: Known; items: VaultItem[]; layout: Layout } | undefined;
+  #shown: { state: DeviceState; known: Known; items: VaultItem[]; layout: FolderLayout } | undefined;
   #queue: Promise<unknown> = Promise.resolve();
 
   private constructor(vault: VaultClient) {
@@ -63,7 +63,7 @@ export class VaultFolders {
     return this.#known.state;
   }
 
-  /** Reads the edits of other devices. For the attributes that they have stored, refresh the `VaultClient`. */
+  /** Reads the edits of other devices. For the items that they have stored, refresh the `VaultClient`. */
   async refresh(): Promise<void> {
     return this.#inTurn(() => this.#read());
   }
@@ -73,7 +73,7 @@ export class VaultFolders {
     return [...this.#view().layout.folders].sort();
   }
 
-  /** The attributes that are not in the trash. */
+  /** The items that are not in the trash. */
   list(): FiledItem[] {
     return this.#filed().flatMap(([item, trashed]) => (trashed === undefined ? [item] : []));
   }
@@ -92,7 +92,7 @@ export class VaultFolders {
   }
 
   /**
-   * Deletes attributes for good, with all their versions. It passes over one that has left the trash, or has got another version.
+   * Deletes items for good, with all their versions. It passes over one that has left the trash, or has got another version.
    * @param seen Those of {@link listTrash} that the user has seen and chosen.
    * @returns How many it has deleted.
    */
@@ -119,7 +119,7 @@ export class VaultFolders {
       if (this.state === "ready" && JSON.stringify(index) === JSON.stringify({ ...this.#known.index, counter })) {
         return;
       }
-      // A crash after this leaves an attribute without grants in its folder. The other order would leave a readable one in the trash.
+      // A crash after this leaves an item without grants in its folder. The other order would leave a readable one in the trash.
       await endGrants(session, new Set(index.trash.map(({ id }) => id).filter((id) => before.places.get(id)?.trashed === undefined)));
       if (await this.#write(session, index)) {
         return;
@@ -151,7 +151,7 @@ export class VaultFolders {
     } else if (!equalBytes(answer.sha256, known)) {
       const jwe = new TextDecoder().decode(answer.index);
       let index = await openIndex(jwe, await reading.openKeyring());
-      // Another device may have replaced the keys, or stored attributes that the index names.
+      // Another device may have replaced the keys, or stored items that the index names.
       if (index === "damaged" || (index !== "newer" && index.counter > reading.state.counter)) {
         await reading.refresh();
         index = await openIndex(jwe, await reading.openKeyring());
@@ -188,7 +188,7 @@ export class VaultFolders {
     return true;
   }
 
-  #view(): { items: VaultItem[]; layout: Layout } {
+  #view(): { items: VaultItem[]; layout: FolderLayout } {
     const [{ state }, known] = [this.#vault.reading, this.#known];
     if (this.#shown?.state !== state || this.#shown.known !== known) {
       const items = newestItems(state);
@@ -213,8 +213,8 @@ export class VaultFolders {
   }
 }
 
-async function endGrants(session: Session, attributes: ReadonlySet<string>): Promise<void> {
-  const grantsIn = (state: DeviceState): GivenGrant[] => inForce(state).filter(({ grant }) => attributes.has(grant.attribute));
+async function endGrants(session: Session, items: ReadonlySet<string>): Promise<void> {
+  const grantsIn = (state: DeviceState): GivenGrant[] => inForce(state).filter(({ grant }) => items.has(grant.attribute));
   if (grantsIn(session.state).length > 0) {
     await session.change((draft) => draft.withdraw(grantsIn(draft.state)));
   }

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { zero } from "../base/bytes.js";
 import { FieldError, read, textThat, wholeNumber } from "../base/json.js";
-import { CardText } from "../vault/formats/attribute.js";
+import { CardText } from "../vault/formats/item.js";
 import { ACCOUNT, Hash, Id, Time, Version } from "../vault/formats/forms.js";
 import { openPadded, orNothing, readJson, SealedKind, SignedKind } from "../vault/formats/jose.js";
 import { type Keyring, withAnyOwn, withOwn } from "../vault/formats/keyring.js";

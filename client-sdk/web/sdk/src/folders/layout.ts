@@ -1,16 +1,16 @@
-/** What an index means for the attributes that an account has (folders.md, section 2). */
+/** What an index means for the items that an account has (folders.md, section 2). */
 import type { Index } from "./format.js";
 import { withParents } from "./paths.js";
 
-/** The newest version of an attribute. */
-export interface Newest {
+/** The newest version of an item. */
+export interface NewestVersion {
   readonly id: string;
   readonly version: number;
   /** The name on its card. */
   readonly card: string;
 }
 
-export interface Place extends Newest {
+export interface ItemLocation extends NewestVersion {
   /** The name that the owner sees. */
   readonly name: string;
   /** In the trash: where it lay. */
@@ -19,14 +19,14 @@ export interface Place extends Newest {
   readonly trashed?: number;
 }
 
-export interface Layout {
+export interface FolderLayout {
   /** With the folders above each. */
   readonly folders: ReadonlySet<string>;
-  /** One for each attribute, by its id. */
-  readonly places: ReadonlyMap<string, Place>;
+  /** One for each item, by its id. */
+  readonly places: ReadonlyMap<string, ItemLocation>;
 }
 
-export function layoutOf(index: Index, attributes: readonly Newest[]): Layout {
+export function layoutOf(index: Index, newest: readonly NewestVersion[]): FolderLayout {
   const listed = [...firstOfEach(index.folders, ({ path }) => path).values()];
   const filed = firstOfEach(
     listed.flatMap(({ path, items }) => items.map((id) => ({ id, path }))),
@@ -34,7 +34,7 @@ export function layoutOf(index: Index, attributes: readonly Newest[]): Layout {
   );
   const names = firstOfEach(index.names, ({ id }) => id);
   const trash = firstOfEach(index.trash, ({ id }) => id);
-  const places = attributes.map(({ id, version, card }): Place => {
+  const places = newest.map(({ id, version, card }): ItemLocation => {
     const [renamed, thrown] = [names.get(id), trash.get(id)];
     const name = renamed?.card === card ? renamed.name : card;
     const folder = (thrown ? thrown.folder : filed.get(id)?.path) ?? "";
@@ -45,7 +45,7 @@ export function layoutOf(index: Index, attributes: readonly Newest[]): Layout {
 }
 
 /** The index of a layout. It has no entry that means nothing, and its lists are sorted, so equal layouts give equal texts. */
-export function indexOf({ folders, places }: Layout, counter: number): Index {
+export function indexOf({ folders, places }: FolderLayout, counter: number): Index {
   const all = [...places.values()].sort((one, other) => (one.id < other.id ? -1 : 1));
   const items = new Map([...folders].sort().map((path) => [path, new Array<string>()]));
   all.filter(isKept).forEach(({ id, folder }) => items.get(folder)?.push(id));
@@ -60,7 +60,7 @@ export function indexOf({ folders, places }: Layout, counter: number): Index {
   };
 }
 
-export function isKept({ trashed }: Place): boolean {
+export function isKept({ trashed }: ItemLocation): boolean {
   return trashed === undefined;
 }
 

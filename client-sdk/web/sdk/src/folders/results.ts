@@ -1,6 +1,6 @@
 import type { VaultItem } from "../vault/results.js";
 
-/** Except with `ready`, every attribute lies at the top under the name on its card. */
+/** Except with `ready`, every item lies at the top under the name on its card. */
 export type FoldersState =
   | "ready"
   /** The index opens under no key, or is damaged. Tell the user. The next edit replaces it. */
@@ -10,7 +10,7 @@ export type FoldersState =
   /** The vault is too old to keep an index. Offer no folders and no trash. Edits fail. */
   | "unsupported";
 
-/** The newest version of an attribute, as its owner has filed it. */
+/** The newest version of an item, as its owner has filed it. */
 export interface FiledItem extends VaultItem {
   /** The name to show. After a renaming it differs from `card.name`, which readers see. Put it on the card of the next version. */
   readonly name: string;
@@ -18,7 +18,7 @@ export interface FiledItem extends VaultItem {
   readonly folder: string;
 }
 
-/** An attribute in the trash. Its `folder` is where it lay, and may be gone. */
+/** An item in the trash. Its `folder` is where it lay, and may be gone. */
 export interface TrashedItem extends FiledItem {
   readonly trashed: Date;
 }

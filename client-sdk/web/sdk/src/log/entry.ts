@@ -102,10 +102,10 @@ export function readNodeEntry(bytes: Uint8Array): NodeEntry | undefined {
 export function readVaultEntry(bytes: Uint8Array): VaultEntry | undefined {
   const fields = new Fields(bytes);
   const [format, head] = [fields.number(1), fields.head(VAULT_EVENTS)];
-  const [other, attribute, version] = [fields.sized(0, HASH_SIZE), fields.sized(0, ID_SIZE), fields.number(4)];
+  const [other, itemId, version] = [fields.sized(0, HASH_SIZE), fields.sized(0, ID_SIZE), fields.number(4)];
   const [signed, , link] = [fields.sized(0, HASH_SIZE), fields.sized(0, HASH_SIZE), fields.link()];
   return head && format === 3 && fields.ends()
-    ? { ...head, link, other: toBase64Url(other), attribute: toBase64Url(attribute), version, signed: toBase64Url(signed) }
+    ? { ...head, link, other: toBase64Url(other), attribute: toBase64Url(itemId), version, signed: toBase64Url(signed) }
     : undefined;
 }
 

@@ -119,8 +119,8 @@ export class OpenIdTokens {
   }
 
   /**
-   * Forgets the login's key in all tabs. The next login asks the provider to check the user anew. Their session there goes on, so tell them
-   * to end it on a shared computer.
+   * Forgets the login's key in all tabs. The next login asks the provider to check the user again. Their session there goes on, so tell
+   * them to end it on a shared computer.
    */
   async logOut(): Promise<void> {
     this.#kept.clear();

@@ -2,7 +2,7 @@ export { SHORTEST_ROOT } from "../vault/formats/root.js";
 export { NewKeyError } from "./errors.js";
 export { destroyFormerKey } from "./former-key.js";
 export { lockOut } from "./lock-out.js";
-export { isBeingReplaced, isWalkUnfinished, mayBeginVault, type RecoveredRecord } from "./mark.js";
+export { isBeingReplaced, isWalkUnfinished, mayBeginVault, type RecoveredRecord } from "./replacement-tag.js";
 export type * from "./options.js";
 export { canChangeForgottenSecret, changeForgottenSecret, type ForgottenSecretOptions, keepOwnerKey } from "./owner-key.js";
 export { madeFor, makeRoot, type RootHolder, rootInFile } from "./roots.js";

@@ -31,7 +31,7 @@ export interface LockOut {
 
 /** A key that the user should have as a file. */
 export interface KeyToSave {
-  /** `former`: it is about to be destroyed, and may open what the new key does not. `new`: a thief may still replace it at its holder. */
+  /** `former`: it is about to be destroyed, and may open what the new key does not. `new`: a thief may still replace it at its level. */
   readonly which: "former" | "new";
   /** If it is true and the user does not save the key, the walk stops. */
   readonly isRequired: boolean;
@@ -50,7 +50,7 @@ export interface NewKeyQuestions {
   readonly secret?: (which: "present" | "former" | "new") => string | Promise<string>;
   /** Offers a key as a file. Returns whether the user has that file now. */
   readonly saveKey: (key: KeyToSave) => boolean | Promise<boolean>;
-  /** For the holder `own`: has the user save the new key, and pick that file again. Returns the file's content, which the SDK zeroes. */
+  /** For the level `own`: has the user save the new key, and pick that file again. Returns the file's content, which the SDK zeroes. */
   readonly newFile?: (key: Uint8Array) => Uint8Array | Promise<Uint8Array>;
   /**
    * The key seems to be from a walk that was broken off, but a thief who knows a secret can fake that. Returns whether the user chose this
@@ -79,10 +79,10 @@ export interface FormerKeyOptions extends UserServers {
 
 export interface NewKeyOptions extends FormerKeyOptions {
   readonly goal: NewKeyGoal;
-  /** Who keeps the new key: `custodians` or `own`. Default: the present holder. */
+  /** Who keeps the new key: `custodians` or `own`. Default: the present level. */
   readonly newHolder?: RootHolder;
   /**
-   * The root that this device has, if any. With it, the walk ends all sharing before it asks a node. For the holder `own` it is needed,
+   * The root that this device has, if any. With it, the walk ends all sharing before it asks a node. For the level `own` it is needed,
    * and must come from the user's file.
    */
   readonly root?: Uint8Array;
@@ -96,7 +96,7 @@ export interface NewKeyOptions extends FormerKeyOptions {
   /** Finishes a walk although the vault that it was changing is gone. Pass no `vault` with it. */
   readonly leavesVaultOut?: boolean;
   /**
-   * Gets the new key once it has come back from its holder, while the former one is still there. Keep it on the device, or move other data
+   * Gets the new key once it has come back from its level, while the former one is still there. Keep it on the device, or move other data
    * to it. After a crash it is called again. The SDK zeroes the key later.
    */
   readonly useNewKey?: (key: Uint8Array) => void | Promise<void>;

@@ -39,7 +39,7 @@ export async function keepOwnerKey(vault: VaultClient, recovered: RecoverResult)
 }
 
 /**
- * Whether {@link changeForgottenSecret} works now. If not, the user can start over with `forRestart`.
+ * Whether {@link changeForgottenSecret} works now. If not, the user can make a fresh start with `forRestart`.
  * @throws {TooFewNodesError} Both need as many nodes as a change.
  */
 export async function canChangeForgottenSecret(options: ForgottenSecretOptions): Promise<boolean> {

@@ -16,9 +16,9 @@ const NEW_LINE = 10;
 const BLANK = 32;
 const LAST_OF_ASCII = 126;
 
-/** A new root: a first line that names its holder, and 32 random bytes in hexadecimal. The caller zeroes it. */
-export function makeRoot(holder: RootHolder): Uint8Array {
-  const first = FIRST_LINES[holder];
+/** A new root: a first line that names its level, and 32 random bytes in hexadecimal. The caller zeroes it. */
+export function makeRoot(level: RootHolder): Uint8Array {
+  const first = FIRST_LINES[level];
   const root = new Uint8Array(first.length + 65).fill(NEW_LINE);
   const digits = crypto.getRandomValues(root.subarray(first.length, -1));
   digits.forEach((random, at) => (digits[at] = DIGITS[random % 16] ?? 0));
@@ -26,7 +26,7 @@ export function makeRoot(holder: RootHolder): Uint8Array {
   return root;
 }
 
-/** The holder for which {@link makeRoot} or the command `custody` has made this key. Any other key may open more than a vault. */
+/** The level for which {@link makeRoot} or the command `custody` has made this key. Any other key may open more than a vault. */
 export function madeFor(key: Uint8Array): RootHolder | undefined {
   const beginsWith = (first: Uint8Array): boolean => equalBytes(key.subarray(0, first.length), first);
   return beginsWith(OF_COMMAND) ? "custodians" : (["service", "custodians", "own"] as const).find((one) => beginsWith(FIRST_LINES[one]));

@@ -1,13 +1,13 @@
 /**
  * What is left of a walk to a new key (new-key.md, section 3). Pure. In doubt, the present key counts as stolen: one replacement too many
- * does no harm. The former key goes last, so its holder always keeps a key that opens the vault.
+ * does no harm. The former key goes last, so its level always keeps a key that opens the vault.
  */
 import type { RootHolder } from "./roots.js";
 
 export type NewKeyGoal =
   /** Locks a thief out, and replaces the key. Call it again after a failure. */
   | "theft"
-  /** Replaces the key, and gives the new one to another holder. */
+  /** Replaces the key, and gives the new one to another level. */
   | "move"
   /** Takes the last steps of a walk that was broken off or lost, while the vault `hasFormerKeys`. */
   | "finish"
@@ -22,19 +22,19 @@ export type NewKeyObstacle =
   | "nodesMissing"
   /** The custodians keep another key. Move to them, under a free number of `forRestart`. */
   | "custodiansKeepKey"
-  /** The service's record does not open. Pass a spare key as `root`, and name another holder. */
+  /** The service's record does not open. Pass a spare key as `root`, and name another level. */
   | "serviceLocked"
   /** The key does not open the vault, or the file that came back is not the new key. */
   | "wrongKey"
   /** The walk needs a vault, and finds none. */
   | "vaultMissing"
-  /** The root is the new one, or did not come from its holder, or the custodians keep a second one. */
+  /** The root is the new one, or did not come from its level, or the custodians keep a second one. */
   | "cannotUndo"
   /** The user has not saved a key that may still be needed, or has not given up other records. */
   | "declined";
 
 /** @internal */
-export type Question = "presentKey" | "ownWalk" | "giveUpOthers" | "requireFormerKey";
+export type WalkQuestion = "presentKey" | "ownWalk" | "giveUpOthers" | "requireFormerKey";
 
 /**
  * What the nodes show without a secret.
@@ -45,9 +45,9 @@ export interface NodeFindings {
   readonly isEveryNodeReady: boolean;
   /** Whether the present key can be had now. */
   readonly canGetKey: boolean;
-  /** Whether the present holder has a second record, as it has in the middle of a walk. */
+  /** Whether the present level has a second record, as it has in the middle of a walk. */
   readonly hasSeveralRecords: boolean;
-  /** If they are not the present holder: under the number that the new key would get, or under any if it stays with the service. */
+  /** If they are not the present level: under the number that the new key would get, or under any if it stays with the service. */
   readonly custodiansKeepKey: boolean;
   readonly isServiceLocked: boolean;
 }
@@ -65,16 +65,16 @@ export interface KeyFindings {
   readonly isMade: boolean;
   /** `opened`: this key opens an account that a reset has set aside. `closed`: there is one, and it does not. */
   readonly olderVault: "none" | "closed" | "opened";
-  /** The mark of an unfinished walk in this key's record. */
+  /** The replacement tag of an unfinished walk in this key's record. */
   readonly mark: { readonly hasVault: boolean; readonly wasMade: boolean } | null;
   /** The answer to `ownWalk`; null before that question. */
   readonly isOwnWalk: boolean | null;
-  /** Whether the holder has records that nobody has opened, apart from the one that the mark names. */
+  /** Whether the level has records that nobody has opened, apart from the one that the replacement tag names. */
   readonly hasOthers: boolean;
 }
 
 /** @internal */
-export interface Findings extends NodeFindings {
+export interface WalkFindings extends NodeFindings {
   readonly goal: NewKeyGoal;
   readonly holder: RootHolder;
   readonly newHolder: RootHolder;
@@ -89,16 +89,16 @@ export interface Findings extends NodeFindings {
  * `presentKey` or `ownWalk`, the steps are empty: ask, and decide again.
  * @internal
  */
-export interface Plan {
+export interface WalkPlan {
   readonly obstacle: NewKeyObstacle | null;
-  readonly questions: readonly Question[];
+  readonly questions: readonly WalkQuestion[];
   readonly steps: readonly NewKeyStep[];
 }
 
 const NEW_KEYS: readonly NewKeyStep[] = ["settle", "replaceKeys"];
 
 /** @internal */
-export function planOf(found: Findings): Plan {
+export function planOf(found: WalkFindings): WalkPlan {
   const { goal, key } = found;
   const obstacle = goal === "finish" ? null : obstacleAtNodes(found);
   if (!key) {
@@ -109,13 +109,13 @@ export function planOf(found: Findings): Plan {
   if (key.vault === "closed") {
     return stop("wrongKey");
   }
-  // A thief can mark a record too. So a marked walk goes on only if the user says that it is their own.
-  const mark = goal === "theft" && found.newHolder === "custodians" ? key.mark : null;
-  if (mark && key.isOwnWalk === null) {
+  // A thief can tag a record too. So a walk with a replacement tag goes on only if the user says that it is their own.
+  const tag = goal === "theft" && found.newHolder === "custodians" ? key.mark : null;
+  if (tag && key.isOwnWalk === null) {
     return plan(["ownWalk"], []);
   }
-  if (mark && key.isOwnWalk) {
-    return goingOn(key, mark);
+  if (tag && key.isOwnWalk) {
+    return planForOwnWalk(key, tag);
   }
   if (obstacle) {
     return stop(obstacle);
@@ -134,7 +134,7 @@ export function mayDestroy(root: { isSaved: boolean; isMade: boolean; opensVault
   return root.isSaved || (root.isMade && !root.opensVault);
 }
 
-function obstacleAtNodes({ holder, newHolder, isEveryNodeReady, custodiansKeepKey, isServiceLocked }: Findings): NewKeyObstacle | null {
+function obstacleAtNodes({ holder, newHolder, isEveryNodeReady, custodiansKeepKey, isServiceLocked }: WalkFindings): NewKeyObstacle | null {
   if (!isEveryNodeReady) {
     return "nodesMissing";
   }
@@ -144,7 +144,7 @@ function obstacleAtNodes({ holder, newHolder, isEveryNodeReady, custodiansKeepKe
   return isServiceLocked && newHolder === "service" ? "serviceLocked" : null;
 }
 
-function whole(key: KeyFindings): Plan {
+function whole(key: KeyFindings): WalkPlan {
   const keeping = aboutFormer(key.isMade && hasVault(key), key.olderVault === "opened");
   return plan(
     [...(hasUnopened(key) ? (["giveUpOthers"] as const) : []), ...keeping],
@@ -160,24 +160,24 @@ function whole(key: KeyFindings): Plan {
   );
 }
 
-function goingOn(key: KeyFindings, mark: NonNullable<KeyFindings["mark"]>): Plan {
-  if (mark.hasVault && key.vault === "none") {
+function planForOwnWalk(key: KeyFindings, tag: NonNullable<KeyFindings["mark"]>): WalkPlan {
+  if (tag.hasVault && key.vault === "none") {
     return stop("vaultMissing");
   }
   // The former key is not at hand, so it may open any older account.
-  const keeping = aboutFormer(mark.wasMade && mark.hasVault, key.olderVault !== "none");
+  const keeping = aboutFormer(tag.wasMade && tag.hasVault, key.olderVault !== "none");
   return plan([...(key.hasOthers ? (["giveUpOthers"] as const) : []), ...keeping], lastSteps(key));
 }
 
-function undoing(key: KeyFindings): Plan {
+function undoing(key: KeyFindings): WalkPlan {
   if (key.hasFormerKeys) {
     return stop("cannotUndo");
   }
   if (key.vault !== "twoRoots") {
     return plan([], []);
   }
-  const isHoldersOnlyKey = key.isFromHolder && !hasUnopened(key);
-  return isHoldersOnlyKey ? plan([], ["settle"]) : stop("cannotUndo");
+  const isOnlyKeyAtLevel = key.isFromHolder && !hasUnopened(key);
+  return isOnlyKeyAtLevel ? plan([], ["settle"]) : stop("cannotUndo");
 }
 
 /** Nothing shows whether a walk at the custodians has replaced the vault's keys already. So they are replaced again. */
@@ -186,7 +186,7 @@ function lastSteps(key: KeyFindings): NewKeyStep[] {
 }
 
 /** @param isMade Whether a client made the key for this vault. */
-function aboutFormer(isMade: boolean, opensVault: boolean): Question[] {
+function aboutFormer(isMade: boolean, opensVault: boolean): WalkQuestion[] {
   return mayDestroy({ isSaved: false, isMade, opensVault }) ? [] : ["requireFormerKey"];
 }
 
@@ -194,14 +194,14 @@ function hasVault({ vault }: KeyFindings): boolean {
   return vault === "oneRoot" || vault === "twoRoots";
 }
 
-function hasUnopened({ hasOthers, mark }: KeyFindings): boolean {
-  return hasOthers || mark !== null;
+function hasUnopened({ hasOthers, mark: tag }: KeyFindings): boolean {
+  return hasOthers || tag !== null;
 }
 
-function plan(questions: readonly Question[], steps: readonly NewKeyStep[]): Plan {
+function plan(questions: readonly WalkQuestion[], steps: readonly NewKeyStep[]): WalkPlan {
   return { obstacle: null, questions, steps };
 }
 
-function stop(obstacle: NewKeyObstacle): Plan {
+function stop(obstacle: NewKeyObstacle): WalkPlan {
   return { obstacle, questions: [], steps: [] };
 }

@@ -7,15 +7,15 @@ import type { Session } from "../vault/account/session.js";
 import { openIfFitting } from "../vault/flows/opening.js";
 import { accountsOpenedBy } from "../vault/flows/shown-keyrings.js";
 import type { VaultOptions } from "../vault/options.js";
-import type { Holder, KeptRoot } from "./holder.js";
+import type { KeyLevel, KeptRoot } from "./key-level.js";
 import type { LockOut, NewKeyOptions } from "./options.js";
 import { madeFor } from "./roots.js";
 import type { KeyFindings, NodeFindings } from "./rule.js";
 
-/** They are one object if the key stays with its holder. */
-export interface Holders {
-  readonly from: Holder;
-  readonly to: Holder;
+/** They are one object if the key stays at its level. */
+export interface Levels {
+  readonly from: KeyLevel;
+  readonly to: KeyLevel;
 }
 
 export interface PresentKey extends KeptRoot {
@@ -27,7 +27,7 @@ export interface PresentKey extends KeptRoot {
 
 export async function lookAtNodes(
   { goal, holder, newHolder = holder, custodians, vault, root }: NewKeyOptions,
-  { from, to }: Holders,
+  { from, to }: Levels,
   lockOut: LockOut | undefined,
 ): Promise<NodeFindings & { missing: NodeId[] }> {
   const looking = from.look();
@@ -37,7 +37,7 @@ export async function lookAtNodes(
   const missing = new Set(
     needed.flatMap((state) => {
       const absent = new Set([...state.missing, ...state.nodes.filter((id) => lockOut?.nodes.get(id) === "failed")]);
-      // A holder that the user leaves must delete the key at every node.
+      // A level that the user leaves must delete the key at every node.
       return absent.size > (state === next ? state.spare : 0) ? [...absent] : [];
     }),
   );
@@ -58,9 +58,9 @@ export async function lookAtNodes(
 }
 
 /** Gets the present key, and opens the vault with it. */
-export async function lookAtKey(options: NewKeyOptions, holder: Holder): Promise<PresentKey> {
+export async function lookAtKey(options: NewKeyOptions, level: KeyLevel): Promise<PresentKey> {
   const { vault, leavesVaultOut } = options;
-  const { kept, isFromHolder, isServiceLocked } = await presentKey(options, holder);
+  const { kept, isFromHolder, isServiceLocked } = await presentKey(options, level);
   const { root, unfinished, unopened } = kept;
   const { present = "none", older = "none" } = vault ? await accountsOpenedBy(root, vault) : {};
   // For an account that another has replaced, this throws the failure that says so.
@@ -89,11 +89,11 @@ export async function fitsVault(key: Uint8Array, vault: VaultOptions | undefined
 /** Anybody with the login can lock or replace the service's record. So there, a spare key will do. */
 async function presentKey(
   { holder: kind, newHolder = kind, root, vault }: NewKeyOptions,
-  holder: Holder,
+  level: KeyLevel,
 ): Promise<{ kept: KeptRoot; isFromHolder: boolean; isServiceLocked: boolean }> {
   const spare = kind === "service" && root ? { kept: { root, unopened: [] }, isFromHolder: false } : undefined;
   try {
-    const kept = await holder.giveBack((key) => fitsVault(key, vault));
+    const kept = await level.giveBack((key) => fitsVault(key, vault));
     return { ...(spare && !(await fitsVault(kept.root, vault)) ? spare : { kept, isFromHolder: true }), isServiceLocked: false };
   } catch (thrown) {
     const isServiceLocked = [LockedError, WrongSecretError, DamagedRecordError].some((kind) => thrown instanceof kind);
@@ -107,8 +107,8 @@ async function presentKey(
 
 /** No device would use the service's key while the custodians keep one, under whatever number. */
 async function describeAllNumbers(custodians: CustodianClient): Promise<AccountDescription[]> {
-  const [first, restarts] = await Promise.all([custodians.describe(), custodians.describeRestarts()]);
-  return [first, ...restarts.values()];
+  const [first, freshStarts] = await Promise.all([custodians.describe(), custodians.describeRestarts()]);
+  return [first, ...freshStarts.values()];
 }
 
 function nodesThatMayHideAKey({ absence, nodes }: AccountDescription): NodeId[] {

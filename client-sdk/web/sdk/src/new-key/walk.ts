@@ -4,16 +4,16 @@ import type { Session } from "../vault/account/session.js";
 import { changeRoot, endSharing, extendRoot, replaceKeys, settleRoot } from "../vault/flows/new-keys.js";
 import { NewKeyError } from "./errors.js";
 import { destroyFormerKey, giveUp } from "./former-key.js";
-import { FileHolder, type Holder } from "./holder.js";
+import { KeyFileLevel, type KeyLevel } from "./key-level.js";
 import { lockOut } from "./lock-out.js";
 import type { LockOut, NewKeyOptions } from "./options.js";
 import { storeOwnerKey } from "./owner-key.js";
-import { RecordHolder } from "./record-holder.js";
+import { RecordLevel } from "./record-level.js";
 import { madeFor, makeRoot, type RootHolder } from "./roots.js";
-import { type Findings, type NewKeyStep, type Plan, planOf } from "./rule.js";
+import { type WalkFindings, type NewKeyStep, type WalkPlan, planOf } from "./rule.js";
 import { SavedKeys } from "./saved-keys.js";
 import { askAboutSheets, deleteFormerSheets } from "./sheets.js";
-import { type Holders, lookAtKey, lookAtNodes, type PresentKey } from "./survey.js";
+import { type Levels, lookAtKey, lookAtNodes, type PresentKey } from "./survey.js";
 
 /**
  * Gives the user a new key, and treats the former one as stolen. With a vault, it also ends all sharing, replaces every key in the vault,
@@ -41,10 +41,10 @@ export async function replaceKey(options: NewKeyOptions): Promise<Uint8Array> {
 /** One try at the walk. It asks its questions first, and then takes the steps that the rule names (new-key.md, section 4). */
 class Walk {
   readonly #saved: SavedKeys;
-  readonly #holders: Holders;
+  readonly #levels: Levels;
   #lockOut: LockOut | undefined;
   #session: Session | undefined;
-  /** The root that its holder gave back last. */
+  /** The root that its level gave back last. */
   #root: Uint8Array = new Uint8Array();
   /** The new root, from `prepare` on. */
   #next: Uint8Array = new Uint8Array();
@@ -54,8 +54,8 @@ class Walk {
     private readonly newHolder: RootHolder,
   ) {
     this.#saved = new SavedKeys(options.ask, options.vault);
-    const from = this.#holderOf(options.holder);
-    this.#holders = { from, to: newHolder === options.holder ? from : this.#holderOf(newHolder) };
+    const from = this.#levelOf(options.holder);
+    this.#levels = { from, to: newHolder === options.holder ? from : this.#levelOf(newHolder) };
   }
 
   async run(): Promise<Uint8Array> {
@@ -80,8 +80,8 @@ class Walk {
 
   dispose(): void {
     this.#session?.dispose();
-    this.#holders.from.dispose();
-    this.#holders.to.dispose();
+    this.#levels.from.dispose();
+    this.#levels.to.dispose();
     zero(this.#next);
   }
 
@@ -90,18 +90,18 @@ class Walk {
     this.options.onLockOut?.(lockOut);
   }
 
-  #holderOf(holder: RootHolder): Holder {
+  #levelOf(level: RootHolder): KeyLevel {
     const { options } = this;
-    const isPresent = holder === options.holder;
-    return holder === "own"
-      ? new FileHolder(options.ask, isPresent ? options.root : undefined)
-      : RecordHolder.of(holder, isPresent ? options : { ...options, recovered: undefined }, this.#saved);
+    const isPresent = level === options.holder;
+    return level === "own"
+      ? new KeyFileLevel(options.ask, isPresent ? options.root : undefined)
+      : RecordLevel.of(level, isPresent ? options : { ...options, recovered: undefined }, this.#saved);
   }
 
-  /** Finds out where things stand, and asks all questions but that for the new secret or file. */
-  async #ask(): Promise<Plan> {
+  /** Finds out how far the walk is, and asks all questions but that for the new secret or file. */
+  async #ask(): Promise<WalkPlan> {
     const { options, newHolder } = this;
-    const { missing, ...atNodes } = await lookAtNodes(options, this.#holders, this.#lockOut);
+    const { missing, ...atNodes } = await lookAtNodes(options, this.#levels, this.#lockOut);
     const known = {
       ...atNodes,
       goal: options.goal,
@@ -134,7 +134,7 @@ class Walk {
   }
 
   async #getPresentKey(): Promise<PresentKey> {
-    const present = await lookAtKey(this.options, this.#holders.from);
+    const present = await lookAtKey(this.options, this.#levels.from);
     [this.#root, this.#session] = [present.root, present.session];
     if (this.#lockOut?.isSharingEnded === false) {
       const isSharingEnded = present.session ? await endSharing(present.session) : present.findings.vault === "none";
@@ -144,7 +144,7 @@ class Walk {
   }
 
   async #take(step: NewKeyStep): Promise<unknown> {
-    const { to } = this.#holders;
+    const { to } = this.#levels;
     switch (step) {
       case "prepare":
         await this.#prepare();
@@ -153,7 +153,7 @@ class Walk {
       case "addRoot":
         return changeRoot(this.#vault, this.#next, this.#root, { endsSharing: true });
       case "deposit":
-        return to.deposit(this.#next, this.#marksRecord ? { hasVault: !!this.#session, wasMade: !!madeFor(this.#root) } : undefined);
+        return to.deposit(this.#next, this.#tagsRecord ? { hasVault: !!this.#session, wasMade: !!madeFor(this.#root) } : undefined);
       case "recover":
         return (this.#root = await to.recover());
       case "useNewKey":
@@ -174,7 +174,7 @@ class Walk {
     return this.#session;
   }
 
-  get #marksRecord(): boolean {
+  get #tagsRecord(): boolean {
     return this.options.holder === "custodians" && this.newHolder === "custodians";
   }
 
@@ -184,12 +184,12 @@ class Walk {
       throw new RangeError("newKey should differ from the present key");
     }
     const plain = (this.#next = newKey ? new Uint8Array(newKey) : makeRoot(this.newHolder));
-    const staysAsItIs = this.#marksRecord && newKey !== undefined && !mayExtendNewKey;
+    const staysAsItIs = this.#tagsRecord && newKey !== undefined && !mayExtendNewKey;
     if (this.#session && !staysAsItIs) {
-      this.#next = await extendRoot(this.#session, plain, this.#root, !this.#marksRecord);
+      this.#next = await extendRoot(this.#session, plain, this.#root, !this.#tagsRecord);
       zero(plain);
     }
-    await this.#holders.to.prepare(this.#next);
+    await this.#levels.to.prepare(this.#next);
   }
 
   /** The app gets a copy. If it zeroed the root itself, the walk would go on with zeros. */
@@ -204,10 +204,10 @@ class Walk {
 
   async #destroyFormer(): Promise<void> {
     const { options } = this;
-    const { from, to } = this.#holders;
+    const { from, to } = this.#levels;
     if (options.goal !== "finish") {
-      const staysWithHolder = from === to;
-      return staysWithHolder ? to.destroyOthers() : from.destroyAll();
+      const staysAtLevel = from === to;
+      return staysAtLevel ? to.destroyOthers() : from.destroyAll();
     }
     // The root does not say who kept the former one. Custodians need their secret, so the app asks the user about that key later.
     if (options.service) {
@@ -227,14 +227,14 @@ class Walk {
 
   /** The walk is done without it, and the next recovery tries again. */
   async #storeOwnerKey(): Promise<void> {
-    const { to } = this.#holders;
-    if (this.#session && this.newHolder === "custodians" && to instanceof RecordHolder) {
+    const { to } = this.#levels;
+    if (this.#session && this.newHolder === "custodians" && to instanceof RecordLevel) {
       await storeOwnerKey(this.#session, to.recovered, { isAlone: ["theft", "move"].includes(this.options.goal) }).catch(() => undefined);
     }
   }
 }
 
-function planOrStop(found: Findings, missing: readonly NodeId[]): Plan {
+function planOrStop(found: WalkFindings, missing: readonly NodeId[]): WalkPlan {
   const plan = planOf(found);
   if (plan.obstacle) {
     throw new NewKeyError(plan.obstacle, plan.obstacle === "nodesMissing" ? missing : []);

@@ -4,7 +4,7 @@ import { termsOf } from "./node-sheets.js";
 import type { SheetState } from "./results.js";
 import { type Answers, inState, marginOf, nodesIn, notStopped, type ShownSheet, shownIn, silentIn } from "./shown-sheets.js";
 
-export interface Standing {
+export interface HeldSheetStatus {
   readonly state: SheetState;
   /** When a waiting sheet opens, or an open one closes. */
   readonly untilMs?: number;
@@ -32,7 +32,7 @@ export function absenceOf(answers: Answers): "deleted" | "wornOut" | "unknown" |
   return shown.some(({ gone }) => gone.length > 0) ? "wornOut" : "unknown";
 }
 
-export function standingOf(sheet: ShownSheet): Standing {
+export function standingOf(sheet: ShownSheet): HeldSheetStatus {
   const { threshold } = sheet.header;
   const timesOf = (state: SheetState): number[] =>
     inState(sheet, state)

@@ -9,11 +9,11 @@ import type { OwnerOptions } from "./options.js";
  */
 export async function keyOf({ key, vault }: OwnerOptions): Promise<Uint8Array> {
   const given = copyOf(key);
-  const mended = rootInFile(given);
+  const normalised = rootInFile(given);
   let kept: Uint8Array | undefined;
   try {
-    return (kept = vault && (await vault.passes.isRoot(mended)) ? mended : given);
+    return (kept = vault && (await vault.passes.isRoot(normalised)) ? normalised : given);
   } finally {
-    zero(...[given, mended].filter((spelling) => spelling !== kept));
+    zero(...[given, normalised].filter((spelling) => spelling !== kept));
   }
 }

@@ -35,7 +35,7 @@ export interface OwnSheet {
   readonly notStoppedAt: readonly NodeId[];
   /** Whether so many nodes have stopped it that it opens only if one of them cheats. */
   readonly isStoppedInEffect: boolean;
-  /** Nodes that lack it, or that have not stopped it although others have. Another stop, resume or deletion mends that. */
+  /** Nodes that lack it, or that have not stopped it although others have. Another stop, resume or deletion repairs that. */
   readonly disagreeing: readonly NodeId[];
   /** How many more custodians it can lose. Silent and unknown ones count as having it. Undefined if it is deleted. */
   readonly margin: number | undefined;

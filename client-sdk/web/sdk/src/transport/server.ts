@@ -26,7 +26,7 @@ export interface Sending {
   readonly limit?: number;
   /** Further framed messages of the request. A browser cannot stream them. */
   readonly more?: Blob;
-  /** Time beyond the usual time-out, for a long request or for a server that waits for news. */
+  /** Time beyond the usual time-out, for a long request or for a server that waits for a change. */
   readonly extraMs?: number;
   /** Gets the chunks of a long answer. Those of the app's own `fetch` are left out: the app may still use them. */
   readonly chunks?: Chunks;
@@ -82,7 +82,7 @@ export class Server {
   }
 
   /**
-   * The messages of a long answer. The time-out counts anew whenever bytes arrive.
+   * The messages of a long answer. The time-out begins again whenever bytes arrive.
    * @throws {ConnectError}
    */
   async *stream<I extends DescMessage, O extends DescMessage>(

@@ -7,7 +7,7 @@ import { heldVersion, inForce, newestVersion } from "./account/device-state.js";
 import { askIfDeviceIsNew } from "./account/open-call.js";
 import { ReadAhead } from "./account/read-ahead.js";
 import type { Session } from "./account/session.js";
-import { openByPass, refusingAll } from "./flows/by-pass.js";
+import { openByPass, refusingAll } from "./flows/open-by-pass.js";
 import { dateOf, itemOf, newestItems, oldItems, quotaOf } from "./flows/listing.js";
 import { changeRoot, isFormerRoot, markRoot, replaceKeys, settleRoot } from "./flows/new-keys.js";
 import { describe, open, undoReset } from "./flows/opening.js";
@@ -83,7 +83,7 @@ export class VaultClient {
   }
 
   /**
-   * Opens the vault of a recovery sheet's owner. It needs no login, and keeps no state. The client lists and reads the owner's things.
+   * Opens the vault of a recovery sheet's owner. It needs no login, and keeps no state. The client lists and reads the owner's items.
    * Everything else fails with the cause `openedWithSheet`. The owner's history shows each use.
    * @param sheet The client keeps its own copies, so the caller may dispose it.
    */
@@ -174,7 +174,7 @@ export class VaultClient {
     return this.#reading.isFromBeforeNewKey;
   }
 
-  /** Whether the root was marked, and its change is complete. The former root then opens nothing that is stored from now on. */
+  /** Whether the root has a replacement tag, and its change is complete. The former root then opens nothing that is stored from now on. */
   get hasReplacedKeys(): boolean {
     return this.#reading.hasReplacedKeys;
   }
@@ -198,7 +198,7 @@ export class VaultClient {
     return this.#reading.refresh();
   }
 
-  /** The newest version of each attribute, in the order of their names. */
+  /** The newest version of each item, in the order of their names. */
   list(): VaultItem[] {
     return newestItems(this.#reading.state);
   }
@@ -207,20 +207,20 @@ export class VaultClient {
     return oldItems(this.#reading.state);
   }
 
-  /** Stores a new attribute. */
+  /** Stores a new item. */
   async put(data: VaultData, card: VaultCard, options: TransferOptions = {}): Promise<VaultItem> {
     return put(this.#session, drawId(), data, card, options);
   }
 
   /**
-   * Stores the first of these new attributes by one Change: at least one, and up to 100 small ones. Pass the others again.
+   * Stores the first of these new items by one Change: at least one, and up to 100 small ones. Pass the others again.
    * @returns An outcome for each one that it has taken, in their order.
    */
   async putBatch(items: readonly NewItem[]): Promise<PutOutcome[]> {
     return putBatch(this.#session, items);
   }
 
-  /** Stores the next version of an attribute. The former ones stay, and so do their grants. For a user's edit, pass `seen`. */
+  /** Stores the next version of an item. The former ones stay, and so do their grants. For a user's edit, pass `seen`. */
   async putVersion(id: AttributeId, data: VaultData, card: VaultCard, options: VersionOptions = {}): Promise<VaultItem> {
     heldVersion(this.#session.state, id);
     return put(this.#session, id, data, card, options);
@@ -253,7 +253,7 @@ export class VaultClient {
     return { item: itemOf(heldVersion(this.#reading.state, id, version)), data: await get(this.#reading, id, version, options) };
   }
 
-  /** Deletes all versions of an attribute, and ends their grants. */
+  /** Deletes all versions of an item, and ends their grants. */
   async remove(id: AttributeId): Promise<void> {
     heldVersion(this.#session.state, id);
     return remove(this.#session, ({ attribute }) => attribute === id);
@@ -308,10 +308,10 @@ export class VaultClient {
   /**
    * Begins to change the root: from now on both roots open the account. Then keep the new one with the custodians, recover it once, and
    * call {@link settleRoot}. If this call was broken off, repeat it with the same root.
-   * @param staying A root that a recovery has just returned. If an earlier change has left a second root, the new one takes its place.
+   * @param keptRoot A root that a recovery has just returned. If an earlier change has left a second root, the new one takes its place.
    */
-  async changeRoot(root: Uint8Array, staying?: Uint8Array): Promise<void> {
-    return changeRoot(this.#session, root, staying);
+  async changeRoot(root: Uint8Array, keptRoot?: Uint8Array): Promise<void> {
+    return changeRoot(this.#session, root, keptRoot);
   }
 
   /** Whether a root is the one that is being replaced. After a theft, the thief may have it. */

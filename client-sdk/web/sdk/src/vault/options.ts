@@ -70,7 +70,10 @@ export interface VaultOptions extends TransportOptions {
   readonly createAccount?: boolean;
   /** Believes a vault that shows older data than the store has. Set it only when the user knows that a backup was restored. Default false. */
   readonly discardStore?: boolean;
-  /** What an answer tells a business: `platform` if the app's operator keeps the root, and so could sign. Default `user`, unless the root says that a service keeps it. */
+  /**
+   * What an answer tells a business: `platform` if the service keeps the root, and so could sign. Default `user`, unless the root says that
+   * a service keeps it.
+   */
   readonly holder?: "user" | "platform";
   /** Takes requests from `localhost:PORT`, whose contact file comes over plain http. Only for trials. Default false. */
   readonly allowLocalRequests?: boolean;

@@ -1,7 +1,7 @@
 /** 22 characters of base64url. */
 export type AttributeId = string;
 
-/** The owner's description of an attribute. The vault cannot read it. Each text has at most 1000 characters. Only `name` must not be empty. */
+/** The owner's description of an item. The vault cannot read it. Each text has at most 1000 characters. Only `name` must not be empty. */
 export interface VaultCard {
   /** Such as `Passport`. */
   readonly name: string;
@@ -11,7 +11,7 @@ export interface VaultCard {
   readonly file?: string;
 }
 
-/** One version of an attribute. */
+/** One version of an item. */
 export interface VaultItem {
   readonly id: AttributeId;
   /** From 1. */
@@ -71,7 +71,7 @@ export interface VaultContact {
   readonly subject: string;
 }
 
-/** The things that a device knew, and that a restored vault lacks. */
+/** What a device knew, and a restored vault lacks. */
 export interface VaultLoss {
   /** The versions, in the order of their names. */
   readonly items: readonly VaultItem[];

@@ -74,7 +74,7 @@ export class Player {
           .join(" without ");
       }
       case "mend":
-        return this.line.mend();
+        return this.line.repair();
       case "loseVault":
         return (await VaultClient.open(unlocked.key, this.user.vaultOptions())).deleteAccount();
       case "askForReset":

@@ -95,7 +95,7 @@ test("Unlock_AfterAWalkThatMissedACustodian_EndsTheLoginsThereOnce", async () =>
   player.line.cut(["node-5"]);
   expect(await player.take({ do: "replaceKey", goal: "theft", secret: SECRET, newSecret: NEW_SECRET })).toEqual({});
   expect(player.line.sent("EndLogins")).not.toContain("node-5");
-  player.line.mend();
+  player.line.repair();
 
   await player.take({ do: "unlock", secret: NEW_SECRET });
   await player.take({ do: "unlock", secret: NEW_SECRET });

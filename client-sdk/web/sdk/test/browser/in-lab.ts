@@ -20,7 +20,7 @@ export async function serveLab(): Promise<Site> {
 export class LabUser extends User {
   readonly root = randomBytes(32);
 
-  /** Loads the page anew. */
+  /** Loads the page again. */
   async openIn(page: Page, origin = APP): Promise<Page> {
     await page.goto(origin);
     return this.#open(page);

@@ -31,7 +31,7 @@ test.each([undefined, "Deposit"])("Enroll_OneNodeMissesCalls_LeavesNothingAndWor
   const device = new User().device({ fetch: line.fetch });
 
   await expect(device.enroll(randomBytes(32), SECRET)).rejects.toMatchObject({ isTransient: true });
-  line.mend();
+  line.repair();
 
   expect(line.sent("Activate")).toEqual([]);
   expect(await device.describe()).toMatchObject({ record: undefined, leftovers: [] });
@@ -89,7 +89,7 @@ test("Change_AnotherRecordMayHoldAnotherKey_IsRefusedAndDestroysNothing", async 
   const newKey = randomBytes(32);
   dieAfter(line, "Activate", []);
   const { record } = await device.replace((await settled(device, SECRET)).recovered, newKey, OTHER_SECRET);
-  line.mend();
+  line.repair();
 
   const { recovered } = await settled(device, SECRET);
 
@@ -110,7 +110,7 @@ test("Replace_KeepingTheFormerRecord_GivesEitherKeyUntilItIsRetired", async () =
   const { recovered } = await settled(device, SECRET);
   line.cut(["node-5"]);
   const early = await device.retire(recovered, [record.id]);
-  line.mend();
+  line.repair();
 
   expect([former.key, recovered.privateKey]).toEqual([key, newKey]);
   expect([early.isComplete, line.sent("Retire")]).toEqual([false, []]);
@@ -126,7 +126,7 @@ test("Recover_AppRefusesTheKeyOfAPendingRecord_DoesNotPutItIntoEffect", async ()
   const { device, line, key, record } = await enrolled();
   dieAfter(line, "Activate", []);
   await device.replace((await settled(device, SECRET)).recovered, randomBytes(32), SECRET);
-  line.mend();
+  line.repair();
 
   expect((await settled(device, SECRET, { accept: ({ length }) => length === key.length })).key).toEqual(key);
   expect((await device.describe()).record).toEqual(record);
@@ -171,7 +171,7 @@ test("Delete_BrokenOffAtMostNodes_IsFinishedByTheSameRecovery", async () => {
   line.cut(["node-5"], "Delete");
 
   expect(await device.delete(recovered)).toMatchObject({ isComplete: false, remaining: ["node-5"] });
-  line.mend();
+  line.repair();
   expect(await device.delete(recovered)).toMatchObject({ isComplete: true });
   expect(await device.describe()).toMatchObject({ record: undefined, leftovers: [] });
 });

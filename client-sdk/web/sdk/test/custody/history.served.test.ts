@@ -68,7 +68,7 @@ test("History_PagesOfOneEntry_GiveTheSameEvents", async () => {
 test("History_OlderPageDoesNotCome_KeepsTheNewerEventsAndSaysSo", async () => {
   const line = new Line().lie([LIAR], "History", (page) => {
     page.entries.splice(2);
-    line.mend();
+    line.repair();
     line.cut([LIAR]);
   });
 

@@ -97,7 +97,7 @@ test("Recover_AfterAGuessFromElsewhere_ReportsItAndNotHerOwnTypo", async () => {
   expect(report.foreignAttempts).toEqual(new Map(ALL.map((node) => [node, 1])));
 });
 
-test("StartOver_AllAttemptsAreUsedUp_WorksUnderTheNumberThatSheNames", async () => {
+test("FreshStart_AllAttemptsAreUsedUp_WorksUnderTheNumberThatSheNames", async () => {
   const { device, key } = await enrolled({ maxAttempts: 1 });
   await expect(device.recover(OTHER_SECRET)).rejects.toMatchObject({ attemptsLeft: 0 });
 

@@ -12,10 +12,10 @@ const LARGE = "0123456789".repeat(120_000);
 const QUICK = { pausesMs: [0, 0, 0, 0] };
 const TWO = exportOf([{ text: "a", folder: "A" }, { text: "b" }], { folders: ["A"] });
 
-async function withThreeThings() {
+async function withThreeItems() {
   const person = await opened();
   const put = (text: string, name: string) => person.vault.put(text, { name });
-  return { ...person, things: await Promise.all([put("a", "A"), put(LARGE, "B"), put("c", "C")]) };
+  return { ...person, items: await Promise.all([put("a", "A"), put(LARGE, "B"), put("c", "C")]) };
 }
 
 /** From the second Read on, so many calls fail. */
@@ -26,14 +26,14 @@ function dropCalls(line: Line, count: number): void {
   });
 }
 
-test("Export_OneThingIsDamagedAndOneIsDeletedMeanwhile_HasTheRestAndNamesThem", async () => {
-  const { vault, line, otherDevice, things } = await withThreeThings();
+test("Export_OneItemIsDamagedAndOneIsDeletedMeanwhile_HasTheRestAndNamesThem", async () => {
+  const { vault, line, otherDevice, items } = await withThreeItems();
   const other = await otherDevice();
   line.lieInStream([VAULT], "Read", async (messages) => {
     if (line.sent("Read").length === 1) {
       messages.at(-1).part.value[50] ^= 1;
     } else if (other.list().length === 3) {
-      await other.remove(things[2].id);
+      await other.remove(items[2].id);
     }
   });
 
@@ -76,7 +76,7 @@ test("PlainDownload_WithAndWithoutItsFolders_HasEachNewestVersionAndNamesWhatIsM
 });
 
 test("Export_NetworkIsAwayForAWhile_HasEverything", async () => {
-  const { vault, line } = await withThreeThings();
+  const { vault, line } = await withThreeItems();
   dropCalls(line, 10);
 
   const { files, list, missing } = await exported(vault, QUICK);
@@ -85,7 +85,7 @@ test("Export_NetworkIsAwayForAWhile_HasEverything", async () => {
 });
 
 test("Export_NetworkStaysAway_Fails", async () => {
-  const { vault, line } = await withThreeThings();
+  const { vault, line } = await withThreeItems();
   dropCalls(line, Infinity);
 
   await expect(exported(vault, QUICK)).rejects.toMatchObject({ failure: "unavailable" });
@@ -106,7 +106,7 @@ test("Export_FoldersAndAReceiptCannotBeRead_HasTheRestAndNamesThem", async () =>
   expect(files[`consents/Ben ${id}.txt`]).toContain("Signed grant");
 });
 
-test("Import_Of200Things_TakesTwoChangesAndThreeEdits", async () => {
+test("Import_Of200Items_TakesTwoChangesAndThreeEdits", async () => {
   const { vault, line } = await opened();
   const scans = Array.from({ length: 200 }, (_, at) => ({ text: `scan ${at}`, folder: `Year ${at % 2}` }));
   const [before, shares] = [line.sent("Change").length, new Array<number>()];
@@ -128,7 +128,7 @@ test.each(["Upload", "Change", "PutIndex"])("Import_BrokenAtACall_IsFinishedByTh
   const { added, filed } = await (await VaultImport.read(await otherDevice(), filesOf(TWO))).store();
 
   expect([added, filed]).toEqual(method === "PutIndex" ? [0, 1] : [2, 0]);
-  expect((await viewOf(await otherDevice())).things).toEqual(["/b = b", "A/a = a"]);
+  expect((await viewOf(await otherDevice())).items).toEqual(["/b = b", "A/a = a"]);
 });
 
 test("Import_FasterThanTheVaultAllows_WaitsAndEnds", async () => {
@@ -139,7 +139,7 @@ test("Import_FasterThanTheVaultAllows_WaitsAndEnds", async () => {
 
   await (await VaultImport.read(vault, filesOf(TWO))).store();
 
-  expect([(await viewOf(vault)).things, uploads > 20]).toEqual([["/b = b", "A/a = a"], true]);
+  expect([(await viewOf(vault)).items, uploads > 20]).toEqual([["/b = b", "A/a = a"], true]);
 });
 
 test("Import_OnTwoDevicesAtOnce_StoresNothingTwice", async () => {
@@ -151,7 +151,7 @@ test("Import_OnTwoDevicesAtOnce_StoresNothingTwice", async () => {
   await expect(slow.store()).rejects.toMatchObject({ failure: "outdated" });
 
   expect(await slow.store()).toMatchObject({ added: 0, present: 2 });
-  expect((await viewOf(vault)).things).toEqual(["/b = b", "A/a = a"]);
+  expect((await viewOf(vault)).items).toEqual(["/b = b", "A/a = a"]);
 });
 
 test("Import_AgainAfterTheOwnersEdits_UndoesNoneOfThem", async () => {
@@ -168,7 +168,7 @@ test("Import_AgainAfterTheOwnersEdits_UndoesNoneOfThem", async () => {
 
   await (await VaultImport.read(vault, filesOf(TWO))).store();
 
-  expect((await viewOf(vault)).things).toEqual(["Mine/a = a, edited", "trash: /b = b"]);
+  expect((await viewOf(vault)).items).toEqual(["Mine/a = a, edited", "trash: /b = b"]);
 });
 
 test("Import_WithoutRoomOrWithADamagedFile_StoresNothing", async () => {

@@ -41,14 +41,14 @@ export function exportOf(entries: readonly { text: string; [field: string]: unkn
 export async function viewOf(vault: VaultClient) {
   await vault.refresh();
   const folders = await VaultFolders.open(vault);
-  const things = [...folders.list(), ...folders.listTrash()].map(async (item) => {
+  const items = [...folders.list(), ...folders.listTrash()].map(async (item) => {
     const versions = [...vault.listOldVersions().filter(({ id }) => id === item.id), item].sort(
       (one, other) => one.version - other.version,
     );
     const texts = await Promise.all(versions.map(async ({ id, version }) => (await vault.getVersion(id, version)).data.text()));
     return `${"trashed" in item ? "trash: " : ""}${item.folder}/${item.name} = ${texts.join(", ")}`;
   });
-  return { folders: folders.listFolders(), things: (await Promise.all(things)).sort() };
+  return { folders: folders.listFolders(), items: (await Promise.all(items)).sort() };
 }
 
 /** Stores facts and files in folders, with an old version, a new name, an empty folder, and a deleted folder in the trash. */
@@ -70,5 +70,5 @@ export async function furnish(vault: VaultClient): Promise<void> {
 
 export const FURNISHED = {
   folders: ["Behörden", "Behörden/Taxes: 2024", "Empty"],
-  things: ["/Address = Old Street 1, New Street 2", "Behörden/Taxes: 2024/Assessment = a scan", "trash: Gone/Bill = paid"],
+  items: ["/Address = Old Street 1, New Street 2", "Behörden/Taxes: 2024/Assessment = a scan", "trash: Gone/Bill = paid"],
 };

@@ -79,7 +79,7 @@ test("PlainPaths_OfAnyNames_AreValidAndDistinctOnEverySystem", () => {
 test("Plan_AfterACrashAtAnyVersion_StoresEachVersionOnce", () => {
   const draws = new Draws("crashes");
   for (let round = 0; round < 300; round++) {
-    // Some attributes are twins.
+    // Some items are twins.
     const listed = Array.from({ length: 1 + draws.below(5) }, () => draws.pick(["a", "a", "bc", "bc", "def", "g"]));
     const held: { cards: string[]; isTrashed: boolean }[] = [];
     for (let left of [draws.below(8), draws.below(8), Infinity, Infinity]) {
@@ -124,7 +124,7 @@ test("Contents_PackedAgainOnAnotherSystem_AreTheSame", async () => {
     "__MACOSX/list.json": "",
     "Vault/._list.json": "",
   };
-  expect(await contentsOf(repacked)).toMatchObject({ attributes: [{ versions: [{ card: { name: "a" } }] }], skipped: [] });
+  expect(await contentsOf(repacked)).toMatchObject({ items: [{ versions: [{ card: { name: "a" } }] }], skipped: [] });
 });
 
 test("Contents_WithTwoFilesThatCouldBeOneVersion_TakeNeither", async () => {
@@ -136,16 +136,16 @@ test("Contents_WithTwoFilesThatCouldBeOneVersion_TakeNeither", async () => {
   expect(skipped.map(({ reason }) => reason)).toEqual(["absent", "unlisted", "unlisted"]);
 });
 
-test("Contents_OfTheReleasedApp_HaveItsThingsWithTheirVersions", async () => {
-  const thing = { id: vectors.usual_item.id, name: "Address", type: "text/plain", changed: "2026-12-27T10:00:00.000Z" };
-  const things = [
-    { ...thing, path: "Ablage/Address.txt", version: 3 },
-    { ...thing, path: "Frühere Versionen/Address v1.txt", version: 1 },
+test("Contents_OfTheReleasedApp_HaveItsItemsWithTheirVersions", async () => {
+  const entry = { id: vectors.usual_item.id, name: "Address", type: "text/plain", changed: "2026-12-27T10:00:00.000Z" };
+  const entries = [
+    { ...entry, path: "Ablage/Address.txt", version: 3 },
+    { ...entry, path: "Frühere Versionen/Address v1.txt", version: 1 },
   ];
-  const list = JSON.stringify({ missing: [{ ...thing, reason: "damaged" }], things, contacts: ["Ben"], shares: [] });
+  const list = JSON.stringify({ missing: [{ ...entry, reason: "damaged" }], things: entries, contacts: ["Ben"], shares: [] });
 
-  expect(await contentsOf({ "contents.json": list, [things[0]!.path]: "newer", [things[1]!.path]: "old" })).toMatchObject({
-    attributes: [{ versions: [{ card: { size: 3 } }, { card: { size: 5 } }] }],
+  expect(await contentsOf({ "contents.json": list, [entries[0]!.path]: "newer", [entries[1]!.path]: "old" })).toMatchObject({
+    items: [{ versions: [{ card: { size: 3 } }, { card: { size: 5 } }] }],
     skipped: [{ name: "Address", reason: "missing" }],
   });
 });
@@ -156,7 +156,7 @@ test("Contents_OfTheReleasedCommand_LieAtTheTop", async () => {
   const items = [{ path, ...card, id: "5RNaaJtqbtP1chjaONlSgg", version: 1, changed: "2026-12-29T01:11:42.09Z" }];
 
   expect(await contentsOf({ "list.json": JSON.stringify({ items, missing: [] }), [path]: "a scan", "history.txt": "" })).toMatchObject({
-    attributes: [{ versions: [{ card }], folder: undefined }],
+    items: [{ versions: [{ card }], folder: undefined }],
     skipped: [],
   });
 });
@@ -165,9 +165,9 @@ test("Contents_ThatSomebodyHasEdited_NameAllThatIsSkipped", async () => {
   const files = exportOf([{ text: "a" }, { text: "b" }, { text: "too long" }, { text: "d", name: "", size: 0 }]);
   delete files["attributes/0"];
 
-  const { attributes, skipped } = await contentsOf({ ...files, "attributes/1": "bb", "attributes/new.pdf": "" }, 5);
+  const { items, skipped } = await contentsOf({ ...files, "attributes/1": "bb", "attributes/new.pdf": "" }, 5);
 
-  expect(attributes).toMatchObject([{ versions: [{ card: { name: "?", size: 1 } }] }]);
+  expect(items).toMatchObject([{ versions: [{ card: { name: "?", size: 1 } }] }]);
   expect(skipped.map(({ name, reason }) => `${name} ${reason}`)).toEqual([
     "attributes/0 absent",
     "attributes/1 changed",

@@ -13,13 +13,13 @@ import { friends, sharedText } from "../vault/people.js";
 
 const pathsIn = (folders: VaultFolders) => folders.list().map(({ folder, name }) => `${folder}/${name}`);
 
-test("Edit_AnotherDeviceWritesFirst_LosesNeitherEditNorANewAttribute", async () => {
+test("Edit_AnotherDeviceWritesFirst_LosesNeitherEditNorANewItem", async () => {
   const { vault, line, otherDevice } = await opened();
   const scan = await vault.put("1", { name: "Scan" });
   const second = await otherDevice();
   const [mine, theirs] = [await VaultFolders.open(vault), await VaultFolders.open(second)];
   line.on([VAULT], "PutIndex", async (_, send) => {
-    line.mend();
+    line.repair();
     await theirs.edit([{ kind: "move", items: [(await second.put("2", { name: "Bill" })).id], to: "Taxes" }]);
     return send();
   });
@@ -35,7 +35,7 @@ test("Edit_AnotherDeviceWritesFirst_LosesNeitherEditNorANewAttribute", async () 
   expect([line.sent("PutIndex").length, vault.listOldVersions()]).toEqual([2, []]);
 });
 
-test("Trash_OfASharedAttribute_EndsTheGrantThatAMoveAndARenamingKept", async () => {
+test("Trash_OfASharedItem_EndsTheGrantThatAMoveAndARenamingKept", async () => {
   const { anna, ben, address, share } = await friends();
   const folders = await VaultFolders.open(anna.vault);
   await share(await anna.otherDevice());
@@ -79,7 +79,7 @@ test("Index_ThroughANewRootAndNewKeys_IsReadAndEditedByADeviceThatMissedThem", a
   const mine = await VaultFolders.open(vault);
   await mine.edit([{ kind: "makeFolder", path: "Before" }]);
   const second = await otherDevice();
-  line.on([VAULT], "PutIndex", (_, send) => (line.mend(), second.replaceKeys().then(send)));
+  line.on([VAULT], "PutIndex", (_, send) => (line.repair(), second.replaceKeys().then(send)));
 
   await mine.edit([{ kind: "makeFolder", path: "During" }]);
   await second.replaceKeys();
@@ -95,7 +95,7 @@ test.each([
   ["damaged", "{", ["New"]],
   ["newer", '{"v":2}', "refused"],
   ["unsupported", undefined, "refused"],
-])("Index_That_Is_%s_HidesNoAttribute", async (state, json, afterEdit) => {
+])("Index_That_Is_%s_HidesNoItem", async (state, json, afterEdit) => {
   const { vault, line } = await opened();
   await vault.put("1", { name: "Scan" });
   if (json) {

@@ -76,7 +76,7 @@ export class Line {
     });
   }
 
-  mend(): void {
+  repair(): void {
     this.#rules = [];
   }
 

@@ -51,7 +51,7 @@ test("ForgottenSecret_WithAnotherRootASilentNodeOrASecondRecord_ChangesNothing",
 
   line.cut(NODES.slice(-1));
   await expect(changeForgottenSecret(all, NEW_SECRET)).rejects.toMatchObject({ name: "TooFewNodesError" });
-  line.mend();
+  line.repair();
   expect(await canChangeForgottenSecret(all)).toBe(true);
 
   await custodians.replace(recovered, all.root, THIRD_SECRET, { keepFormerRecord: true });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { LeftoverRecord } from "../../src/custody/index.js";
-import { contentTypeOf, isWalkUnfinished, mayBeginVault, parseMark } from "../../src/new-key/mark.js";
+import { contentTypeOf, isWalkUnfinished, mayBeginVault, parseTag } from "../../src/new-key/replacement-tag.js";
 import { mayDestroy, planOf } from "../../src/new-key/rule.js";
 import { readJson } from "../harness/repository.js";
 
@@ -14,39 +14,39 @@ test("MayDestroy_EverySharedCase_GivesItsAnswer", () => {
   expect(destroying.map(mayDestroy)).toEqual(destroying.map((one: any) => one.mayDestroy));
 });
 
-test.each<any>(marks)("Mark_SharedText_IsReadAndWrittenAsReleased: $text", ({ text, mark }) => {
-  expect(parseMark(text)).toEqual(mark ?? undefined);
+test.each<any>(marks)("ReplacementTag_SharedText_IsReadAndWrittenAsReleased: $text", ({ text, mark }) => {
+  expect(parseTag(text)).toEqual(mark ?? undefined);
   expect(mark ? contentTypeOf(mark) : text).toBe(text);
 });
 
 const [FORMER, OTHER] = ["0123456789abcdef0123456789abcdef", "f".repeat(32)];
-const MARKED = contentTypeOf({ former: FORMER, hasVault: true, wasMade: true });
+const TAGGED = contentTypeOf({ former: FORMER, hasVault: true, wasMade: true });
 
 function leftover(id: string, nodes: number, isNewer = false): LeftoverRecord {
   const record = { id, threshold: 3, generation: 1n, created: undefined, maxAttempts: 10, participants: [] };
   return { record, nodes: ["a", "b", "c", "d", "e"].slice(0, nodes), isHeld: true, isNewer };
 }
 
-test("Mark_WithOneCharacterChanged_IsRefusedOrWrittenTheSame", () => {
-  for (let at = 0; at <= MARKED.length; at++) {
+test("ReplacementTag_WithOneCharacterChanged_IsRefusedOrWrittenTheSame", () => {
+  for (let at = 0; at <= TAGGED.length; at++) {
     for (const [put, cut] of ["", " ", "\n", "A", "0", ";"].flatMap((put) => [[put, 0] as const, [put, 1] as const])) {
-      const text = MARKED.slice(0, at) + put + MARKED.slice(at + cut);
-      const mark = parseMark(text);
+      const text = TAGGED.slice(0, at) + put + TAGGED.slice(at + cut);
+      const mark = parseTag(text);
       expect(mark ? contentTypeOf(mark) : text).toBe(text);
     }
   }
 });
 
-test("Mark_WhoseFormerRecordTooFewNodesShow_IsFinished", () => {
-  expect(isWalkUnfinished({ contentType: MARKED, leftovers: [leftover(FORMER, 3)] })).toBe(true);
-  expect(isWalkUnfinished({ contentType: MARKED, leftovers: [leftover(FORMER, 2), leftover(OTHER, 5)] })).toBe(false);
+test("ReplacementTag_WhoseFormerRecordTooFewNodesShow_IsFinished", () => {
+  expect(isWalkUnfinished({ contentType: TAGGED, leftovers: [leftover(FORMER, 3)] })).toBe(true);
+  expect(isWalkUnfinished({ contentType: TAGGED, leftovers: [leftover(FORMER, 2), leftover(OTHER, 5)] })).toBe(false);
 });
 
 test.each([
-  ["AKeyAlone", MARKED, [], true],
+  ["AKeyAlone", TAGGED, [], true],
   ["AKeyWithANewerOneBesideIt", "", [leftover(OTHER, 5, true)], false],
-  ["TheNewKeyOfAWalkWithoutAVault", MARKED.replace("; vault=1", ""), [leftover(FORMER, 5)], true],
-  ["TheNewKeyOfAWalkWhoseVaultIsGone", MARKED, [leftover(FORMER, 5)], false],
+  ["TheNewKeyOfAWalkWithoutAVault", TAGGED.replace("; vault=1", ""), [leftover(FORMER, 5)], true],
+  ["TheNewKeyOfAWalkWhoseVaultIsGone", TAGGED, [leftover(FORMER, 5)], false],
 ])("BeginVault_Under%s_IsAllowedOrNot", (_, contentType, leftovers, isAllowed) => {
   expect(mayBeginVault({ contentType, leftovers })).toBe(isAllowed);
 });

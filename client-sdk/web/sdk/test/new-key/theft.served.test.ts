@@ -147,7 +147,7 @@ test.each([
   await finish(await brokenOff(point, reached), secret);
 });
 
-test("Walk_WhoseMarkIsNotBelieved_ReplacesTheMarkedKeyToo", async () => {
+test("Walk_WhoseTagIsNotBelieved_ReplacesTheTaggedKeyToo", async () => {
   const owner = await brokenOff("Change 3");
   const walker = withSecret(owner, "new");
 

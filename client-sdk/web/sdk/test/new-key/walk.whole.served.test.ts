@@ -75,7 +75,7 @@ const WAYS = [
 ] as const;
 
 test.each(WAYS.flatMap((way) => STEPS.map((step) => [...way, step] as const)))(
-  "Move_BrokenOffBeforeAStep_GoesOnWithWhicheverRootItsHolderHas: a %s from %s to %s, before %s",
+  "Move_BrokenOffBeforeAStep_GoesOnWithWhicheverRootItsLevelHas: a %s from %s to %s, before %s",
   async (goal, holder, newHolder, point) => {
     const owner = await Owner.at(holder);
     const first = new Walker(owner);

@@ -19,7 +19,7 @@ test("Slot_OfTheVector_HasItsKekIdAndRoot", async () => {
   expect([readSlot(vector.slot.jws)?.id, readSlot(vector.flipped)?.id]).toEqual([vector.id, vector.id]);
 });
 
-test("SlotAndRemoval_SignedAnew_HaveThePayloadsOfTheVector", async () => {
+test("SlotAndRemoval_SignedAgain_HaveThePayloadsOfTheVector", async () => {
   const slot = await signedSlots.verify(vector.slot.jws, vector.signing);
   const removal = await slotRemovals.verify(vector.removal.jws, vector.signing);
 

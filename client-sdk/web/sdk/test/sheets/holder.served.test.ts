@@ -27,7 +27,7 @@ test("Holder_BeforeTheWaitIsOver_SendsNoEvaluateAndClaimsOnlyWhenAsked", async (
   expect(line.sent("Claim")).toEqual([]);
   const { until, unclaimed } = await holder.claim();
   await expect(holder.open()).rejects.toMatchObject({ problem: "waiting", until });
-  line.mend();
+  line.repair();
 
   expect(unclaimed).toEqual(["node-5"]);
   expect(await holder.claim()).toMatchObject({ state: "waiting", until, unclaimed: [] });
@@ -85,11 +85,11 @@ test("Holder_AmongLyingNodes_TakesOnlyTheHeaderThatAThresholdShowsWithItsClaimKe
   expect(await holder.open()).toMatchObject({ key: owner.key, isOwn: true });
 
   for (const change of [(header: any) => (header.kdf.memoryKib = 1048576), (header: any) => (header.setId = "test-set.sheet-2")]) {
-    line.mend();
+    line.repair();
     line.lie(ALL.slice(0, 3), "Describe", withHeader(change));
     await expect(holder.check()).rejects.toMatchObject({ name: "TooFewNodesError", answered: 2 });
   }
-  line.mend();
+  line.repair();
   line.lie(
     ALL,
     "Describe",

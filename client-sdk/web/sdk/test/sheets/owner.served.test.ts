@@ -51,10 +51,10 @@ test("Making_ThatFailsAtANodeAndThenAtTheVault_IsFinishedWithTheSameCode", async
     .cut(["node-1"], "Deposit")
     .on(["node-2"], "Deposit", async (_, send) => send().then(() => Promise.reject(new TypeError("lost"))));
   await expect(draft.finish(group)).rejects.toMatchObject({ problem: "notStored", missing: ["node-1", "node-2"] });
-  owner.line.mend();
+  owner.line.repair();
   owner.line.cut([VAULT], "PutSlot");
   await expect(draft.finish(group)).rejects.toMatchObject({ failure: "unavailable" });
-  owner.line.mend();
+  owner.line.repair();
   await draft.finish(group);
   await draft.finish(group);
 
@@ -67,7 +67,7 @@ test("Making_GivenUp_DeletesWhatWasStored", async () => {
   const { draft, code, group } = await begun(owner);
   owner.line.cut(["node-5"], "Deposit");
   await expect(draft.finish(group)).rejects.toMatchObject({ problem: "notStored" });
-  owner.line.mend();
+  owner.line.repair();
 
   expect(await draft.giveUp()).toMatchObject({ isComplete: true });
 
@@ -159,7 +159,7 @@ test("Stop_WhileNodesAreDownOrLie_NamesThemUntilAllHaveStopped", async () => {
 
   expect(await stopSheet(owner.custodians, sheet)).toMatchObject({ isComplete: false, missing: ["node-4", "node-5"] });
   expect(await owner.sheets()).toMatchObject([{ state: "waiting", disagreeing: ["node-5"], stoppedAt: ALL.slice(0, 4) }]);
-  owner.line.mend();
+  owner.line.repair();
   expect(await stopSheet(owner.custodians, sheet)).toMatchObject({ isComplete: true });
   expect(await owner.sheets()).toMatchObject([{ state: "stopped", disagreeing: [] }]);
   await expect(holderOf(sheet).claim()).rejects.toMatchObject({ problem: "stopped" });
@@ -201,7 +201,7 @@ test("Delete_WhileANodeIsDown_NamesItAndKeepsTheOpeningInTheList", async () => {
   expect(await deleteSheets(owner)).toMatchObject({ isComplete: false, missing: ["node-2"], left: [{ id: sheet.id }] });
   expect(await owner.passes()).toEqual([]);
   expect(await owner.sheets()).toMatchObject([{ nodes: ["node-2"], canBeHeld: false }]);
-  owner.line.mend();
+  owner.line.repair();
   expect(await deleteSheet(owner, sheet)).toMatchObject({ isComplete: true });
 
   expect(await owner.sheets()).toMatchObject([{ state: "deleted", holdsKey: true, evaluatedByLogin: expect.any(Date) }]);
@@ -215,13 +215,13 @@ test("Tidying_OnTheWordOfAThresholdAndOutsideAWalk_MakesThePassesMatch", async (
   await tidySheets({ ...owner, isWalking: true });
   owner.line.cut(ALL.slice(2));
   await tidySheets(owner);
-  owner.line.mend();
+  owner.line.repair();
   owner.line.cut([VAULT]);
   expect(await tidySheets(owner)).toMatchObject({
     sheets: [{ holdsKey: true }, { holdsKey: true }],
     vaultError: { failure: "unavailable" },
   });
-  owner.line.mend();
+  owner.line.repair();
   expect(await owner.passes()).toEqual(["test-set.sheet-1"]);
 
   await tidySheets(owner);
@@ -243,10 +243,10 @@ test("Tidying_ThatCannotAddAPass_NamesTheSheetAndTheCause", async () => {
   expect(await tidySheets({ ...owner, isWalking: true })).toMatchObject({ withoutPass: [id], vaultError: undefined });
   owner.line.cut([VAULT], "PutSlot");
   expect(await tidySheets(owner)).toMatchObject({ withoutPass: [id], vaultError: { failure: "unavailable" } });
-  owner.line.mend();
+  owner.line.repair();
   owner.line.on([VAULT], "PutSlot", tooOld);
   expect(await tidySheets(owner)).toMatchObject({ withoutPass: [id], vaultError: { problem: "vaultTooOld" } });
-  owner.line.mend();
+  owner.line.repair();
   expect(await tidySheets(owner)).toMatchObject({ withoutPass: [], vaultError: undefined });
 });
 
@@ -285,7 +285,7 @@ test("Tidying_OfASheetThatADeviceLeftAtTwoNodes_DeletesItAfterAQuarterOfAnHour",
   const owner = new SheetOwner();
   owner.line.cut(ALL.slice(2), "Deposit");
   await expect(owner.print()).rejects.toMatchObject({ problem: "notStored" });
-  owner.line.mend();
+  owner.line.repair();
   expect((await tidySheets(owner)).sheets).toMatchObject([{ canBeHeld: false }]);
 
   const clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 16 * 60_000);

@@ -21,7 +21,7 @@ beforeAll(async () => {
 
   line = new Line();
   const device = await anna.reopen(undefined, { fetch: line.fetch, logKeys: VAULT_KEYS });
-  history = () => device.history().finally(() => line.mend());
+  history = () => device.history().finally(() => line.repair());
   await eventually(history, ({ events }) => events.some(({ grants }) => grants.includes(shares[1]!.id)));
   ben.line.lie([VAULT], "History", (page) => (foreign = page));
   await ben.vault.history();

@@ -25,7 +25,7 @@ beforeAll(async () => {
   await ben.vault.asks.ask(toAnna, "address", WORDS);
 });
 
-afterEach(() => [two.anna, two.ben].forEach(({ line }) => line.mend()));
+afterEach(() => [two.anna, two.ben].forEach(({ line }) => line.repair()));
 
 test("Share_WithKeysThatTheVaultPutInBetween_IsRefused", async () => {
   const { anna, ben, share } = two;
@@ -33,7 +33,7 @@ test("Share_WithKeysThatTheVaultPutInBetween_IsRefused", async () => {
   const own = { v: 1 as const, vault: VAULT, ...userOf(ben), counter: 9, signing: publicOf(key), reading: [publicOf(key)] };
   const forged = [own, { ...own, signing: publicOf((await keyringOf(ben)).signing) }];
   for (const keys of await Promise.all(forged.map((keys) => accountKeys.sign(keys, key)))) {
-    anna.line.mend();
+    anna.line.repair();
     anna.line.lie([VAULT], "GetKeys", (answer) => (answer.keys = keys));
 
     await expect(share()).rejects.toMatchObject(UNTRUSTWORTHY);
@@ -48,7 +48,7 @@ test("Share_WithOlderKeysThanTheDeviceSaw_IsRefused", async () => {
     answer.keys = await accountKeys.sign({ ...accountKeys.readUnverified(answer.keys), counter: 2 }, signing);
   });
   await anna.vault.asks.ask(toBen, "address", WORDS);
-  anna.line.mend();
+  anna.line.repair();
 
   await expect(share()).rejects.toThrow(/keys.counter/);
   await expect(meet(anna, "Ben", ben)).rejects.toThrow(/keys.counter/);
@@ -59,7 +59,7 @@ test("Share_WithOlderKeysThanTheDeviceSaw_IsRefused", async () => {
   expect(await share()).toMatchObject({ reader: toBen });
 });
 
-test("Share_WithAnotherAttributesKeyFromTheVault_IsRefused", async () => {
+test("Share_WithAnotherItemsKeyFromTheVault_IsRefused", async () => {
   const { anna, share } = two;
   const [other] = await record(anna.line, "Read", () => anna.vault.get(anna.vault.list()[1]!.id));
   anna.line.lieInStream([VAULT], "Read", ([start]) => (start.part.value.key = other.part.value.key));
@@ -107,7 +107,7 @@ test("GetShared_OfAGrantThatTheVaultCallsWithdrawn_IsRefused", async () => {
 });
 
 test.each<[string, (messages: any[], other: any[]) => unknown]>([
-  ["another attribute", (messages, other) => messages.splice(0, Infinity, ...other)],
+  ["another item", (messages, other) => messages.splice(0, Infinity, ...other)],
   ["another key", ([start], [other]) => (start.part.value.key = other.part.value.key)],
   ["another card", ([start], [other]) => (start.part.value.card = other.part.value.card)],
   ["another manifest", ([start], [other]) => (start.part.value.manifest = other.part.value.manifest)],
@@ -158,7 +158,7 @@ test("Open_BackupBringsAWithdrawnGrantBack_WithdrawsItAgain", async () => {
     },
   });
   await device.shares.withdraw(id);
-  anna.line.mend();
+  anna.line.repair();
   expect(await sharedText(ben.vault)).toBe("1 Mill Lane");
 
   await expect(anna.reopen()).rejects.toMatchObject(UNTRUSTWORTHY);

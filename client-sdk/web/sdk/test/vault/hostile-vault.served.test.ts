@@ -88,9 +88,9 @@ test("Put_VaultSaysYesAndStoresNothing_IsNoticed", async () => {
 });
 
 test.each<[string, (messages: any[], other: any[]) => unknown]>([
-  ["another attribute", (messages, other) => messages.splice(0, Infinity, ...other)],
-  ["another attribute's key", ([start], [other]) => (start.part.value.key = other.part.value.key)],
-  ["another attribute's content", (messages, other) => (messages[1] = other[1])],
+  ["another item", (messages, other) => messages.splice(0, Infinity, ...other)],
+  ["another item's key", ([start], [other]) => (start.part.value.key = other.part.value.key)],
+  ["another item's content", (messages, other) => (messages[1] = other[1])],
   ["a changed byte", ([, data]) => (data.part.value[50] ^= 1)],
   ["too little", ([, data]) => (data.part.value = data.part.value.slice(1))],
   ["too much", (messages) => (messages[1].part.value = new Uint8Array(100_000))],

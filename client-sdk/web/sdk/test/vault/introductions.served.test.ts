@@ -51,7 +51,7 @@ test("Introduction_ThatTheVaultMakesUp_NeverGivesItsKeyForTheNumber", async () =
   async function lookUpBeside(fields: Partial<Introduction>, copies = 1) {
     const made = { v: 1 as const, vault: VAULT, ...userOf(ben), signing: publicOf(key), to: userOf(anna), number, ...fields };
     const ask = await sealPadded("ask", bytesOf(await introductions.sign(made, key)), reading);
-    anna.line.mend();
+    anna.line.repair();
     anna.line.lieInStream([VAULT], "Open", (messages) => {
       const real = messages.find(({ part }) => part.case === "ask");
       messages.push(...Array(copies).fill({ ...real, part: { case: "ask", value: { ...real.part.value, ask } } }));

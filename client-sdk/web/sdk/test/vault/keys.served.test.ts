@@ -34,7 +34,7 @@ test.each(["new", "former"])("SettleRoot_OnEitherRoot_EndsTheOther: %s", async (
   await expect(otherDevice(ended)).rejects.toMatchObject({ failure: "wrongRoot" });
 });
 
-test("ReplaceKeys_AnotherDeviceHasNotHeardOfIt_ReadsAndStoresAllTheSame", async () => {
+test("ReplaceKeys_AnotherDeviceHasNotHeardOfIt_StillReadsAndStores", async () => {
   const { vault, otherDevice } = await opened();
   const { id } = await vault.put("before", { name: "Note" });
   const other = await otherDevice();

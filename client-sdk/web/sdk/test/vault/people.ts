@@ -29,7 +29,7 @@ export async function meet(person: Person, name: string, other: Person) {
   return person.vault.contacts.add(name, await other.vault.contacts.invitation());
 }
 
-/** The text of the newest thing that is shared with this device's user. */
+/** The text of the newest item that is shared with this device's user. */
 export async function sharedText(vault: VaultClient): Promise<string> {
   const [item] = await vault.shares.sharedWithMe();
   return (await vault.shares.getShared(item!)).data.text();
@@ -69,7 +69,7 @@ export async function record(line: Line, method: string, call: () => Promise<unk
   let recorded: any[] = [];
   line.lieInStream([VAULT], method, (messages) => (recorded = [...messages]));
   await call();
-  line.mend();
+  line.repair();
   return recorded;
 }
 

@@ -104,7 +104,7 @@ test("PutBatch_TheAnswerToTheChangeIsLost_TellsTheIdsToLookFor", async () => {
 
   expect(outcomes).toMatchObject(Array(3).fill({ error: { mayHaveChanged: true } }));
   expect(vault.list()).toEqual([]);
-  line.mend();
+  line.repair();
   await vault.refresh();
   expect(vault.list().map(({ id }) => id)).toEqual(outcomes.map(({ id }) => id));
 });

@@ -110,7 +110,7 @@ test.each<[string, RegExp, (answer: any, other: any) => unknown]>([
   const [other] = await record(line, "GetGrant", () => device.getReceipt(inForce.id));
   line.lie([VAULT], "GetGrant", (answer) => lie(answer, other));
 
-  const making = device.getReceipt(withdrawn.id).finally(() => line.mend());
+  const making = device.getReceipt(withdrawn.id).finally(() => line.repair());
 
   await expect(making).rejects.toMatchObject({ failure: "untrustworthy", message: expect.stringMatching(fault) });
 });

@@ -82,7 +82,7 @@ test("AnswerRequest_VaultsReplyIsLost_HasTheCodeAfterwards", async () => {
 
   await expect(vault.requests.answer(request, items)).rejects.toMatchObject({ mayHaveChanged: true });
 
-  line.mend();
+  line.repair();
   expect(await (await device()).requests.findAnswers(link)).toMatchObject([{ code: expect.stringMatching(/^[A-Z2-7]{16}$/) }]);
 });
 

@@ -1,22 +1,22 @@
 import { expect, test } from "vitest";
 import { toBase64Url } from "../../src/base/base64.js";
 import { bytesOf, fromHex } from "../../src/base/bytes.js";
-import { carriedKeys, carrying } from "../../src/vault/formats/carried-keys.js";
-import { isOfService, replacedBy, replacing } from "../../src/vault/formats/root.js";
+import { carriedKeys, withCarriedKeys } from "../../src/vault/formats/carried-keys.js";
+import { isOfService, replacedBy, withReplacementTag } from "../../src/vault/formats/root.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 
 const THUMBPRINT = "gmI_xh-GQetSZGjRGbssu7fnBq8Uxorewq9lCMjEFL8";
 
-test("Mark_OnAnyRoot_IsReadBackAndKeepsItsBytes", () => {
+test("ReplacementTag_OnAnyRoot_IsReadBackAndKeepsItsBytes", () => {
   const draws = new Draws("roots");
   for (let round = 0; round < 100; round++) {
     const [root, signing] = [draws.bytes(32 + draws.below(200)), toBase64Url(draws.bytes(32))];
-    const marked = replacing(root, signing);
+    const tagged = withReplacementTag(root, signing);
 
-    expect([replacedBy(root), replacedBy(marked), isOfService(marked)]).toEqual([undefined, signing, false]);
-    expect(marked.subarray(0, root.length)).toEqual(root);
-    expect(replacedBy(marked.subarray(0, draws.below(marked.length)))).toBeUndefined();
+    expect([replacedBy(root), replacedBy(tagged), isOfService(tagged)]).toEqual([undefined, signing, false]);
+    expect(tagged.subarray(0, root.length)).toEqual(root);
+    expect(replacedBy(tagged.subarray(0, draws.below(tagged.length)))).toBeUndefined();
   }
 });
 
@@ -26,14 +26,14 @@ test.each([
   [`key\nReplaces the keys of ${THUMBPRINT}`, undefined],
   [`key\nReplaces the keys of ${THUMBPRINT.replace("_", "/")}\n`, undefined],
   [`key\nReplaces the keys of ${THUMBPRINT}\nmore\n`, undefined],
-])("Mark_OnlyAsTheWholeLastLine_Counts: %j", (root, signing) => {
+])("ReplacementTag_OnlyAsTheWholeLastLine_Counts: %j", (root, signing) => {
   expect(replacedBy(bytesOf(root))).toBe(signing);
 });
 
 test("CarriedKeys_OfTheSharedVector_AreWrittenAndRead", () => {
   const { plain, keys, signing, root } = readJson("tests/Custodian.Client.Tests/vectors/new-key-v1.json").carrying;
 
-  expect(carrying(bytesOf(plain), keys.map(fromHex), signing)).toEqual(bytesOf(root));
+  expect(withCarriedKeys(bytesOf(plain), keys.map(fromHex), signing)).toEqual(bytesOf(root));
   expect(carriedKeys(bytesOf(root))).toEqual(keys.map(fromHex));
 });
 
@@ -41,7 +41,7 @@ test("CarriedKeys_OnAnyRoot_AreTheNewestEightAndGoWithAnyChangedByte", () => {
   const draws = new Draws("carried keys");
   for (let count = 0; count < 12; count++) {
     const keys = Array.from({ length: count }, () => draws.bytes(32));
-    const root = carrying(draws.bytes(32 + draws.below(200)), keys, count % 2 ? THUMBPRINT : undefined);
+    const root = withCarriedKeys(draws.bytes(32 + draws.below(200)), keys, count % 2 ? THUMBPRINT : undefined);
     const at = draws.below(root.length);
 
     expect(carriedKeys(root)).toEqual(keys.slice(0, 8));

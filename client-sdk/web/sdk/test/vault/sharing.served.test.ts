@@ -104,7 +104,7 @@ test("Share_AnotherDeviceTookNewKeysOfTheContact_SharesNothing", async () => {
   const other = await anna.otherDevice();
   // The contact replaces the keys just after this device has read the old ones.
   anna.line.on([VAULT], "Change", async (_, send) => {
-    anna.line.mend();
+    anna.line.repair();
     await ben.vault.replaceKeys();
     await other.contacts.add("Ben", await ben.vault.contacts.invitation());
     return send();
@@ -145,7 +145,7 @@ test("Asks_AnsweredOrDeclined_AreGoneOnEveryDevice", async () => {
   expect(await anna.vault.asks.answer(first!, address, tomorrow())).toMatchObject({ consent: WORDS });
   await expect(anna.vault.asks.decline(second!)).rejects.toMatchObject({ failure: "unavailable" });
   expect(await anna.vault.asks.list()).toEqual([second]);
-  anna.line.mend();
+  anna.line.repair();
   await anna.vault.asks.decline(second!);
 
   expect([await anna.vault.asks.list(), await (await anna.otherDevice()).asks.list()]).toEqual([[], []]);

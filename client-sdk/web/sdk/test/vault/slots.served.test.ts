@@ -35,7 +35,7 @@ test("AddSlot_ThenRenamedThereAndBack_OpensWithTheLoginAndATouch", async () => {
 test("AddSlot_AnotherDeviceChangesTheAccountFirst_IsRefusedAndNamesTheNewLastChange", async () => {
   const { vault, root, line, otherDevice } = await opened();
   line.on([VAULT], "PutSlot", async (_, send) => {
-    line.mend();
+    line.repair();
     await (await otherDevice()).put("faster", { name: "Note" });
     return send();
   });
@@ -58,7 +58,7 @@ test("RemoveSlot_TheLoginSendsTheSlotAgain_ItStaysRemoved", async () => {
   expect(await rootFor(user.vaultOptions(), touch())).toBeUndefined();
 });
 
-test("ChangeRoot_WithAThiefsSlot_WrapsNothingAnewAndLeavesItsCopyWorthless", async () => {
+test("ChangeRoot_WithAThiefsSlot_WrapsNothingAgainAndLeavesItsCopyWorthless", async () => {
   const { user, vault, root, otherDevice } = await opened();
   const [thiefs, newRoot] = [drawPasskey(), randomBytes(32)];
   await vault.slots.add(root, thiefs(), "Thief");

@@ -125,7 +125,7 @@ test("Get_IntoAStreamAndTheLastByteIsAltered_WritesNothing", async () => {
   await expect(vault.get(id, { into })).rejects.toMatchObject({ failure: "untrustworthy" });
 
   expect(pieces).toEqual([]);
-  line.mend();
+  line.repair();
   await vault.get(id, { into });
   expect(hashOf(Buffer.concat(pieces))).toBe(hashOf(LARGE));
 });
@@ -203,7 +203,7 @@ test("Put_ClientIsDisposedMeanwhile_LeavesAnAccountThatOpens", async () => {
   await expect(otherDevice()).resolves.toBeInstanceOf(VaultClient);
 });
 
-test("DeleteAccount_ThenAnotherRoot_BeginsAnewAndTheOldDeviceNotices", async () => {
+test("DeleteAccount_ThenAnotherRoot_BeginsAgainAndTheOldDeviceNotices", async () => {
   const { user, vault, otherDevice } = await opened();
   const other = await otherDevice();
 

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { Headway } from "../../src/vault/flows/upload.js";
+import { UploadWatchdog } from "../../src/vault/flows/upload.js";
 
 const PIECES = Array.from({ length: 20 }, (_, index) => index + 1);
 
 /** The number of the answer after which the upload gives up; -1 if it takes them all. */
 function endOf(answers: number[]): number {
-  const headway = new Headway();
+  const headway = new UploadWatchdog();
   return answers.findIndex((received) => !headway.note(received));
 }
 

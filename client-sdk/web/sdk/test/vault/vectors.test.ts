@@ -3,7 +3,7 @@ import { fromBase64Url, isBase64Url, toBase64Url } from "../../src/base/base64.j
 import { bytesOf, concat, unshared } from "../../src/base/bytes.js";
 import { FieldError } from "../../src/base/json.js";
 import { hashOfHoldings } from "../../src/vault/account/device-state.js";
-import { AttributeKey, manifests } from "../../src/vault/formats/attribute.js";
+import { ItemKey, manifests } from "../../src/vault/formats/item.js";
 import { changes } from "../../src/vault/formats/change.js";
 import { ciphertextSize, decrypt, encrypt } from "../../src/vault/formats/content.js";
 import { hashOf } from "../../src/vault/formats/forms.js";
@@ -16,7 +16,7 @@ import { readJson } from "../harness/repository.js";
 
 const vectors = readJson("tests/Custodian.Vault.Tests/vectors/vault.json");
 const { owner, reader } = vectors;
-const key = new AttributeKey(fromBase64Url(vectors.dek));
+const key = new ItemKey(fromBase64Url(vectors.dek));
 const manifest = manifests.readUnverified(vectors.manifest.jws);
 
 const dataOf = (length: number) => new Uint8Array(length).map((_, at) => at % 251);
@@ -73,11 +73,11 @@ test("OpenKeyring_Vector_HasTheKeysAndTheState", async () => {
 test("Unwrap_Vector_GivesTheKeyOfItsManifestAndGrantAlone", async () => {
   const own = fromBase64Url(vectors.own);
 
-  expect(await AttributeKey.unwrap(vectors.key.own, own, manifest)).toEqual(key);
-  expect(await AttributeKey.unwrap(vectors.key.reader, [owner.reading, reader.reading], manifest, vectors.grant.hash)).toEqual(key);
+  expect(await ItemKey.unwrap(vectors.key.own, own, manifest)).toEqual(key);
+  expect(await ItemKey.unwrap(vectors.key.reader, [owner.reading, reader.reading], manifest, vectors.grant.hash)).toEqual(key);
   expect(await key.openCard(vectors.card.jwe)).toEqual(JSON.parse(vectors.card.payload));
-  await expect(AttributeKey.unwrap(vectors.key.own, own, { commitment: hashOf("other") })).rejects.toThrow("commits");
-  await expect(AttributeKey.unwrap(vectors.key.reader, [reader.reading], manifest, hashOf("other"))).rejects.toThrow("header.grant");
+  await expect(ItemKey.unwrap(vectors.key.own, own, { commitment: hashOf("other") })).rejects.toThrow("commits");
+  await expect(ItemKey.unwrap(vectors.key.reader, [reader.reading], manifest, hashOf("other"))).rejects.toThrow("header.grant");
 });
 
 test("Open_EachKindOfKey_ReadsWhatWasSealedAndNoMutant", async () => {
@@ -116,7 +116,7 @@ test.each([0, 1, 4095, 4096, 1_044_479, 1_044_480, 1_048_520, 2_100_000])("Decry
   expect(hashOf(await decrypted(ciphertext))).toBe(hashOf(dataOf(length)));
 });
 
-test("Decrypt_CutOrOfAnotherAttribute_IsRefused", async () => {
+test("Decrypt_CutOrOfAnotherItem_IsRefused", async () => {
   const ciphertext = await encrypted(1_100_000);
 
   for (const length of [0, 40, 1024 * 1024, ciphertext.length - 4096]) {

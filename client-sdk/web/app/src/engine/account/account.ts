@@ -6,18 +6,18 @@ import type { Publish } from "../../bridge/topics.js";
 import { type Servers, serversOf } from "../../settings/servers.js";
 import type { Settings } from "../../settings/settings.js";
 import { fetchInWorker } from "./contact-file.js";
-import { type Device, deviceOf } from "./device.js";
+import { type DeviceStore, deviceStoreOf } from "./device.js";
 import { NewKeyFile } from "./key-file.js";
 
 /** The way from this browser to the servers, for the one person who is signed in. It has no key that opens anything. */
 export class Account {
   readonly servers: Servers;
-  readonly device: Device;
+  readonly device: DeviceStore;
   /** It takes every step that could lose a key. */
   readonly sdk: CustodianAccount;
   /** Undefined if the app has no vault. */
   readonly vaultOptions: VaultOptions | undefined;
-  /** The client for the person's first key. One who has started over has theirs under a number. */
+  /** The client for the person's first key. One who has made a fresh start has theirs under a number. */
   readonly firstCustody: CustodianClient | undefined;
   readonly service: ServiceCustody | undefined;
   /** The first key of a person who is about to take it as a file. */
@@ -40,7 +40,7 @@ export class Account {
     this.servers = serversOf(settings);
     const { login, custodians, service, vault, logKeys } = this.servers;
     this.#person = JSON.stringify([user.issuer, user.subject]);
-    this.device = deviceOf(this.#person);
+    this.device = deviceStoreOf(this.#person);
     this.#otherTabs.onmessage = () => publish("keyChanges", ++this.keyChanges);
 
     // The page begins and finishes logins. The worker only reads the present one.

@@ -17,8 +17,8 @@ interface Notes extends AccountNotes, SafetyNotes {
   readonly seenArrivals?: readonly string[];
 }
 
-export type Device = IndexedDbNoteStore<Notes>;
+export type DeviceStore = IndexedDbNoteStore<Notes>;
 
-export function deviceOf(person: string): Device {
+export function deviceStoreOf(person: string): DeviceStore {
   return new IndexedDbNoteStore(person, "custodian-app");
 }

@@ -47,7 +47,7 @@ export class HeldKey {
   }
 }
 
-/** What things, transfers and the export need. They also serve a vault that a recovery sheet has opened. */
+/** What items, transfers and the export need. They also serve a vault that a recovery sheet has opened. */
 export interface OpenVault {
   readonly vault: VaultClient;
   readonly account: Pick<Account, "busy" | "publish">;
@@ -80,7 +80,7 @@ export class Session implements OpenVault {
     await this.refresh().catch(() => undefined);
   }
 
-  /** Runs a change of the vault. Afterwards all tabs read anew, also after a failure: the vault may have made the change. */
+  /** Runs a change of the vault. Afterwards all tabs read again, also after a failure: the vault may have made the change. */
   async change<T>(work: (vault: VaultClient) => Promise<T>): Promise<T> {
     try {
       return await this.account.busy(() => work(this.vault));

@@ -2,10 +2,10 @@ import type { NodeCondition } from "@custodian/client/custody";
 import { readSheetHistory } from "@custodian/client/sheets";
 import { type Problem, problemOf } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
-import { filingOf } from "../things/filing.js";
+import { filingOf } from "../items/filing.js";
 import { entriesOf, type Entry, withSheets } from "./entries.js";
 
-export interface Story {
+export interface ActivityView {
   readonly entries: readonly Entry[];
   /** Undefined if the key's history could not be read, or if only the person has the key. */
   readonly custodians:
@@ -28,14 +28,14 @@ export class Activity {
   ) {}
 
   /** If one history fails, the person still gets the others. */
-  async read(): Promise<Story> {
+  async read(): Promise<ActivityView> {
     const { key, vault, account } = this.session;
-    const holder = key.level === "custodians" ? key.custody : key.level === "service" ? account.service : undefined;
+    const client = key.level === "custodians" ? key.custody : key.level === "service" ? account.service : undefined;
     const problems: Problem[] = [];
     const orNothing = async <T>(reading: Promise<T>): Promise<T | undefined> =>
       reading.catch((thrown: unknown) => void problems.push(problemOf(thrown)));
     const [ofKey, ofVault, ofSheets] = await Promise.all([
-      holder && orNothing(holder.history()),
+      client && orNothing(client.history()),
       orNothing(vault.refresh().then(() => vault.history())),
       account.firstCustody && orNothing(readSheetHistory(account.firstCustody)),
     ]);
@@ -46,7 +46,7 @@ export class Activity {
       (ofSheets.signedBy.includes(id) || (ofSheets.events.length === 0 && ofSheets.nodes.get(id)?.condition === "answered"));
     const domains = (await vault.shares.list()).flatMap(({ id, question }) => (question ? [[id, question.domain] as const] : []));
     const events = await filingOf(this.session).withOwnNames(ofVault?.events ?? []);
-    const { nodes, participants } = holder?.custodians ?? { nodes: [], participants: [] };
+    const { nodes, participants } = client?.custodians ?? { nodes: [], participants: [] };
     const operatorsThatAre = (...conditions: (NodeCondition | undefined)[]): string[] =>
       nodes.filter(({ id }) => conditions.includes(ofKey?.nodes.get(id)?.condition)).map(({ operator }) => operator);
     const entries = entriesOf(ofKey?.events ?? [], events, new Map(domains), key.level === "service");

@@ -26,7 +26,7 @@ export interface Entry {
   readonly time: Date;
   readonly kind: EntryKind;
   /** The item's name, if the vault still has it. */
-  readonly thing?: string;
+  readonly item?: string;
   /** The contact or business on the other side. */
   readonly other?: string;
   /** The number of the recovery sheet, if the servers still know it. */
@@ -123,12 +123,12 @@ function ofVault(
   }
   // The custodians tell that a sheet was made. The vault forgets that with the sheet's pass.
   if (sheet && event === "read") {
-    return [{ time, kind: attribute ? "sheet.read" : "sheet.opened", thing: item?.card.name || undefined, sheet: sheet.number }];
+    return [{ time, kind: attribute ? "sheet.read" : "sheet.opened", item: item?.card.name || undefined, sheet: sheet.number }];
   }
   if (event === "keyringChanged") {
-    return slot ? [{ time, kind: "vault.passkey", thing: slot.name }] : [];
+    return slot ? [{ time, kind: "vault.passkey", item: slot.name }] : [];
   }
   const domain = grants.map((grant) => domains.get(grant)).find(Boolean);
   const kind = isOwnReading ? "vault.readByMe" : (`vault.${event}` as const);
-  return [{ time, kind, thing: item?.card.name || undefined, other: domain ?? (other?.name || undefined), isNewVersion: version > 1 }];
+  return [{ time, kind, item: item?.card.name || undefined, other: domain ?? (other?.name || undefined), isNewVersion: version > 1 }];
 }

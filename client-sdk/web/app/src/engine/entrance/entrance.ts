@@ -112,7 +112,7 @@ export class Entrance {
       this.#show({ name: "open" });
     } catch (thrown) {
       const problem = problemOf(thrown);
-      this.#show({ name: "troubled", problem: { ...problem, kind: troubleOf(problem.kind, key.unlocked) } });
+      this.#show({ name: "vaultNotOpen", problem: { ...problem, kind: troubleOf(problem.kind, key.unlocked) } });
     }
   }
 

@@ -1,5 +1,5 @@
 import { ProblemError } from "../../bridge/problem.js";
-import type { Prompt } from "../../bridge/walk.js";
+import type { WalkPrompt } from "../../bridge/walk.js";
 
 interface Waiting<T> {
   resolve(value: T): void;
@@ -8,12 +8,12 @@ interface Waiting<T> {
 
 /** Turns work that asks questions into calls that the page can make: each of them runs the work up to its next question. */
 export class Dialogue {
-  #page: Waiting<Prompt> | undefined;
-  #work: (Waiting<unknown> & { readonly name: Prompt["name"] }) | undefined;
+  #page: Waiting<WalkPrompt> | undefined;
+  #work: (Waiting<unknown> & { readonly name: WalkPrompt["name"] }) | undefined;
   #isCancelled = false;
 
   /** Runs the work up to its first question. */
-  begin(work: () => Promise<void>): Promise<Prompt> {
+  begin(work: () => Promise<void>): Promise<WalkPrompt> {
     const next = this.#next();
     work().then(
       () => this.#page?.resolve({ name: "done" }),
@@ -23,7 +23,7 @@ export class Dialogue {
   }
 
   /** For the work. */
-  ask<T>(prompt: Prompt): Promise<T> {
+  ask<T>(prompt: WalkPrompt): Promise<T> {
     return new Promise<T>((resolve, reject) => {
       this.#work = { name: prompt.name, resolve, reject };
       this.#page?.resolve(prompt);
@@ -34,7 +34,7 @@ export class Dialogue {
   }
 
   /** For the page. An answer to another question is refused: it could be taken for a consent. */
-  answer(name: Prompt["name"], value: unknown): Promise<Prompt> {
+  answer(name: WalkPrompt["name"], value: unknown): Promise<WalkPrompt> {
     const work = this.#work;
     if (work?.name !== name) {
       throw ProblemError.of("cancelled");
@@ -52,7 +52,7 @@ export class Dialogue {
     this.#work = undefined;
   }
 
-  #next(): Promise<Prompt> {
+  #next(): Promise<WalkPrompt> {
     return new Promise((resolve, reject) => (this.#page = { resolve, reject }));
   }
 }

@@ -1,11 +1,11 @@
 import type { RecoverResult } from "@custodian/client/custody";
 import { type KeyToSave, type NewKeyQuestions, opensVault } from "@custodian/client/new-key";
 import { ProblemError, problemOf } from "../../bridge/problem.js";
-import type { Prompt, WalkNews, Wish } from "../../bridge/walk.js";
+import type { WalkPrompt, WalkStatus, WalkRequest } from "../../bridge/walk.js";
 import { withHints } from "../account/hints.js";
 import { fileOf, NewKeyFile } from "../account/key-file.js";
 import type { Session } from "../account/session.js";
-import { sheetsLeftOf } from "../sheets/news.js";
+import { sheetsLeftOf } from "../sheets/overview.js";
 import type { SheetWatch } from "../sheets/watch.js";
 import { Dialogue } from "./dialogue.js";
 
@@ -18,7 +18,7 @@ class Try {
   toSave: KeyToSave | undefined;
   hasShownFile = false;
 
-  constructor(readonly goal?: Wish["goal"]) {}
+  constructor(readonly goal?: WalkRequest["goal"]) {}
 }
 
 /** Brings the questions of the SDK's walk to the page. Each call returns when the walk needs the next answer, or has ended. */
@@ -30,14 +30,14 @@ export class Walk {
     private readonly watch: SheetWatch,
   ) {}
 
-  async begin(wish: Wish, onNews: (news: WalkNews) => void): Promise<Prompt> {
+  async begin(wish: WalkRequest, onStatus: (status: WalkStatus) => void): Promise<WalkPrompt> {
     this.#try.dialogue.cancel();
     const now = (this.#try = new Try(wish.goal));
-    const work = (): Promise<void> => this.#run(wish, now, onNews).finally(() => end(now));
+    const work = (): Promise<void> => this.#run(wish, now, onStatus).finally(() => end(now));
     return this.session.account.inTurn(() => now.dialogue.begin(work));
   }
 
-  async answer(name: Prompt["name"], value: boolean | string | Blob): Promise<Prompt> {
+  async answer(name: WalkPrompt["name"], value: boolean | string | Blob): Promise<WalkPrompt> {
     return this.session.account.inTurn(() => this.#try.dialogue.answer(name, value));
   }
 
@@ -77,7 +77,7 @@ export class Walk {
     await this.session.refresh().catch(() => undefined);
   }
 
-  async #run({ goal, newHolder, number }: Wish, now: Try, onNews: (news: WalkNews) => void): Promise<void> {
+  async #run({ goal, newHolder, number }: WalkRequest, now: Try, onStatus: (status: WalkStatus) => void): Promise<void> {
     const { account, key } = this.session;
     const recovered = async (): Promise<RecoverResult> => (await now.dialogue.ask({ name: "secret" }), triedSecret(now));
     const ask = this.#questions(now);
@@ -92,9 +92,9 @@ export class Walk {
     try {
       const walking = key.unlocked.replaceKey({
         ...{ goal, newHolder, start: number, ask, recovered },
-        onLockOut: (lockOut) => onNews({ lockOut }),
-        onSheetsLeft: (left, missing) => onNews({ sheetsLeft: sheetsLeftOf(left, missing, account.servers.custodians?.nodes ?? []) }),
-        onStep: (at, steps) => onNews({ at, steps }),
+        onLockOut: (lockOut) => onStatus({ lockOut }),
+        onSheetsLeft: (left, missing) => onStatus({ sheetsLeft: sheetsLeftOf(left, missing, account.servers.custodians?.nodes ?? []) }),
+        onStep: (at, steps) => onStatus({ at, steps }),
       });
       await (hasCustodians ? walking : walking.catch(inWordsOfService));
       account.publish("level", key.level);

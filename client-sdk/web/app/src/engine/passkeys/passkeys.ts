@@ -38,7 +38,7 @@ export class Passkeys {
     }
   }
 
-  /** The same for a person whose key is in a file. The key has then come back from its holder. */
+  /** The same for a person whose key is in a file. The key has then come back from its level. */
   async confirmFile(file: Blob): Promise<void> {
     const { unlocked } = this.session.key;
     if (!(await withKeyIn(file, (key) => Promise.resolve(unlocked.confirmKey(key))))) {
@@ -84,7 +84,7 @@ export class Passkeys {
   }
 }
 
-/** Deleting things would not help here. */
+/** Deleting items would not help here. */
 async function withRoom(putting: Promise<unknown>): Promise<void> {
   await putting.catch((thrown: unknown) => {
     const problem = problemOf(thrown);

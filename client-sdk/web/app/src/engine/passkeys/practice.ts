@@ -9,14 +9,14 @@ import { isPracticeDue } from "./rules.js";
  * `due`: the person should practise it. `renewalDue`: a renewal needs it. `lost`: no secret would bring the key back. `closed`: the same,
  * because custodians have closed. `outdatedSet`: it works, and the app cannot change or renew the key.
  */
-export type SecretStanding = "fine" | "due" | "renewalDue" | "lost" | "closed" | "outdatedSet";
+export type SecretStatus = "fine" | "due" | "renewalDue" | "lost" | "closed" | "outdatedSet";
 
 /** Keeps the secret alive, above all for a person who does not type it. Each `now` is the page's time. */
-export class Practice {
+export class SecretPractice {
   constructor(private readonly session: Session) {}
 
   /** It costs no attempt. */
-  async standing(now: number): Promise<SecretStanding> {
+  async standing(now: number): Promise<SecretStatus> {
     const { account, key, vault } = this.session;
     const { record, isFromHolder, hasSecret } = key.unlocked;
     if (record) {
@@ -71,7 +71,7 @@ export class Practice {
     );
   }
 
-  async #whyNotKept(): Promise<SecretStanding> {
+  async #whyNotKept(): Promise<SecretStatus> {
     const { custody, level, unlocked } = this.session.key;
     if (custody.custodians.gone.length > 0 && !(await custody.describe()).record) {
       return "closed";

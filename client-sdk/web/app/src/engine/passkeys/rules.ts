@@ -12,7 +12,7 @@ export interface Passkey extends PasskeyInput {
   readonly added: Date;
 }
 
-/** A passkey must never be the only way in. So the key must have come back from its holder before one is added or removed. */
+/** A passkey must never be the only way in. So the key must have come back from its level before one is added or removed. */
 export function mayChangePasskeys({ level, isFromHolder }: { level: Level; isFromHolder: boolean }): boolean {
   return level !== "service" && isFromHolder;
 }

@@ -1,7 +1,7 @@
 import type { SheetsLeft } from "../../bridge/sheets.js";
 import type { Session } from "../account/session.js";
-import { sheetsLeftOf } from "../sheets/news.js";
-import type { Transfers } from "../things/transfers.js";
+import { sheetsLeftOf } from "../sheets/overview.js";
+import type { Transfers } from "../items/transfers.js";
 
 /** Deletes the recovery sheets, the vault and the key. */
 export class Deletion {

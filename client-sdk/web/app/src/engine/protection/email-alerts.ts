@@ -1,6 +1,6 @@
 import { type AddressChange, type AddressQuestion, FieldError, type NoticeOverview, parseAddress } from "@custodian/client/custody";
 import type { HeldKey } from "../account/session.js";
-import { operatorsOf } from "../sheets/news.js";
+import { operatorsOf } from "../sheets/overview.js";
 import { type EmailView, emailViewOf, type TestMailView, testMailViewOf } from "./email-view.js";
 
 /** The addresses to which the servers send warnings. It needs no vault. */

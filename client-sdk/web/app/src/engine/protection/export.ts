@@ -3,7 +3,7 @@ import { type Problem, problemOf } from "../../bridge/problem.js";
 import type { OpenVault } from "../account/session.js";
 
 /** Something that could not be read. The zip has all else. */
-export interface Missing {
+export interface MissingEntry {
   readonly what: MissingPart["what"];
   readonly problem: Problem;
 }
@@ -17,12 +17,12 @@ export class Export {
   constructor(private readonly session: OpenVault) {}
 
   /** The memory does not grow with the vault. After a failure, the file has no part of the zip. */
-  async toFile(file: FileSystemFileHandle, report: Report, plain?: MissingNote): Promise<Missing[]> {
+  async toFile(file: FileSystemFileHandle, report: Report, plain?: MissingNote): Promise<MissingEntry[]> {
     return this.#write(() => file.createWritable(), report, plain);
   }
 
   /** For a browser that lets no page write a file. */
-  async toBlob(report: Report, plain?: MissingNote): Promise<{ zip: Blob; missing: Missing[] }> {
+  async toBlob(report: Report, plain?: MissingNote): Promise<{ zip: Blob; missing: MissingEntry[] }> {
     const parts: Blob[] = [];
     const into = new WritableStream<Uint8Array>({ write: (part) => void parts.push(new Blob([part as Uint8Array<ArrayBuffer>])) });
     const missing = await this.#write(() => Promise.resolve(into), report, plain);
@@ -34,7 +34,7 @@ export class Export {
   }
 
   /** The app does not lock itself meanwhile. */
-  async #write(open: () => Promise<WritableStream<Uint8Array>>, progress: Report, plain?: MissingNote): Promise<Missing[]> {
+  async #write(open: () => Promise<WritableStream<Uint8Array>>, progress: Report, plain?: MissingNote): Promise<MissingEntry[]> {
     const { vault, account } = this.session;
     const { signal } = (this.#running = new AbortController());
     return account.busy(async () => {

@@ -3,7 +3,7 @@ import { ProblemError } from "../../bridge/problem.js";
 import type { OpenVault } from "../account/session.js";
 
 /** Nothing was stored. */
-export type Refused = Pick<ImportError, "refusal" | "message" | "lackingBytes">;
+export type RefusedImport = Pick<ImportError, "refusal" | "message" | "lackingBytes">;
 
 type Report = (share: number) => void;
 
@@ -18,7 +18,7 @@ export class Import {
    * Checks the export, and says what it holds.
    * @param source A zip, or the files of a folder by their paths.
    */
-  async read(source: Blob | ReadonlyMap<string, Blob>, progress: Report): Promise<ImportSummary | Refused> {
+  async read(source: Blob | ReadonlyMap<string, Blob>, progress: Report): Promise<ImportSummary | RefusedImport> {
     this.#found = undefined;
     return this.#run((signal) =>
       this.session.account.busy(async () => {
@@ -30,7 +30,7 @@ export class Import {
   }
 
   /** Stores what the last {@link read} has found. After a failure, it can run again. */
-  async store(progress: Report): Promise<ImportSummary | Refused> {
+  async store(progress: Report): Promise<ImportSummary | RefusedImport> {
     const found = this.#found;
     if (!found) {
       throw new TypeError("no export has been read");
@@ -44,7 +44,7 @@ export class Import {
     this.#running?.abort();
   }
 
-  async #run(work: (signal: AbortSignal) => Promise<ImportSummary>): Promise<ImportSummary | Refused> {
+  async #run(work: (signal: AbortSignal) => Promise<ImportSummary>): Promise<ImportSummary | RefusedImport> {
     try {
       return await work((this.#running = new AbortController()).signal);
     } catch (thrown) {
@@ -59,6 +59,6 @@ export class Import {
 }
 
 /** By its name, so that the class loads only with the first import. */
-function isRefusal(thrown: unknown): thrown is Refused {
+function isRefusal(thrown: unknown): thrown is RefusedImport {
   return thrown instanceof Error && thrown.name === "ImportError";
 }

@@ -1,24 +1,24 @@
 import { madeFor } from "@custodian/client/new-key";
 import { ProblemError } from "../../bridge/problem.js";
-import { type Locked, lockedStage } from "../../bridge/stage.js";
+import { type LockedStage, lockedStage } from "../../bridge/stage.js";
 import { withHints } from "../account/hints.js";
-import { type Holders, holdersOf } from "../account/holders.js";
+import { type CustodyStatus, custodyStatusOf } from "../account/custody-status.js";
 import { fileOf } from "../account/key-file.js";
 import type { HeldKey } from "../account/session.js";
 
 /** What a person can do with their key at the custodians. It needs no vault. */
-export class Key {
+export class KeyActions {
   constructor(private readonly key: HeldKey) {}
 
   /** It costs no attempt. It waits for a renewal in the background, which would look like an unfinished change. */
-  async holders(): Promise<Holders> {
+  async custodyStatus(): Promise<CustodyStatus> {
     const { custody, unlocked } = this.key;
     await unlocked.idle();
-    return holdersOf(custody.custodians, await custody.describe(), unlocked.record);
+    return custodyStatusOf(custody.custodians, await custody.describe(), unlocked.record);
   }
 
   /** The attempts and the wait as they are now. */
-  async attempts(): Promise<Locked> {
+  async attempts(): Promise<LockedStage> {
     return lockedStage(await this.key.account.sdk.prepare(), Date.now());
   }
 

@@ -1,12 +1,12 @@
 import { madeFor } from "@custodian/client/new-key";
-import { hasChores, isHidden, type Standing } from "../../bridge/safety.js";
+import { hasChores, isHidden, type SafetyStatus } from "../../bridge/safety.js";
 import type { Session } from "../account/session.js";
 
 /** The part of a person's standing that their vault shows. The custodians know of sheets and addresses. */
 export class Safety {
   constructor(private readonly session: Session) {}
 
-  async read(): Promise<Standing & { canHaveSheet: boolean }> {
+  async read(): Promise<SafetyStatus & { canHaveSheet: boolean }> {
     const { account, key, vault } = this.session;
     const passkey = key.level === "service" ? undefined : (await vault.slots.list()).length > 0;
     const chores = hasChores(await account.device.read(), Date.now()) && (await this.#chores());
@@ -23,7 +23,7 @@ export class Safety {
     return this.session.account.device.note({ safetyHidden: Date.now() });
   }
 
-  async #chores(): Promise<Standing> {
+  async #chores(): Promise<SafetyStatus> {
     const { contacts, shares, now } = this.session.vault;
     const given = await shares.list();
     return {

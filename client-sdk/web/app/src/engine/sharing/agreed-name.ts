@@ -1,5 +1,5 @@
 /**
- * Finds a shared thing's name in the words that its owner agreed to. Pure.
+ * Finds a shared item's name in the words that its owner agreed to. Pure.
  *
  * The card has the name too, but the vault logs each look at a card as a reading. A consent has no field for the name, and released clients
  * refuse a new one.

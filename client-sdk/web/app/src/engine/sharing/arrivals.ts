@@ -8,7 +8,7 @@ export type Arrival = { readonly id: string } & (
   | { readonly kind: "introduction" }
 );
 
-/** What others have sent, and this browser has not shown yet. It reads no shared thing, so the owners see no reading. */
+/** What others have sent, and this browser has not shown yet. It reads no shared item, so the owners see no reading. */
 export class Arrivals {
   /** Listing shares takes calls of its own, and the page asks after each upload. */
   #fetched: { readonly contacts: string; readonly shares: Promise<Received[]> } | undefined;

@@ -1,6 +1,6 @@
 import { FieldError, type VaultContact, VaultError } from "@custodian/client/vault";
 import type { Session } from "../account/session.js";
-import { accountOf, type Contact, type Objection, objectionToLink, objectionToName } from "./naming.js";
+import { accountOf, type Contact, type ContactObjection, objectionToLink, objectionToName } from "./naming.js";
 
 export interface AddedContact extends VaultContact {
   /** With it, the contact can add the person in return. */
@@ -33,7 +33,7 @@ export class Contacts {
    * @param typed A text with the contact's link, or the number of their introduction.
    * @param expected The contact who it must be.
    */
-  async add(name: string, typed: string, expected?: VaultContact): Promise<AddedContact | Objection> {
+  async add(name: string, typed: string, expected?: VaultContact): Promise<AddedContact | ContactObjection> {
     return this.session.change(async (vault) => {
       const text = LIKE_A_NUMBER.test(typed) ? await vault.contacts.invitationOf(typed).catch(objectionToNumber) : typed;
       if (typeof text !== "string") {
@@ -50,7 +50,7 @@ export class Contacts {
     });
   }
 
-  async rename(contact: VaultContact, name: string): Promise<VaultContact | Objection> {
+  async rename(contact: VaultContact, name: string): Promise<VaultContact | ContactObjection> {
     return this.session.change(async (vault) => {
       await vault.refresh();
       return objectionToName(name, contact, await this.list()) ?? vault.contacts.rename(contact, name.trim());
@@ -67,14 +67,14 @@ export class Contacts {
   }
 }
 
-function objectionOf(thrown: unknown): Objection {
+function objectionOf(thrown: unknown): ContactObjection {
   if (thrown instanceof FieldError) {
     return { kind: thrown.expected.includes("your own") ? "ownLink" : "noLink" };
   }
   throw thrown;
 }
 
-function objectionToNumber(thrown: unknown): Objection {
+function objectionToNumber(thrown: unknown): ContactObjection {
   if (thrown instanceof FieldError) {
     return { kind: "noNumber" };
   }

@@ -1,7 +1,7 @@
 /** Turns the person's shares into the entries of the screen. Pure. */
 import type { VaultItem, VaultShare } from "@custodian/client/vault";
 
-export interface GivenThing {
+export interface GivenItem {
   readonly share: string;
   /** Undefined if the person has deleted this version. */
   readonly name: string | undefined;
@@ -21,7 +21,7 @@ export interface Entry {
   readonly state: "running" | "stopped" | "over";
   /** When it ends, or has ended. */
   readonly end: Date;
-  readonly things: GivenThing[];
+  readonly items: GivenItem[];
 }
 
 /** The entries keep the order of the shares. If only a part of an answer has ended, that part is an entry of its own. */
@@ -39,10 +39,10 @@ export function entriesOf(shares: readonly VaultShare[], newest: readonly VaultI
       isBusiness: question !== undefined,
       purpose: share.consent?.purpose,
       ...ending,
-      things: [],
+      items: [],
     };
     // The shares come newest first, so this gives the order of the questions.
-    entry.things.unshift({
+    entry.items.unshift({
       share: id,
       name: names.get(`${attribute} ${version}`),
       version,

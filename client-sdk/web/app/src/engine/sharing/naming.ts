@@ -7,7 +7,7 @@ export interface Contact extends VaultContact {
 }
 
 /** Why a contact was not stored. */
-export type Objection =
+export type ContactObjection =
   | { readonly kind: "noLink" | "noNumber" | "numberInDoubt" | "ownLink" | "otherPerson" | "nameTaken" }
   /** The link is that of a contact with this other name. */
   | { readonly kind: "knownAs"; readonly name: string };
@@ -16,7 +16,7 @@ export function accountOf({ issuer, subject }: VaultContact): string {
   return JSON.stringify([issuer, subject]);
 }
 
-export function objectionToName(name: string, meant: VaultContact, contacts: readonly Contact[]): Objection | undefined {
+export function objectionToName(name: string, meant: VaultContact, contacts: readonly Contact[]): ContactObjection | undefined {
   const isTaken = contacts.some((other) => accountOf(other) !== accountOf(meant) && isSameName(other.name, name));
   return isTaken ? { kind: "nameTaken" } : undefined;
 }
@@ -27,7 +27,7 @@ export function objectionToLink(
   linked: VaultContact,
   contacts: readonly Contact[],
   expected?: VaultContact,
-): Objection | undefined {
+): ContactObjection | undefined {
   if (expected && accountOf(expected) !== accountOf(linked)) {
     return { kind: "otherPerson" };
   }

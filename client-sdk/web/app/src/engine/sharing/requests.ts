@@ -1,14 +1,14 @@
 import type { ChosenItem, GivenAnswer, OpenedRequest, RequestWarning, VaultItem } from "@custodian/client/vault";
 import { problemOf } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
-import { filingOf } from "../things/filing.js";
-import { FreeNames, tidy } from "../things/names.js";
-import { FACT } from "../things/things.js";
-import { Upload } from "../things/upload.js";
+import { filingOf } from "../items/filing.js";
+import { FreeNames, tidy } from "../items/names.js";
+import { FACT } from "../items/items.js";
+import { Upload } from "../items/upload.js";
 
 /** The person's side of a business's request. */
 export class Requests {
-  /** The new things whose last try has failed, by what the person gave. */
+  /** The new items whose last try has failed, by what the person gave. */
   readonly #unfinished = new Map<string, Upload>();
 
   constructor(private readonly session: Session) {}
@@ -19,11 +19,11 @@ export class Requests {
   }
 
   /** Checks the link with the website that it names. */
-  async open(link: string): Promise<{ request: OpenedRequest; things: readonly VaultItem[] }> {
+  async open(link: string): Promise<{ request: OpenedRequest; items: readonly VaultItem[] }> {
     const { vault } = this.session;
     // If another device has answered, the page hears of it now, even if the link is refused below.
     await this.session.refresh();
-    return { request: await vault.requests.open(link), things: (await filingOf(this.session).list()).items };
+    return { request: await vault.requests.open(link), items: (await filingOf(this.session).list()).items };
   }
 
   /** Stores a fact or a file while the person waits. After a failure, the same call goes on with it, and never stores it twice. */
@@ -34,7 +34,7 @@ export class Requests {
     try {
       return await this.session.change((vault) => upload.send(vault));
     } catch (thrown) {
-      // The person may have cancelled the waiting upload among the transfers. Then the next try begins anew.
+      // The person may have cancelled the waiting upload among the transfers. Then the next try begins from the start.
       if (problemOf(thrown).kind !== "vault.notFound") {
         this.#unfinished.set(key, upload);
       }

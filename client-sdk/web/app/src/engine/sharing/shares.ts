@@ -12,7 +12,7 @@ import type {
 } from "@custodian/client/vault";
 import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
-import { filingOf } from "../things/filing.js";
+import { filingOf } from "../items/filing.js";
 import { agreedNameOf } from "./agreed-name.js";
 import { entriesOf, type Entry } from "./entries.js";
 import { accountOf } from "./naming.js";
@@ -43,13 +43,13 @@ export class Shares {
     return this.session.vault.now;
   }
 
-  /** The newest version of each thing that is not in the trash. */
-  async things(): Promise<readonly FiledItem[]> {
+  /** The newest version of each item that is not in the trash. */
+  async items(): Promise<readonly FiledItem[]> {
     return (await filingOf(this.session).list()).items;
   }
 
   async newest(id: string): Promise<FiledItem> {
-    const item = (await this.things()).find((one) => one.id === id);
+    const item = (await this.items()).find((one) => one.id === id);
     if (!item) {
       throw ProblemError.of("vault.notFound");
     }
@@ -90,7 +90,7 @@ export class Shares {
 
   /**
    * The owner sees this reading in their history.
-   * @param mostBytes The contact chose the size. Of a larger thing, this reads only the card.
+   * @param mostBytes The contact chose the size. Of a larger item, this reads only the card.
    */
   async open(item: SharedItem, mostBytes: number): Promise<OpenedShare> {
     let large: OpenedShare | undefined;
@@ -110,7 +110,7 @@ export class Shares {
   }
 
   /**
-   * Reads a large thing. The owner sees a second reading.
+   * Reads a large item. The owner sees a second reading.
    * @param target The file that the person has chosen. It takes the content piece by piece, and the result is then empty.
    */
   async download(item: SharedItem, target: FileSystemFileHandle | undefined, report: (share: number) => void): Promise<Blob> {

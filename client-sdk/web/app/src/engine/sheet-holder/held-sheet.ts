@@ -10,7 +10,7 @@ import {
   SheetHolder,
 } from "@custodian/client/sheets";
 import { VaultClient, VaultError } from "@custodian/client/vault";
-import type { CodeFault, SheetStage, Standing } from "../../bridge/held-sheet.js";
+import type { CodeFault, SheetStage, HeldSheetStatus } from "../../bridge/held-sheet.js";
 import { ProblemError, problemOf } from "../../bridge/problem.js";
 import type { Publish } from "../../bridge/topics.js";
 import { type Servers, serversOf } from "../../settings/servers.js";
@@ -19,7 +19,7 @@ import type { Account } from "../account/account.js";
 import { fileOf } from "../account/key-file.js";
 import type { Rescue } from "../entrance/rescue.js";
 import type { WaysIn } from "../entrance/ways-in.js";
-import { Reading } from "./reading.js";
+import { ReadOnlyVault } from "./read-only-vault.js";
 
 /** The ways into the vault of the person who is signed in. */
 export interface SignedIn {
@@ -35,7 +35,7 @@ export class HeldSheet {
   #holder: SheetHolder | undefined;
   #opened: OpenedSheet | undefined;
   #isOwnRoot = false;
-  #reading: Reading | undefined;
+  #reading: ReadOnlyVault | undefined;
   #turn: Promise<unknown> = Promise.resolve();
 
   /** @param onReading It runs before the page hears that the sheet's vault is open. */
@@ -43,7 +43,7 @@ export class HeldSheet {
     settings: Settings,
     private readonly publish: Publish,
     private readonly signedIn: SignedIn | undefined,
-    private readonly onReading: (reading: Reading) => void,
+    private readonly onReading: (reading: ReadOnlyVault) => void,
   ) {
     this.#servers = serversOf(settings);
     this.#transport = { attemptTimeoutMs: settings.timeout_s * 1000 };
@@ -53,7 +53,7 @@ export class HeldSheet {
   async take(typed: string): Promise<CodeFault | undefined> {
     this.forget();
     try {
-      this.#holder = this.#holderOf(typed);
+      this.#holder = this.#levelOf(typed);
       await this.look();
       return undefined;
     } catch (thrown) {
@@ -167,7 +167,7 @@ export class HeldSheet {
     return this.signedIn;
   }
 
-  #holderOf(typed: string): SheetHolder {
+  #levelOf(typed: string): SheetHolder {
     const { custodians } = this.#servers;
     if (!custodians) {
       throw new TypeError("the settings name no custodians");
@@ -216,7 +216,7 @@ export class HeldSheet {
       return { name: "key" };
     }
     try {
-      this.#reading = new Reading(await VaultClient.openWithSheet(opened, { vault, ...this.#transport }), this.publish);
+      this.#reading = new ReadOnlyVault(await VaultClient.openWithSheet(opened, { vault, ...this.#transport }), this.publish);
     } catch (thrown) {
       if (thrown instanceof VaultError && thrown.cause === "passRejected") {
         return { name: "noPass", login: { issuer: opened.issuer, subject: opened.subject } };
@@ -227,7 +227,7 @@ export class HeldSheet {
     return { name: "reading" };
   }
 
-  #standingOf({ state, kind, waitMs, created, until, isOwn, canOpen, unclaimed, silent, margin }: Found): Standing {
+  #standingOf({ state, kind, waitMs, created, until, isOwn, canOpen, unclaimed, silent, margin }: Found): HeldSheetStatus {
     const nodes = this.#servers.custodians?.nodes ?? [];
     const operators = (ids: readonly string[]): string[] => nodes.filter(({ id }) => ids.includes(id)).map(({ operator }) => operator);
     return {

@@ -1,10 +1,10 @@
 import { type SheetDraft, SheetError, type SheetKind, sheetLabelOf } from "@custodian/client/sheets";
 import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
-import { operatorsOf } from "./news.js";
+import { operatorsOf } from "./overview.js";
 import type { SheetWatch } from "./watch.js";
 
-export interface SheetWish {
+export interface SheetRequest {
   readonly kind: SheetKind;
   readonly waitMs: number;
   readonly label?: string | undefined;
@@ -15,7 +15,7 @@ export interface SheetWish {
 }
 
 /** All that the page to print shows. The page must not store it. */
-export interface Draft extends Omit<SheetWish, "language"> {
+export interface Draft extends Omit<SheetRequest, "language"> {
   readonly number: number;
   readonly code: string;
   readonly link: string;
@@ -54,7 +54,7 @@ export class SheetMaking {
     });
   }
 
-  async begin({ language, ...wish }: SheetWish): Promise<Draft | Obstacle> {
+  async begin({ language, ...wish }: SheetRequest): Promise<Draft | Obstacle> {
     await this.giveUp();
     const add = await this.addresses();
     const { custody, unlocked } = this.session.key;

@@ -2,10 +2,10 @@ import type { AccountSheets } from "@custodian/client/account";
 import type { SheetChange, SheetName } from "@custodian/client/sheets";
 import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
-import { hasPresent, isLoginEnded, operatorsOf } from "./news.js";
+import { hasPresent, isLoginEnded, operatorsOf } from "./overview.js";
 import type { SheetWatch } from "./watch.js";
 
-export interface Outcome {
+export interface SheetChangeOutcome {
   /** The operators of the custodians that have not taken the change. */
   readonly missing: readonly string[];
   /** How long they refuse another Resume. */
@@ -30,11 +30,11 @@ export class Sheets {
     return this.watch.show(() => this.session.key.unlocked.sheets.list()).catch(() => this.watch.look());
   }
 
-  async resume({ number, id }: SheetName): Promise<Outcome> {
+  async resume({ number, id }: SheetName): Promise<SheetChangeOutcome> {
     return this.#change(id, (sheets) => sheets.resume({ number, id }));
   }
 
-  async delete({ number, id }: SheetName): Promise<Outcome> {
+  async delete({ number, id }: SheetName): Promise<SheetChangeOutcome> {
     return this.#change(id, (sheets) => sheets.delete({ number, id }));
   }
 
@@ -47,7 +47,7 @@ export class Sheets {
     return this.session.account.device.note({ sheetOpenings: [...(await this.ownOpenings()), time].slice(-MOST_OPENINGS) });
   }
 
-  async #change(id: string, work: (sheets: AccountSheets) => Promise<SheetChange>): Promise<Outcome> {
+  async #change(id: string, work: (sheets: AccountSheets) => Promise<SheetChange>): Promise<SheetChangeOutcome> {
     const { account, key } = this.session;
     return account.busy(async () => {
       this.watch.endStop(id);

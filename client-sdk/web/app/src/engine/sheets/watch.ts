@@ -3,7 +3,7 @@ import { listSheets, type SheetChange, type SheetList, type SheetName, stopSheet
 import { isClaimed } from "../../bridge/sheets.js";
 import type { Account } from "../account/account.js";
 import type { HeldKey } from "../account/session.js";
-import { newsOf, withUnanswered } from "./news.js";
+import { overviewOf, withUnanswered } from "./overview.js";
 
 const FIRST_PAUSE_MS = 2000;
 const LONGEST_PAUSE_MS = 60_000;
@@ -113,6 +113,6 @@ export class SheetWatch {
   #publish(): void {
     const { account, labels } = this;
     const known = { ...this.#passes, stops: this.#stops, labels, hasSheets: this.#hasSheets };
-    account.publish("sheets", this.#list && newsOf(this.#list, known, account.servers.custodians?.nodes ?? []));
+    account.publish("sheets", this.#list && overviewOf(this.#list, known, account.servers.custodians?.nodes ?? []));
   }
 }

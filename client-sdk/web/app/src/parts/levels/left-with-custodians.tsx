@@ -6,9 +6,9 @@ import { LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 
 export function LeftWithCustodians(): ReactNode {
-  const t = useTexts().whoHolds;
+  const t = useTexts().levelSection;
   return (
-    useOnce(() => engine().looseEnds.isLeftWithCustodians()).data && (
+    useOnce(() => engine().unfinishedWalks.isLeftWithCustodians()).data && (
       <Notice tone="warning" title={t.left} actions={<LinkButton href="#/protection/leave">{t.destroy}</LinkButton>}>
         {t.leftWhy}
       </Notice>

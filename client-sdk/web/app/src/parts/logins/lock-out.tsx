@@ -17,7 +17,7 @@ const SIGNING_IN = "signing-in-to-end-logins";
 
 /**
  * The servers end only logins that are older than this browser's. So the person signs in again, in another tab. A phone may reload this
- * tab meanwhile. Only for that case is there a button that goes on without the news of the other tab.
+ * tab meanwhile. Only for that case is there a button that goes on without a message from the other tab.
  */
 export function SignInFirst({ onSignedIn, children }: { onSignedIn: () => void; children?: ReactNode }): ReactNode {
   const t = useTexts().lockOut;

@@ -10,7 +10,7 @@ import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
-import { choose, hasChosen } from "./staying.js";
+import { choose, hasChosen } from "./stay-unlocked.js";
 
 /** In `localStorage`: somebody has turned it down in this browser, so only "Protection" offers it. */
 const DECLINED = "stay-declined";
@@ -83,7 +83,7 @@ export function StayOffer({ children }: { children: ReactNode }): ReactNode {
 /** An older vault keeps no half. At the service's level the sign-in opens the vault anyway. */
 function useIsPossible(isWanted: boolean): boolean {
   const asks = useTopic("level") !== "service" && isWanted;
-  const { data } = useOnce(async () => asks && engine().staying.isSupported(), String(asks));
+  const { data } = useOnce(async () => asks && engine().stayUnlocked.isSupported(), String(asks));
   return asks && data === true;
 }
 

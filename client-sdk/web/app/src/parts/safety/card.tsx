@@ -7,7 +7,7 @@ import { Button, LinkButton } from "../../ui/button.js";
 import "./safety.css";
 import { STEP_ROUTES, useSteps } from "./use-steps.js";
 
-/** Stands above the person's things while a step is open. It stays mounted while it is not shown, so that it asks the servers once. */
+/** Stands above the person's items while a step is open. It stays mounted while it is not shown, so that it asks the servers once. */
 export function SafetyReminder({ isShown }: { isShown: boolean }): ReactNode {
   const { data: isDue, retry } = useQuery(() => engine().safety.isCardDue());
   const { run } = useAction();

@@ -17,9 +17,9 @@ export const STEP_ROUTES: Record<SafetyStep, string> = {
 export function useSteps(): ReturnType<typeof stepsOf> {
   const { data: own } = useQuery(() => engine().safety.read());
   const { data: mail } = useAddresses();
-  const news = useTopic("sheets");
-  const hasSheet = liveSheets(news).some(({ holdsKey, state }) => holdsKey && state !== "stopped");
-  const canMakeSheet = own?.canHaveSheet && news?.isSupported && news.canMake;
+  const overview = useTopic("sheets");
+  const hasSheet = liveSheets(overview).some(({ holdsKey, state }) => holdsKey && state !== "stopped");
+  const canMakeSheet = own?.canHaveSheet && overview?.isSupported && overview.canMake;
   return stepsOf({
     ...own,
     sheet: hasSheet || (canMakeSheet ? false : undefined),

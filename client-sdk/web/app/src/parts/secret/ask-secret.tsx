@@ -11,7 +11,7 @@ interface AskSecretProps {
   readonly onSecret: (secret: string) => Promise<unknown>;
 }
 
-/** Asks a person who has unlocked for their secret again. It shows the attempts before they type, and anew after each failure. */
+/** Asks a person who has unlocked for their secret again. It shows the attempts before they type, and again after each failure. */
 export function AskSecret({ label, onSecret }: AskSecretProps): ReactNode {
   const attempts = useReading(() => engine().key.attempts(), "", useTopic("keyChanges"));
   const action = useAction();

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useId, useState } from "react";
 import type { Problem } from "../../bridge/problem.js";
-import type { Locked } from "../../bridge/stage.js";
+import type { LockedStage } from "../../bridge/stage.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import type { Action } from "../../page/work.js";
@@ -11,7 +11,7 @@ import { ProblemNotice } from "../../ui/problem-notice.js";
 import { CustodyProgress } from "../../ui/progress.js";
 
 interface SecretFormProps {
-  readonly attempts: Pick<Locked, "attemptsLeft" | "maxAttempts" | "waitUntil">;
+  readonly attempts: Pick<LockedStage, "attemptsLeft" | "maxAttempts" | "waitUntil">;
   /** The words on the button. */
   readonly label: string;
   readonly isDangerous?: boolean;

@@ -1,4 +1,4 @@
-/** The kinds of things that a request asks for, and the names under which people keep them. Pure. */
+/** The kinds of items that a request asks for, and the names under which people keep them. Pure. */
 import type { VaultItem } from "@custodian/client/vault";
 import { type ByLanguage, inLanguage, type Language, LANGUAGES } from "../../texts/languages.js";
 import { oneLine } from "./foreign-text.js";
@@ -10,7 +10,7 @@ interface Kind extends ByLanguage<readonly [string, ...string[]]> {
   readonly entry: Entry;
 }
 
-/** The first name of a language is shown, and a new thing gets it. `custody` proposes things by the same English names. */
+/** The first name of a language is shown, and a new item gets it. `custody` proposes items by the same English names. */
 const KINDS = new Map<string, Kind>([
   ["name", { entry: "line", en: ["Name", "Full name", "My name", "Legal name"], de: ["Name", "Vollständiger Name", "Mein Name"] }],
   ["birthdate", { entry: "date", en: ["Date of birth", "Birth date", "Birthday", "DOB"], de: ["Geburtsdatum", "Geburtstag"] }],
@@ -41,16 +41,16 @@ export function entryOf(kind: string): Entry {
   return KINDS.get(kind)?.entry ?? "any";
 }
 
-/** The thing with the most usual name for this kind, and of several the newest. A part of a name is not enough: it may be "Ben's passport". */
-export function propose(kind: string, things: readonly VaultItem[]): VaultItem | undefined {
+/** The item with the most usual name for this kind, and of several the newest. A part of a name will not do: it may be "Ben's passport". */
+export function propose(kind: string, items: readonly VaultItem[]): VaultItem | undefined {
   const known = KINDS.get(kind);
   const names = (known ? (Object.keys(LANGUAGES) as Language[]).flatMap((language) => known[language] ?? []) : [kind])
     .map(lettersOf)
     .filter(Boolean);
-  return things
-    .map((thing) => ({ thing, rank: names.indexOf(lettersOf(stemOf(thing))) }))
+  return items
+    .map((item) => ({ item, rank: names.indexOf(lettersOf(stemOf(item))) }))
     .filter(({ rank }) => rank >= 0)
-    .sort((a, b) => a.rank - b.rank || b.thing.changed.getTime() - a.thing.changed.getTime())[0]?.thing;
+    .sort((a, b) => a.rank - b.rank || b.item.changed.getTime() - a.item.changed.getTime())[0]?.item;
 }
 
 /** So `date_of_birth` is `Date of birth`. */
@@ -66,7 +66,7 @@ export function ownNameOf({ name, card }: VaultItem & { name?: string }): string
   return name ?? card.name;
 }
 
-function stemOf(thing: VaultItem): string {
-  const name = ownNameOf(thing);
-  return thing.card.file !== undefined ? name.replace(/\.\w{1,5}$/, "") : name;
+function stemOf(item: VaultItem): string {
+  const name = ownNameOf(item);
+  return item.card.file !== undefined ? name.replace(/\.\w{1,5}$/, "") : name;
 }

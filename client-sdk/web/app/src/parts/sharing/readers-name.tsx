@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { useTexts } from "../../page/language.js";
 import { ownNameOf } from "./kinds.js";
 
-/** Says which name a reader sees, if the owner has renamed the thing since its newest version. */
+/** Says which name a reader sees, if the owner has renamed the item since its newest version. */
 export function ReadersName({ item }: { item: VaultItem }): ReactNode {
   const t = useTexts().folders;
   return (

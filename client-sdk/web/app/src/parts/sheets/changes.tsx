@@ -2,14 +2,14 @@
 import { type ReactNode, useState } from "react";
 import { ProblemError } from "../../bridge/problem.js";
 import type { Sheet } from "../../bridge/sheets.js";
-import type { Outcome } from "../../engine/sheets/sheets.js";
+import type { SheetChangeOutcome } from "../../engine/sheets/sheets.js";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { FormDialog } from "../../ui/dialog.js";
 import { Notice } from "../../ui/notice.js";
 import { toast } from "../../ui/toast.js";
-import { useWhich } from "./which.js";
+import { useSheetTitle } from "./use-sheet-title.js";
 
 export interface SheetChange {
   readonly change: "delete" | "resume";
@@ -19,8 +19,8 @@ export interface SheetChange {
 export function SheetDialog({ change, sheet, onClose }: SheetChange & { onClose: () => void }): ReactNode {
   const t = useTexts().sheets;
   const { list, duration } = useFormats();
-  const which = useWhich()(sheet);
-  const [unfinished, setUnfinished] = useState<Outcome>();
+  const which = useSheetTitle()(sheet);
+  const [unfinished, setUnfinished] = useState<SheetChangeOutcome>();
 
   async function submit(): Promise<void> {
     setUnfinished(undefined);

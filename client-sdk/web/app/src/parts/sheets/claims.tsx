@@ -8,7 +8,7 @@ import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
-import { useWhich } from "./which.js";
+import { useSheetTitle } from "./use-sheet-title.js";
 
 /** Before the vault is open. */
 export function SheetClaims(): ReactNode {
@@ -21,7 +21,7 @@ export function SheetClaims(): ReactNode {
 export function Claim({ sheet, stopped }: { sheet: Sheet; stopped?: ReactNode }): ReactNode {
   const t = useTexts().sheetClaims;
   const { dateAndTime, list } = useFormats();
-  const which = useWhich()(sheet);
+  const which = useSheetTitle()(sheet);
   const { state, until, stop, evaluatedByToken, holdsKey } = sheet;
   // A Stop does not take back the key that the sheet has given.
   if (evaluatedByToken && holdsKey === undefined && state === "open" && !stop) {
@@ -60,7 +60,7 @@ export function Claim({ sheet, stopped }: { sheet: Sheet; stopped?: ReactNode })
 export function Opened({ sheet, advice, children }: { sheet: Sheet; advice: string; children?: ReactNode }): ReactNode {
   const t = useTexts().sheetClaims;
   const { dateAndTime, list } = useFormats();
-  const which = useWhich()(sheet);
+  const which = useSheetTitle()(sheet);
   const { state, evaluatedByToken, stop } = sheet;
   const actions = (
     <>

@@ -8,7 +8,7 @@ import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import { LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import "./names.css";
-import { useWhich } from "./which.js";
+import { useSheetTitle } from "./use-sheet-title.js";
 
 export function SheetNames({
   sheets,
@@ -17,7 +17,7 @@ export function SheetNames({
 }): ReactNode {
   const t = useTexts().sheetNames;
   const { date } = useFormats();
-  const which = useWhich();
+  const which = useSheetTitle();
   return (
     <ul className="sheet-names">
       {sheets.map(({ id, kind, created, ...sheet }) => (

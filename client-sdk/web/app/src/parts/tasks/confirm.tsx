@@ -10,7 +10,7 @@ import { AskSecret } from "../secret/ask-secret.js";
 
 /** Asks again for what opened the vault: the secret, the key file, or the passkey of somebody who has no secret. */
 export function Confirm({ label, onConfirmed }: { label: string; onConfirmed: () => void }): ReactNode {
-  const t = useTexts().confirmHolder;
+  const t = useTexts().confirmKeyFile;
   const level = useTopic("level");
   // A tab that stayed unlocked has not seen the file, and its person may have no passkey.
   const state = useOnce(

@@ -14,13 +14,13 @@ import {
   TriangleAlert,
 } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import type { Story } from "../../engine/activity/activity.js";
+import type { ActivityView } from "../../engine/activity/activity.js";
 import type { Entry, EntryKind } from "../../engine/activity/entries.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
-import { useWhich } from "../../parts/sheets/which.js";
+import { useSheetTitle } from "../../parts/sheets/use-sheet-title.js";
 import { Button } from "../../ui/button.js";
 import { Notice, type Tone } from "../../ui/notice.js";
 import { Loaded, ProblemNotice } from "../../ui/problem-notice.js";
@@ -85,7 +85,7 @@ export function Activity(): ReactNode {
 }
 
 /** It vouches for the list, and not for what the list tells. So it is never green. */
-function Verification({ story: { custodians, sheets, isVaultSigned } }: { story: Story }): ReactNode {
+function Verification({ story: { custodians, sheets, isVaultSigned } }: { story: ActivityView }): ReactNode {
   const t = useTexts().activity;
   const { list } = useFormats();
   const level = useTopic("level");
@@ -102,7 +102,7 @@ function Verification({ story: { custodians, sheets, isVaultSigned } }: { story:
   );
 }
 
-function Days({ story: { entries, custodians, sheets, isCutOff } }: { story: Story }): ReactNode {
+function Days({ story: { entries, custodians, sheets, isCutOff } }: { story: ActivityView }): ReactNode {
   const t = useTexts().activity;
   const { date } = useFormats();
   const [count, setCount] = useState(AT_ONCE);
@@ -144,11 +144,11 @@ function Days({ story: { entries, custodians, sheets, isCutOff } }: { story: Sto
 /** @param all How many custodians there are. */
 function EntryRow({ entry, all }: { entry: Entry; all: number }): ReactNode {
   const t = useTexts().activity;
-  const { sentences, unknownThing, unknownOther } = useTexts().activityEntries;
+  const { sentences, unknownItem, unknownOther } = useTexts().activityEntries;
   const { name: sheetName } = useTexts().sheetActivity;
   const { timeOfDay } = useFormats();
-  const which = useWhich();
-  const { kind, thing, other, sheet: number, label, device, custodians = all } = entry;
+  const which = useSheetTitle();
+  const { kind, item, other, sheet: number, label, device, custodians = all } = entry;
   const sentence = sentences[kind === "vault.put" && entry.isNewVersion ? "newVersion" : kind];
   const [icon = KeyRound, tone] = LOOKS[kind] ?? [];
   const who = kind.startsWith("sheet.") ? (
@@ -163,7 +163,7 @@ function EntryRow({ entry, all }: { entry: Entry; all: number }): ReactNode {
     <Row
       icon={icon}
       tone={tone}
-      title={typeof sentence === "string" ? sentence : sentence(thing ? <bdi>{thing}</bdi> : unknownThing, who)}
+      title={typeof sentence === "string" ? sentence : sentence(item ? <bdi>{item}</bdi> : unknownItem, who)}
       detail={details.filter(Boolean).join(" · ")}
     />
   );

@@ -2,7 +2,7 @@ import type { VaultContact } from "@custodian/client/vault";
 import { type ReactNode, useState } from "react";
 import { ProblemError } from "../../bridge/problem.js";
 import type { AddedContact } from "../../engine/sharing/contacts.js";
-import type { Objection } from "../../engine/sharing/naming.js";
+import type { ContactObjection } from "../../engine/sharing/naming.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { FormDialog } from "../../ui/dialog.js";
@@ -109,16 +109,16 @@ function NameField(props: TextProps & { autoFocus: boolean }): ReactNode {
 }
 
 interface Objected {
-  readonly kind: Objection["kind"] | undefined;
+  readonly kind: ContactObjection["kind"] | undefined;
   readonly mistake: string | undefined;
   /** After an objection it fails as cancelled. So the dialog stays open, and only the field says why. */
-  readonly store: (storing: Promise<AddedContact | Objection>) => Promise<AddedContact>;
+  readonly store: (storing: Promise<AddedContact | ContactObjection>) => Promise<AddedContact>;
 }
 
 /** Keeps the worker's objection until the person changes what they have typed. */
 function useObjection(typed: readonly string[]): Objected {
   const t = useTexts().contactDialogs;
-  const [last, setLast] = useState<{ objection: Objection; typed: readonly string[] }>();
+  const [last, setLast] = useState<{ objection: ContactObjection; typed: readonly string[] }>();
   const objection = last?.typed.every((text, at) => text === typed[at]) ? last.objection : undefined;
   return {
     kind: objection?.kind,

@@ -1,6 +1,6 @@
 import { KeyRound } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import type { New } from "../../bridge/stage.js";
+import type { NewUserStage } from "../../bridge/stage.js";
 import { download } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -16,10 +16,10 @@ import { Button } from "../../ui/button.js";
 import { Checkbox } from "../../ui/fields.js";
 import { Gate } from "../../ui/gate.js";
 import { OldLoginNotice, ProblemNotice } from "../../ui/problem-notice.js";
-import { CantGetIn } from "../rescue/later.js";
+import { CantGetIn } from "../rescue/lazy.js";
 import { RequestWaits } from "./request-waits.js";
 
-export function FirstTime({ stage }: { stage: New }): ReactNode {
+export function FirstTime({ stage }: { stage: NewUserStage }): ReactNode {
   const t = useTexts().firstTime;
   const { settings } = useSite();
   const offered = LEVELS.filter((level) => settings.levels.includes(level));

@@ -1,6 +1,6 @@
 import { LockKeyhole } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import type { Locked } from "../../bridge/stage.js";
+import type { LockedStage } from "../../bridge/stage.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useIsLoginTooOld, useSite } from "../../page/site.js";
@@ -10,12 +10,12 @@ import { SecretForm } from "../../parts/secret/secret-form.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
-import { CantGetIn } from "../rescue/later.js";
-import { Keyless } from "./later.js";
+import { CantGetIn } from "../rescue/lazy.js";
+import { OpenWithKeyFile } from "./lazy.js";
 import { RequestWaits } from "./request-waits.js";
 import { SignIn } from "./sign-in.js";
 
-export function Unlock({ stage }: { stage: Locked }): ReactNode {
+export function Unlock({ stage }: { stage: LockedStage }): ReactNode {
   const t = useTexts().unlock;
   const { vault, levels } = useSite().settings;
   const action = useAction();
@@ -28,7 +28,7 @@ export function Unlock({ stage }: { stage: Locked }): ReactNode {
   }
   if (way) {
     const back = (): void => setWay(undefined);
-    return way === "help" ? <CantGetIn reason="asked" onBack={back} /> : <Keyless onBack={back} />;
+    return way === "help" ? <CantGetIn reason="asked" onBack={back} /> : <OpenWithKeyFile onBack={back} />;
   }
   return (
     <Gate icon={LockKeyhole} title={vault ? t.vault : t.key} lead={stage.restart > 0 && t.restart(stage.restart)}>

@@ -11,11 +11,11 @@ import { LEVEL_ICONS, useLevelTexts } from "../../parts/levels/level-texts.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
-import { CantGetIn } from "../rescue/later.js";
+import { CantGetIn } from "../rescue/lazy.js";
 import { RequestWaits } from "./request-waits.js";
 import { SignIn } from "./sign-in.js";
 
-export function WithService(): ReactNode {
+export function OpenWithService(): ReactNode {
   const t = useTexts().waysIn;
   const { present } = useLevelTexts().service;
   const { run, isRunning, problem } = useAction();
@@ -35,7 +35,7 @@ export function WithService(): ReactNode {
 }
 
 /** The person has a vault, and nobody else keeps its key. Or they have chosen the key file over the secret, and can go back. */
-export function Keyless({ loss, onBack }: { loss?: "certain" | "possible" | undefined; onBack?: () => void }): ReactNode {
+export function OpenWithKeyFile({ loss, onBack }: { loss?: "certain" | "possible" | undefined; onBack?: () => void }): ReactNode {
   const t = useTexts().waysIn;
   const { levels, custodians } = useSite().settings;
   const [needsHelp, setNeedsHelp] = useState(false);

@@ -2,13 +2,13 @@ import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
-import { useQuietRounds } from "../../page/presence.js";
+import { useBackgroundPolling } from "../../page/polling.js";
 import { dropped, NOTHING } from "../../page/unsaved.js";
 import { useAction, useOnce, useQuery } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
-import { Lost } from "./lost.js";
+import { LostChanges } from "./lost-changes.js";
 
 const REFRESH_MS = 5 * 60_000;
 
@@ -28,7 +28,7 @@ export function Banners(): ReactNode {
 function Refreshing(): ReactNode {
   const [round, setRound] = useState(0);
   const { problem, retry } = useOnce(async () => round > 0 && engine().alerts.refresh(), String(round));
-  useQuietRounds(async () => engine().alerts.checkLogin());
+  useBackgroundPolling(async () => engine().alerts.checkLogin());
   useEffect(() => {
     const next = (): void => setRound((last) => (document.hidden ? last : last + 1));
     const ended = new AbortController();
@@ -108,7 +108,7 @@ function OfVault(): ReactNode {
         </Notice>
       )}
       <ProblemNotice problem={problem} />
-      {lost && <Lost {...lost} />}
+      {lost && <LostChanges {...lost} />}
       {isPaused && (
         <Notice tone="warning" title={t.paused}>
           {t.pausedAdvice}

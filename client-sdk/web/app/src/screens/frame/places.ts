@@ -3,11 +3,11 @@ import { Activity } from "../activity/activity.js";
 import { Contacts } from "../contacts/contacts.js";
 import { Protection } from "../protection/protection.js";
 import { Shared } from "../shared/shared.js";
-import { Things } from "../things/things.js";
+import { Items } from "../items/items.js";
 
-/** The first part of a route names one of these. Its screen reads the rest. */
+/** The first part of a route names one of these. Its screen reads the rest. The items have `things`, which bookmarks may hold. */
 export const PLACES = {
-  things: { icon: FolderLock, screen: Things },
+  things: { icon: FolderLock, screen: Items },
   shared: { icon: Share2, screen: Shared },
   contacts: { icon: Users, screen: Contacts },
   activity: { icon: History, screen: Activity },

@@ -9,7 +9,7 @@ import { useAction, useOnce } from "../../page/work.js";
 import { SheetDialog } from "../../parts/sheets/changes.js";
 import { Claim, Opened } from "../../parts/sheets/claims.js";
 import { forgetPage, unfinishedPage } from "../../parts/sheets/unfinished.js";
-import { useWhich } from "../../parts/sheets/which.js";
+import { useSheetTitle } from "../../parts/sheets/use-sheet-title.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { AddressBanner } from "./address-banner.js";
@@ -47,7 +47,7 @@ export function SheetBanners(): ReactNode {
 
 function Stopped({ sheet, onDelete }: { sheet: Sheet; onDelete: (sheet: Sheet) => void }): ReactNode {
   const { sheetBanners: t, sheetClaims } = useTexts();
-  const which = useWhich();
+  const which = useSheetTitle();
   const actions = (
     <>
       {sheet.holdsKey && <Button onPress={() => onDelete(sheet)}>{t.delete}</Button>}
@@ -91,7 +91,7 @@ function UnfinishedPage(): ReactNode {
 /** The most urgent of the smaller worries about these sheets. */
 function NeedsCare({ sheets, isShown }: { sheets: readonly Sheet[]; isShown: boolean }): ReactNode {
   const { sheetBanners: t, problemNotice } = useTexts();
-  const which = useWhich();
+  const which = useSheetTitle();
   const [isPutOff, setIsPutOff] = useState(false);
   const { isUnwatched, vaultProblem } = useTopic("sheets") ?? {};
   const working = sheets.find(({ state }) => state !== "stopped");

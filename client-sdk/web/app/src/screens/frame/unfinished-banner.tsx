@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { Unfinished } from "../../bridge/walk.js";
+import type { UnfinishedWalk } from "../../bridge/walk.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useRoute } from "../../page/route.js";
@@ -15,7 +15,7 @@ export function UnfinishedBanner(): ReactNode {
   const level = useTopic("level");
   const { levels } = useSite().settings;
   const isAtWalk = ["protection/stolen", "protection/lost-file", "protection/move"].includes(useRoute().join("/"));
-  const { data: found } = useQuery(async () => (isAtWalk ? undefined : engine().looseEnds.unfinished()), String(isAtWalk));
+  const { data: found } = useQuery(async () => (isAtWalk ? undefined : engine().unfinishedWalks.unfinished()), String(isAtWalk));
   if (found?.isFromBeforeNewKey) {
     return (
       <Notice tone="warning" title={t.before} actions={<LinkButton href="#/protection/move">{t.goOn}</LinkButton>}>
@@ -38,7 +38,7 @@ export function UnfinishedBanner(): ReactNode {
   );
 }
 
-function walksFor({ hasLastSteps, hasTwoRoots, isTheft }: Unfinished, level: Level | undefined, levels: readonly Level[]): string[] {
+function walksFor({ hasLastSteps, hasTwoRoots, isTheft }: UnfinishedWalk, level: Level | undefined, levels: readonly Level[]): string[] {
   if (!hasLastSteps && (isTheft || (hasTwoRoots && level === "custodians"))) {
     return ["stolen", ...(hasTwoRoots && !isTheft && levels.includes("own") ? ["move"] : [])];
   }

@@ -11,9 +11,9 @@ import { Screen, Section } from "../../ui/screen.js";
 import { Toast } from "../../ui/toast.js";
 import { ExportAll } from "../protection/export-all.js";
 import { SaveKey, SheetHolder } from "../sheet-holder/sheet-holder.js";
-import { Things } from "../things/things.js";
-import { Transfers } from "../things/transfers.js";
-import { IsReadOnly } from "../things/words.js";
+import { Items } from "../items/items.js";
+import { Transfers } from "../items/transfers.js";
+import { IsReadOnly } from "../items/labels.js";
 import { LockButton } from "./frame.js";
 
 /** Everything behind "I have a recovery sheet". */
@@ -37,7 +37,7 @@ function ReadOnlyVault(): ReactNode {
           <nav>
             <a href={SHEET_ROUTE} aria-current={isExport ? undefined : "page"}>
               <FolderLock />
-              {t.things}
+              {t.items}
             </a>
             <a href={`${SHEET_ROUTE}/export`} aria-current={isExport ? "page" : undefined}>
               <Download />
@@ -59,7 +59,7 @@ function ReadOnlyVault(): ReactNode {
               </div>
             </Screen>
           ) : (
-            <Things />
+            <Items />
           )}
           <Transfers />
         </main>

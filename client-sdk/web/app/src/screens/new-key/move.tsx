@@ -1,6 +1,6 @@
 /** "Change who keeps my key", and the ways on after a move that was broken off, or that a restored backup has undone. */
 import { type ReactNode, useEffect, useState } from "react";
-import type { WalkNews, Wish } from "../../bridge/walk.js";
+import type { WalkStatus, WalkRequest } from "../../bridge/walk.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { go } from "../../page/route.js";
@@ -9,29 +9,29 @@ import { useOnce } from "../../page/work.js";
 import { KeyFileChoice } from "../../parts/key-file/key-file-choice.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
-import { Chores } from "../../parts/safety/chores.js";
-import { SheetsLeftNotice } from "../../parts/sheets/left.js";
+import { StepsAfterNewKey } from "../../parts/safety/steps-after-new-key.js";
+import { SheetsLeftNotice } from "../../parts/sheets/sheets-left-notice.js";
 import { leaveTask, Task } from "../../parts/tasks/task.js";
 import { type Level, levelsAbove } from "../../settings/levels.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { toast } from "../../ui/toast.js";
-import { NewHolder } from "./new-holder.js";
+import { NewLevel } from "./new-level.js";
 import { Walk } from "./walk.js";
 
 export function Move(): ReactNode {
   const t = useTexts().move;
   const targets = levelsAbove(useTopic("level"), useSite().settings.levels);
-  const [phase, setPhase] = useState<"choosing" | Level | Wish>();
+  const [phase, setPhase] = useState<"choosing" | Level | WalkRequest>();
   // It rises when the person hands over the file of the new key.
   const [round, setRound] = useState(0);
-  const found = useOnce(() => engine().looseEnds.unfinished(), String(round));
+  const found = useOnce(() => engine().unfinishedWalks.unfinished(), String(round));
 
   if (typeof phase === "object") {
-    return <Walk wish={phase} done={(news) => (phase.goal === "undo" ? <Leaving message={t.undone} /> : <Afterwards {...news} />)} />;
+    return <Walk wish={phase} done={(status) => (phase.goal === "undo" ? <Leaving message={t.undone} /> : <Afterwards {...status} />)} />;
   }
   if (phase && phase !== "choosing") {
-    return <NewHolder level={phase} onAgreed={(wish) => setPhase({ ...wish, goal: "move" })} />;
+    return <NewLevel level={phase} onAgreed={(wish) => setPhase({ ...wish, goal: "move" })} />;
   }
   // Without another level, only a theft can have begun the walk.
   const beginAgain = (): void => (targets.length > 0 ? setPhase("choosing") : go("/protection/stolen"));
@@ -47,7 +47,7 @@ export function Move(): ReactNode {
             </Button>
           </Task>
         ) : hasTwoRoots && !phase ? (
-          <Interrupted onAnew={beginAgain} onNewKey={() => setRound(round + 1)} onUndo={() => setPhase({ goal: "undo" })} />
+          <Interrupted onBeginAgain={beginAgain} onNewKey={() => setRound(round + 1)} onUndo={() => setPhase({ goal: "undo" })} />
         ) : (
           <Task title={t.title} lead={t.lead}>
             {targets.length > 0 ? <LevelChoice levels={targets} onChosen={setPhase} /> : <p>{t.highest}</p>}
@@ -60,7 +60,7 @@ export function Move(): ReactNode {
 
 /** The last step of a move from the custodians to a key file, if that was broken off. */
 export function LeaveCustodians(): ReactNode {
-  const { destroyed } = useTexts().whoHolds;
+  const { destroyed } = useTexts().levelSection;
   return <Walk wish={{ goal: "leave" }} done={() => <Leaving message={destroyed} />} />;
 }
 
@@ -73,20 +73,20 @@ function BeforeNewKey({ onAgreed }: { onAgreed: () => void }): ReactNode {
       <Button look="primary" onPress={onAgreed}>
         {t.takeOver}
       </Button>
-      <LinkButton href="#/things">{t.toThings}</LinkButton>
+      <LinkButton href="#/things">{t.toItems}</LinkButton>
     </Task>
   );
 }
 
 /** Two roots open the vault, and this tab has the former one. */
-function Interrupted({ onAnew, onNewKey, onUndo }: Record<"onAnew" | "onNewKey" | "onUndo", () => void>): ReactNode {
+function Interrupted({ onBeginAgain, onNewKey, onUndo }: Record<"onBeginAgain" | "onNewKey" | "onUndo", () => void>): ReactNode {
   const t = useTexts().move;
   const level = useTopic("level");
   const hasFiles = useSite().settings.levels.includes("own") || level === "own";
   return (
     <Task title={t.interrupted} lead={t.readOnly}>
-      <Button look="primary" onPress={onAnew}>
-        {t.anew}
+      <Button look="primary" onPress={onBeginAgain}>
+        {t.beginAgain}
       </Button>
       {hasFiles && <KeyFileChoice label={t.hasFile} onFile={(file) => engine().waysIn.openWithFile(file).then(onNewKey)} />}
       {level !== "own" && <Button onPress={onUndo}>{t.undo}</Button>}
@@ -94,15 +94,15 @@ function Interrupted({ onAnew, onNewKey, onUndo }: Record<"onAnew" | "onNewKey" 
   );
 }
 
-function Afterwards({ sheetsLeft, ...news }: WalkNews): ReactNode {
+function Afterwards({ sheetsLeft, ...status }: WalkStatus): ReactNode {
   const t = useTexts().move;
   return (
     <Task title={t.done} lead={t.former}>
       <LeftWithCustodians />
       <SheetsLeftNotice left={sheetsLeft} />
-      <Chores {...news} />
+      <StepsAfterNewKey {...status} />
       <LinkButton look="primary" href="#/things">
-        {t.toThings}
+        {t.toItems}
       </LinkButton>
     </Task>
   );

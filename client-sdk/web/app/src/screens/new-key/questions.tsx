@@ -2,7 +2,7 @@
 import type { LockOut } from "@custodian/client/new-key";
 import type { OwnSheet } from "@custodian/client/sheets";
 import { type ReactNode, useState } from "react";
-import type { Wish } from "../../bridge/walk.js";
+import type { WalkRequest } from "../../bridge/walk.js";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
@@ -20,14 +20,14 @@ import { Checkbox } from "../../ui/fields.js";
 import { OldLoginNotice } from "../../ui/problem-notice.js";
 
 interface PresentSecretProps {
-  readonly goal: Wish["goal"];
+  readonly goal: WalkRequest["goal"];
   readonly lockOut: LockOut | undefined;
   readonly onSecret: (secret: string) => Promise<void>;
 }
 
 export function PresentSecret({ goal, lockOut, onSecret }: PresentSecretProps): ReactNode {
   const t = useTexts().walkQuestions;
-  const hasOtherKey = useOnce(() => engine().key.holders()).data?.hasOtherKey;
+  const hasOtherKey = useOnce(() => engine().key.custodyStatus()).data?.hasOtherKey;
   return (
     <Task title={t.present} lead={goal === "leave" ? t.toLeave : hasOtherKey ? t.either : t.toReplace}>
       <LockOutNotice lockOut={lockOut} />

@@ -1,7 +1,7 @@
 import { Circle, CircleAlert, CircleCheck, LoaderCircle } from "lucide-react";
 import type { ReactNode } from "react";
 import type { Problem } from "../../bridge/problem.js";
-import type { WalkNews } from "../../bridge/walk.js";
+import type { WalkStatus } from "../../bridge/walk.js";
 import { useTexts } from "../../page/language.js";
 import { LockOutNotice } from "../../parts/logins/lock-out.js";
 import { Task } from "../../parts/tasks/task.js";
@@ -11,7 +11,7 @@ import { Progress, Waiting } from "../../ui/progress.js";
 import "./steps.css";
 
 interface StepsProps {
-  readonly news: WalkNews;
+  readonly status: WalkStatus;
   readonly problem: Problem | undefined;
   /** Whether the person has a former secret and a new one. */
   readonly hasTwoSecrets: boolean;
@@ -20,7 +20,7 @@ interface StepsProps {
 }
 
 /** Shows how far a walk is, or where it stopped. */
-export function Steps({ news: { lockOut, steps = [], at }, problem, hasTwoSecrets, onAgain, children }: StepsProps): ReactNode {
+export function Steps({ status: { lockOut, steps = [], at }, problem, hasTwoSecrets, onAgain, children }: StepsProps): ReactNode {
   const t = useTexts().walkSteps;
   const onward = problem && (
     <>

@@ -2,7 +2,7 @@
 import { FileLock, Handshake, History, KeyRound, MonitorSmartphone, Undo2, UserCheck } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import type { Problem } from "../../bridge/problem.js";
-import type { WalkNews, Wish } from "../../bridge/walk.js";
+import type { WalkStatus, WalkRequest } from "../../bridge/walk.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
@@ -10,14 +10,14 @@ import { useAddresses } from "../../parts/email/use-addresses.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
 import { LockOutNotice, SignInFirst } from "../../parts/logins/lock-out.js";
-import { Chores } from "../../parts/safety/chores.js";
-import { SheetsLeftNotice } from "../../parts/sheets/left.js";
+import { StepsAfterNewKey } from "../../parts/safety/steps-after-new-key.js";
+import { SheetsLeftNotice } from "../../parts/sheets/sheets-left-notice.js";
 import { Task } from "../../parts/tasks/task.js";
 import { type Level, levelsAbove } from "../../settings/levels.js";
 import { LinkButton } from "../../ui/button.js";
 import { Points } from "../../ui/gate.js";
 import { Waiting } from "../../ui/progress.js";
-import { NewHolder } from "./new-holder.js";
+import { NewLevel } from "./new-level.js";
 import { Walk } from "./walk.js";
 
 /** @param isFileLost Somebody may find a lost key file, so it counts as stolen. */
@@ -25,22 +25,22 @@ export function Stolen({ isFileLost = false }: { isFileLost?: boolean }): ReactN
   const { stolen: t, passkeys } = useTexts();
   const level = useTopic("level");
   const { levels } = useSite().settings;
-  const [phase, setPhase] = useState<Wish | Level>();
+  const [phase, setPhase] = useState<WalkRequest | Level>();
 
   function begin(): void {
-    void engine().looseEnds.noteTheft();
+    void engine().unfinishedWalks.noteTheft();
     setPhase({ goal: "theft" });
   }
   /** A key file needs no server, so it is a way out also where the settings do not offer it. */
-  function otherHolders({ kind }: Problem): ReactNode {
+  function otherLevels({ kind }: Problem): ReactNode {
     const isStuck = level === "service" && (kind === "serviceLocked" || kind === "custody.hasKey");
     return isStuck ? <LevelChoice levels={levelsAbove(level, [...levels, "own"])} onChosen={setPhase} /> : undefined;
   }
   if (typeof phase === "string") {
-    return <NewHolder level={phase} onAgreed={(wish) => setPhase({ ...wish, goal: "theft" })} />;
+    return <NewLevel level={phase} onAgreed={(wish) => setPhase({ ...wish, goal: "theft" })} />;
   }
   return phase ? (
-    <Walk wish={phase} wayOut={otherHolders} done={(news) => <Afterwards {...news} />} />
+    <Walk wish={phase} wayOut={otherLevels} done={(status) => <Afterwards {...status} />} />
   ) : (
     <Task title={isFileLost ? passkeys.lostFile : t.title} lead={isFileLost ? t.fileMayBeFound : t.lead}>
       <SignInFirst onSignedIn={begin}>
@@ -56,7 +56,7 @@ export function Stolen({ isFileLost = false }: { isFileLost?: boolean }): ReactN
   );
 }
 
-function Afterwards({ lockOut, sheetsLeft, ...news }: WalkNews): ReactNode {
+function Afterwards({ lockOut, sheetsLeft, ...status }: WalkStatus): ReactNode {
   const t = useTexts().stolen;
   const level = useTopic("level");
   const addresses = useAddresses();
@@ -80,7 +80,7 @@ function Afterwards({ lockOut, sheetsLeft, ...news }: WalkNews): ReactNode {
               [FileLock, t.files],
             ]}
           />
-          <Chores {...news} />
+          <StepsAfterNewKey {...status} />
         </div>
       </details>
     </Task>

@@ -2,36 +2,36 @@
 import { proxy } from "comlink";
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { Problem } from "../../bridge/problem.js";
-import type { Prompt, WalkNews, Wish } from "../../bridge/walk.js";
+import type { WalkPrompt, WalkStatus, WalkRequest } from "../../bridge/walk.js";
 import { engine, lock, useTopic } from "../../page/engine.js";
 import { useAction } from "../../page/work.js";
-import { useForgettingPasskeys } from "../../parts/passkeys/former.js";
+import { useForgettingPasskeys } from "../../parts/passkeys/forgetting.js";
 import { DeleteSheets, GiveUpOthers, NewFile, NewSecretOfWalk, PresentSecret, ShowFile, WhoseSecret } from "./questions.js";
 import { SaveKey } from "./save-key.js";
 import { Steps } from "./steps.js";
 
 interface WalkProps {
-  readonly wish: Wish;
-  readonly done: (news: WalkNews) => ReactNode;
+  readonly wish: WalkRequest;
+  readonly done: (status: WalkStatus) => ReactNode;
   /** Another way on after a problem, if there is one. */
   readonly wayOut?: (problem: Problem) => ReactNode;
 }
 
 export function Walk(props: WalkProps): ReactNode {
   const [round, setRound] = useState(0);
-  return <OneTry key={round} {...props} onAnew={() => setRound(round + 1)} />;
+  return <OneTry key={round} {...props} onBeginAgain={() => setRound(round + 1)} />;
 }
 
-function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void }): ReactNode {
+function OneTry({ wish, done, wayOut, onBeginAgain }: WalkProps & { onBeginAgain: () => void }): ReactNode {
   const action = useAction();
-  const [prompt, setPrompt] = useState<Prompt>();
-  const [news, setNews] = useState<WalkNews>({});
+  const [prompt, setPrompt] = useState<WalkPrompt>();
+  const [status, setStatus] = useState<WalkStatus>({});
   const [secret, setSecret] = useState("");
   const isTheft = wish.goal === "theft";
   const isAtCustodians = useTopic("level") === "custodians" && !wish.newHolder;
-  const hadPasskeys = useForgettingPasskeys(prompt?.name === "done" && news.steps?.includes("settle") === true);
+  const hadPasskeys = useForgettingPasskeys(prompt?.name === "done" && status.steps?.includes("settle") === true);
 
-  const hear = (more: WalkNews): void => setNews((before) => ({ ...before, ...more }));
+  const hear = (more: WalkStatus): void => setStatus((before) => ({ ...before, ...more }));
   const begin = useEffectEvent(() => action.run(async () => setPrompt(await engine().walk.begin(wish, proxy(hear)))));
   useEffect(() => {
     const { walk } = engine();
@@ -41,10 +41,10 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
 
   if (!prompt || action.isRunning || action.problem) {
     // After a step, this tab's key may no longer open the vault. Only a secret leads on without a new unlocking.
-    const mustLock = news.at !== undefined && news.steps?.[news.at] !== "prepare" && !(isTheft && isAtCustodians);
+    const mustLock = status.at !== undefined && status.steps?.[status.at] !== "prepare" && !(isTheft && isAtCustodians);
     const { problem } = action;
     return (
-      <Steps {...{ news, problem }} hasTwoSecrets={isTheft && isAtCustodians} onAgain={mustLock ? lock : onAnew}>
+      <Steps {...{ status, problem }} hasTwoSecrets={isTheft && isAtCustodians} onAgain={mustLock ? lock : onBeginAgain}>
         {problem && wayOut?.(problem)}
       </Steps>
     );
@@ -62,15 +62,15 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
   }
   switch (prompt.name) {
     case "secret":
-      return <PresentSecret goal={wish.goal} lockOut={news.lockOut} onSecret={trySecret} />;
+      return <PresentSecret goal={wish.goal} lockOut={status.lockOut} onSecret={trySecret} />;
     case "showFile":
-      return <ShowFile lockOut={news.lockOut} onShown={() => answer(true)} />;
+      return <ShowFile lockOut={status.lockOut} onShown={() => answer(true)} />;
     case "ownWalk":
       return <WhoseSecret stored={prompt.stored} onAnswer={answer} />;
     case "deleteSheets":
-      return <DeleteSheets sheets={prompt.sheets} lockOut={news.lockOut} onAgreed={deleteSheets} />;
+      return <DeleteSheets sheets={prompt.sheets} lockOut={status.lockOut} onAgreed={deleteSheets} />;
     case "giveUp":
-      return <GiveUpOthers onAgreed={() => answer(true)} onOtherSecret={onAnew} />;
+      return <GiveUpOthers onAgreed={() => answer(true)} onOtherSecret={onBeginAgain} />;
     case "saveKey":
       return <SaveKey {...prompt} isStolen={isTheft} onAnswer={answer} />;
     case "newSecret":
@@ -78,6 +78,6 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
     case "newFile":
       return <NewFile onBack={answer} />;
     case "done":
-      return done({ ...news, hadPasskeys });
+      return done({ ...status, hadPasskeys });
   }
 }

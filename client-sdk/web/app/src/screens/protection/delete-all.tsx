@@ -4,7 +4,7 @@ import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
 import { useAction, useOnce } from "../../page/work.js";
-import { SheetsLeftNotice } from "../../parts/sheets/left.js";
+import { SheetsLeftNotice } from "../../parts/sheets/sheets-left-notice.js";
 import { SheetNames } from "../../parts/sheets/names.js";
 import { Confirm } from "../../parts/tasks/confirm.js";
 import { Button, LinkButton } from "../../ui/button.js";
@@ -38,10 +38,10 @@ export function DeleteAll(): ReactNode {
 function SheetsThatGo(): ReactNode {
   const t = useTexts().sheetsThatGo;
   useOnce(() => engine().sheetWatch.look());
-  const [news, level] = [useTopic("sheets"), useTopic("level")];
-  const sheets = liveSheets(news).filter(({ holdsKey }) => holdsKey);
+  const [overview, level] = [useTopic("sheets"), useTopic("level")];
+  const sheets = liveSheets(overview).filter(({ holdsKey }) => holdsKey);
   // The custodians take a login for a shorter time than the vault. At the other levels, the deletion itself needs a fresh one.
-  if (news?.isLoginEnded && level === "own") {
+  if (overview?.isLoginEnded && level === "own") {
     return <ProblemNotice problem={{ kind: "login.ended", detail: "" }} />;
   }
   return (

@@ -1,7 +1,7 @@
 import { proxy } from "comlink";
 import { Download, TriangleAlert } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import type { Missing } from "../../engine/protection/export.js";
+import type { MissingEntry } from "../../engine/protection/export.js";
 import { chooseTarget, download } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -23,7 +23,7 @@ export function ExportAll({ has }: { has?: string }): ReactNode {
   const t = useTexts().exportAll;
   const { run, isRunning, problem } = useAction();
   const [share, setShare] = useState(0);
-  const [missing, setMissing] = useState<readonly Missing[]>([]);
+  const [missing, setMissing] = useState<readonly MissingEntry[]>([]);
   const [chosen, setChosen] = useState<Kind>();
 
   async function save(kind: Kind): Promise<void> {
@@ -47,7 +47,7 @@ export function ExportAll({ has }: { has?: string }): ReactNode {
   }
 
   /** The person may be on another screen by now, and sees only the toast. */
-  function conclude(leftOut: readonly Missing[]): void {
+  function conclude(leftOut: readonly MissingEntry[]): void {
     setMissing(leftOut);
     if (leftOut.length > 0) {
       toast(t.incomplete(leftOut.length), TriangleAlert);
@@ -96,7 +96,7 @@ export function ExportAll({ has }: { has?: string }): ReactNode {
   );
 }
 
-function MissingNotice({ missing, list }: { missing: readonly Missing[]; list: string }): ReactNode {
+function MissingNotice({ missing, list }: { missing: readonly MissingEntry[]; list: string }): ReactNode {
   const t = useTexts().exportAll;
   const words = useTexts().problems;
   return (

@@ -3,7 +3,7 @@ import { proxy } from "comlink";
 import { FileArchive, FolderOpen, TriangleAlert, Upload } from "lucide-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { FileTrigger } from "react-aria-components";
-import type { Refused } from "../../engine/protection/import.js";
+import type { RefusedImport } from "../../engine/protection/import.js";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
@@ -17,7 +17,7 @@ import { toast } from "../../ui/toast.js";
 const MOST_NAMED = 200;
 
 type Step =
-  | { readonly name: "choosing"; readonly refused?: Refused }
+  | { readonly name: "choosing"; readonly refused?: RefusedImport }
   | { readonly name: "found" | "done"; readonly file: string; readonly summary: ImportSummary; readonly hasBegun?: boolean };
 
 /** The person chooses a zip or its unpacked folder, sees what it holds, and imports it. */
@@ -153,7 +153,7 @@ function Skipped({ skipped }: { skipped: readonly SkippedFile[] }): ReactNode {
   );
 }
 
-function Refusal({ refusal, message, lackingBytes }: Refused): ReactNode {
+function Refusal({ refusal, message, lackingBytes }: RefusedImport): ReactNode {
   const t = useTexts().importAll;
   const formats = useFormats();
   const [title, nextStep] = t.refusals[refusal];

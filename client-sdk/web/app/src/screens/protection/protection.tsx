@@ -28,7 +28,7 @@ import { PasskeySection } from "./passkeys/section.js";
 import "./protection.css";
 import { SheetList } from "./sheets/list.js";
 import { MakeSheet } from "./sheets/make.js";
-import { WhoHolds } from "./who-holds.js";
+import { LevelSection } from "./level-section.js";
 
 /** The tasks that make no sense at a level. */
 const LACKING: Record<Level, readonly string[]> = {
@@ -142,7 +142,7 @@ function Overview(): ReactNode {
       <StaySection />
       <ExtensionSection />
       <EmailSection />
-      <WhoHolds />
+      <LevelSection />
       <Section title={t.data}>
         <Rows>
           <Row icon={FileArchive} title={t.export} detail={t.exportWhy} href="#/protection/export" />

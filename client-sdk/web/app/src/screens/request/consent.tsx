@@ -21,18 +21,18 @@ import { Warnings } from "./warnings.js";
 
 interface ConsentProps {
   readonly request: OpenedRequest;
-  readonly things: readonly VaultItem[];
+  readonly items: readonly VaultItem[];
   readonly onAnswered: (code: string) => void;
   /** The request must be opened again, because it may have a new warning. */
   readonly onOutdated: () => void;
 }
 
 /** Who asks, for what, why and how long; and the one button that agrees. */
-export function Consent({ request, things, onAnswered, onOutdated }: ConsentProps): ReactNode {
+export function Consent({ request, items, onAnswered, onOutdated }: ConsentProps): ReactNode {
   const t = useTexts().consent;
   const formats = useFormats();
   const language = useLanguage();
-  const [drafts, setDrafts] = useState(() => request.questions.map((question) => firstDraft(question, things)));
+  const [drafts, setDrafts] = useState(() => request.questions.map((question) => firstDraft(question, items)));
   const [confirmed, setConfirmed] = useState<readonly RequestWarning[]>([]);
   const [refusals, setRefusals] = useState(0);
   const [isAnswered, setIsAnswered] = useState(false);
@@ -46,15 +46,15 @@ export function Consent({ request, things, onAnswered, onOutdated }: ConsentProp
   const isComplete = included.length > 0 && !drafts.some(isMissing) && request.warnings.every((warning) => confirmed.includes(warning));
   const isWorking = isRunning || isAnswered;
 
-  /** A failure leaves the new things in the vault, and shares none. The next try takes them from there. */
+  /** A failure leaves the new items in the vault, and shares none. The next try takes them from there. */
   async function agree(): Promise<void> {
-    const items: (VaultItem | null)[] = [];
+    const answers: (VaultItem | null)[] = [];
     for (const [at, { isIncluded, choice, kind }] of drafts.entries()) {
       const item = isIncluded ? await store(choice, nameOf(kind, language)) : null;
       change(at, item ? { choice: { from: "vault", item } } : {});
-      items.push(item);
+      answers.push(item);
     }
-    onAnswered((await engine().requests.answer(request, items, confirmed)).code);
+    onAnswered((await engine().requests.answer(request, answers, confirmed)).code);
     setIsAnswered(true);
   }
 
@@ -80,7 +80,7 @@ export function Consent({ request, things, onAnswered, onOutdated }: ConsentProp
         <Section title={t.what}>
           <ul className="card rows">
             {drafts.map((draft, at) => (
-              <Question key={at} draft={draft} things={things} isChecked={refusals > 0} onChange={(changes) => change(at, changes)} />
+              <Question key={at} draft={draft} items={items} isChecked={refusals > 0} onChange={(changes) => change(at, changes)} />
             ))}
           </ul>
           {included.some(({ choice }) => choice.from !== "vault") && <p className="muted small">{t.staysInVault}</p>}

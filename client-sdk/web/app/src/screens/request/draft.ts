@@ -15,8 +15,8 @@ export interface Draft extends RequestQuestion {
 
 export const NO_CHOICE: Choice = { from: "typing", text: "" };
 
-export function firstDraft(question: RequestQuestion, things: readonly VaultItem[]): Draft {
-  const item = propose(question.kind, things);
+export function firstDraft(question: RequestQuestion, items: readonly VaultItem[]): Draft {
+  const item = propose(question.kind, items);
   return { ...question, isIncluded: !question.isOptional, choice: item ? { from: "vault", item } : NO_CHOICE };
 }
 

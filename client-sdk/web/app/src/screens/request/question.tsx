@@ -7,20 +7,20 @@ import { type Entry, entryOf, nameOf } from "../../parts/sharing/kinds.js";
 import { Button } from "../../ui/button.js";
 import { Checkbox } from "../../ui/fields.js";
 import { Badge } from "../../ui/notice.js";
-import { Chosen } from "./chosen.js";
+import { ChosenAnswer } from "./chosen-answer.js";
 import { type Choice, type Draft, isMissing, NO_CHOICE } from "./draft.js";
-import { ThingPicker } from "./thing-picker.js";
+import { ItemPicker } from "./item-picker.js";
 
 interface QuestionProps {
   readonly draft: Draft;
-  readonly things: readonly VaultItem[];
+  readonly items: readonly VaultItem[];
   /** Whether the person has tried to agree. */
   readonly isChecked: boolean;
   readonly onChange: (changes: Partial<Draft>) => void;
 }
 
 /** One question with its answer, or with the ways to give one. */
-export function Question({ draft, things, isChecked, onChange }: QuestionProps): ReactNode {
+export function Question({ draft, items, isChecked, onChange }: QuestionProps): ReactNode {
   const t = useTexts().question;
   const id = useId();
   const { kind, isOptional, isIncluded, choice } = draft;
@@ -70,15 +70,15 @@ export function Question({ draft, things, isChecked, onChange }: QuestionProps):
                     <Button icon={Upload}>{t.file}</Button>
                   </FileTrigger>
                 )}
-                {things.length > 0 && (
+                {items.length > 0 && (
                   <Button icon={FolderOpen} onPress={() => setIsPicking(true)}>
-                    {t.things}
+                    {t.items}
                   </Button>
                 )}
               </>
             ) : (
               <>
-                <Chosen choice={choice} />
+                <ChosenAnswer choice={choice} />
                 <Button look="quiet" onPress={() => choose(NO_CHOICE)}>
                   {t.change}
                 </Button>
@@ -93,7 +93,7 @@ export function Question({ draft, things, isChecked, onChange }: QuestionProps):
         )}
       </div>
       {isPicking && (
-        <ThingPicker title={name} things={things} onPick={(item) => choose({ from: "vault", item })} onClose={() => setIsPicking(false)} />
+        <ItemPicker title={name} items={items} onPick={(item) => choose({ from: "vault", item })} onClose={() => setIsPicking(false)} />
       )}
     </li>
   );

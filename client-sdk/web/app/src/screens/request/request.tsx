@@ -57,7 +57,7 @@ function Unopened({ problem, onRetry }: { problem: Problem | undefined; onRetry:
   return problem ? (
     <Gate icon={MailX} tone="danger" title={t.refused} lead={t.nothingShared}>
       <ProblemNotice problem={problem} onRetry={FINAL.includes(problem.kind) ? undefined : onRetry} />
-      <LinkButton href="#/things">{t.toThings}</LinkButton>
+      <LinkButton href="#/things">{t.toItems}</LinkButton>
     </Gate>
   ) : (
     <Gate icon={MailQuestionMark} title={t.title}>

@@ -9,7 +9,7 @@ import { ProblemNotice } from "../../ui/problem-notice.js";
 type StepProps = { readonly label: string; readonly work: () => Promise<unknown> } & Pick<ComponentProps<typeof Button>, "look" | "icon">;
 
 /** A button for one call of the worker. It says why that failed. */
-export function Step({ label, work, look = "primary", icon }: StepProps): ReactNode {
+export function ActionButton({ label, work, look = "primary", icon }: StepProps): ReactNode {
   const { run, isRunning, problem } = useAction();
   return (
     <>
@@ -33,7 +33,7 @@ export function AskSupport(): ReactNode {
 }
 
 /** The worker forgets the code. */
-export function Leave(): ReactNode {
+export function LeaveButton(): ReactNode {
   return (
     <Button look="quiet" onPress={leaveSheet}>
       {useTexts().sheetCode.leave}

@@ -8,7 +8,7 @@ import { ForgottenSecret } from "../../parts/secret/forgotten-secret.js";
 import type { Level } from "../../settings/levels.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
-import { AskSupport, Leave, Step } from "./buttons.js";
+import { AskSupport, LeaveButton, ActionButton } from "./buttons.js";
 import { SaveKey } from "./saving-key.js";
 
 export function ChooseSecret(): ReactNode {
@@ -21,7 +21,7 @@ export function ChooseSecret(): ReactNode {
         action={action}
         onChosen={(secret, number) => engine().heldSheet.chooseSecret(secret, number)}
       />
-      {!action.isRunning && <Step look="quiet" label={t.onlyRead} work={() => engine().heldSheet.read()} />}
+      {!action.isRunning && <ActionButton look="quiet" label={t.onlyRead} work={() => engine().heldSheet.read()} />}
       {!action.isRunning && <SaveKey look="quiet" />}
     </Gate>
   );
@@ -34,8 +34,8 @@ export function OwnKey({ level }: { level: Level }): ReactNode {
   return (
     <Gate icon={ShieldCheck} tone="good" title={t.back} lead={level === "own" ? t.newFile : undefined}>
       <SaveKey look={needsFile ? "primary" : "plain"} onSaved={() => setNeedsFile(false)} />
-      {!needsFile && <Step label={t.enter} work={() => engine().heldSheet.enter()} />}
-      <Leave />
+      {!needsFile && <ActionButton label={t.enter} work={() => engine().heldSheet.enter()} />}
+      <LeaveButton />
     </Gate>
   );
 }
@@ -46,7 +46,7 @@ export function BareKey(): ReactNode {
   return (
     <Gate icon={ShieldCheck} tone="good" title={t.key} lead={t.keyLead}>
       <SaveKey look="primary" />
-      <Leave />
+      <LeaveButton />
     </Gate>
   );
 }
@@ -58,7 +58,7 @@ export function OpensNothing({ reason }: { reason: "deleted" | "wornOut" | "dama
     <Gate icon={FileX} tone="warning" title={title} lead={lead}>
       <Button onPress={lock}>{t.other}</Button>
       <AskSupport />
-      <Leave />
+      <LeaveButton />
     </Gate>
   );
 }

@@ -8,15 +8,18 @@ import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { Gate, Points } from "../../ui/gate.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
-import { AskSupport, Leave, Step } from "./buttons.js";
+import { AskSupport, LeaveButton, ActionButton } from "./buttons.js";
 
-export function SaveKey({ look = "plain", onSaved }: Pick<ComponentProps<typeof Step>, "look"> & { onSaved?: () => void }): ReactNode {
+export function SaveKey({
+  look = "plain",
+  onSaved,
+}: Pick<ComponentProps<typeof ActionButton>, "look"> & { onSaved?: () => void }): ReactNode {
   async function save(): Promise<void> {
     const file = await engine().heldSheet.keyFile();
     download(file, file.name);
     onSaved?.();
   }
-  return <Step look={look} icon={Download} label={useTexts().sheetOpened.download} work={save} />;
+  return <ActionButton look={look} icon={Download} label={useTexts().sheetOpened.download} work={save} />;
 }
 
 /** Only the owner's login can add a pass. With that login, the key opens the vault without one. */
@@ -39,9 +42,9 @@ export function NoPass({ login: { issuer, subject } }: { login: OwnersLogin }): 
         <summary className="muted small">{t.why}</summary>
         <p>{t.because}</p>
       </details>
-      <Step look="plain" label={t.retry} work={() => engine().heldSheet.open()} />
+      <ActionButton look="plain" label={t.retry} work={() => engine().heldSheet.open()} />
       <AskSupport />
-      <Leave />
+      <LeaveButton />
     </Gate>
   );
 }
@@ -53,8 +56,8 @@ export function VaultFails({ problem }: { problem: Problem }): ReactNode {
       <SaveKey look="primary" />
       <p>{t.keep}</p>
       <ProblemNotice problem={problem} />
-      <Step look="plain" label={t.retry} work={() => engine().heldSheet.open()} />
-      <Leave />
+      <ActionButton look="plain" label={t.retry} work={() => engine().heldSheet.open()} />
+      <LeaveButton />
     </Gate>
   );
 }

@@ -6,7 +6,7 @@ import { CodeForm } from "./code-form.js";
 import { BareKey, ChooseSecret, OpensNothing, OwnKey } from "./opened.js";
 import { NoPass, VaultFails } from "./saving-key.js";
 import "./sheet-holder.css";
-import { Idle, Ready, Stopped, Waiting } from "./standing.js";
+import { Idle, Ready, Stopped, Waiting } from "./status.js";
 
 export { SaveKey } from "./saving-key.js";
 

@@ -31,7 +31,7 @@ export const activity: typeof english.activity = {
 };
 
 export const activityEntries: typeof english.activityEntries = {
-  unknownThing: "einen gelöschten Eintrag",
+  unknownItem: "einen gelöschten Eintrag",
   unknownOther: "einem früheren Kontakt",
   sentences: {
     "key.enrolled": "Ihr Schlüssel wurde unter einem Geheimnis verwahrt",
@@ -45,22 +45,22 @@ export const activityEntries: typeof english.activityEntries = {
     "key.seenByOperator": "Ein Verwahrer hat seine Daten über Sie angesehen. Ihren Schlüssel kann er nicht lesen",
     "key.destroyedByOperator": "Ein Verwahrer hat seinen Teil Ihres Schlüssels vernichtet",
     "key.restored": "Ein Verwahrer hat eine Sicherung eingespielt",
-    "vault.put": (thing) => <>Sie haben {thing} gespeichert</>,
-    newVersion: (thing) => <>Sie haben {thing} in neuer Version gespeichert</>,
+    "vault.put": (item) => <>Sie haben {item} gespeichert</>,
+    newVersion: (item) => <>Sie haben {item} in neuer Version gespeichert</>,
     "vault.removed": "Sie haben einen Eintrag oder eine alte Version gelöscht",
-    "vault.granted": (thing, other) => (
+    "vault.granted": (item, other) => (
       <>
-        Sie haben {thing} mit {other} geteilt
+        Sie haben {item} mit {other} geteilt
       </>
     ),
-    "vault.withdrawn": (thing, other) => (
+    "vault.withdrawn": (item, other) => (
       <>
-        Sie teilen {thing} nicht mehr mit {other}
+        Sie teilen {item} nicht mehr mit {other}
       </>
     ),
-    "vault.read": (thing, other) => (
+    "vault.read": (item, other) => (
       <>
-        Gelesen von {other}: {thing}
+        Gelesen von {other}: {item}
       </>
     ),
     "vault.readByMe": "Sie haben etwas gelesen, das mit Ihnen geteilt wurde",
@@ -75,9 +75,9 @@ export const activityEntries: typeof english.activityEntries = {
     "sheet.deleted": (_, sheet) => <>Gelöscht: {sheet}</>,
     "sheet.destroyedByOperator": (_, sheet) => <>Ein Verwahrer hat seinen Teil von {sheet} vernichtet</>,
     "sheet.opened": (_, sheet) => <>Ihr Tresor wurde mit {sheet} geöffnet</>,
-    "sheet.read": (thing, sheet) => (
+    "sheet.read": (item, sheet) => (
       <>
-        Gelesen mit {sheet}: {thing}
+        Gelesen mit {sheet}: {item}
       </>
     ),
     "vault.deleted": "Ihr Tresor wurde gelöscht",

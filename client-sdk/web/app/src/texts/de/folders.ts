@@ -1,6 +1,6 @@
 import type * as english from "../en/folders.js";
 
-const things = (count: number): string => (count === 1 ? "1 Eintrag" : `${count.toLocaleString("de")} Einträge`);
+const items = (count: number): string => (count === 1 ? "1 Eintrag" : `${count.toLocaleString("de")} Einträge`);
 
 export const folders: typeof english.folders = {
   way: "Übergeordnete Ordner",
@@ -17,7 +17,7 @@ export const folders: typeof english.folders = {
   moveThis: "Diesen Ordner verschieben",
   deleteThis: "Diesen Ordner löschen",
   folder: "Ordner",
-  holds: (count) => (count === 0 ? "Leer" : things(count)),
+  holds: (count) => (count === 0 ? "Leer" : items(count)),
   empty: "Dieser Ordner ist leer",
   emptyAdvice: "Fügen Sie hier Dateien hinzu oder verschieben Sie Einträge hierher.",
   order: "Sortieren nach",
@@ -51,20 +51,20 @@ export const trash: typeof english.trash = {
   lead: "Einträge bleiben hier und belegen Platz, bis Sie sie endgültig löschen.",
   empty: "Der Papierkorb ist leer",
   emptyAdvice: "Was Sie löschen, kommt zuerst hierher.",
-  trashed: (count) => (count === 0 ? "Ordner gelöscht" : `${things(count)} im Papierkorb`),
+  trashed: (count) => (count === 0 ? "Ordner gelöscht" : `${items(count)} im Papierkorb`),
   trashedOn: "Gelöscht am",
   undo: "Rückgängig",
   notUndone: "Das hat nicht geklappt. Stellen Sie es aus dem Papierkorb wieder her.",
   restore: "Wiederherstellen",
-  restored: (count) => `${count === 0 ? "Ordner" : things(count)} wiederhergestellt`,
+  restored: (count) => `${count === 0 ? "Ordner" : items(count)} wiederhergestellt`,
   found: "Im Papierkorb",
   isHere: "Dieser Eintrag liegt im Papierkorb.",
   shared: "Löschen und Freigaben beenden?",
   endsShares: (shared, all) =>
-    `${all === 1 ? "Sie teilen diesen Eintrag" : `Sie teilen ${shared} dieser ${things(all)}`}. Die Freigaben enden jetzt. Das Wiederherstellen bringt sie nicht zurück.`,
+    `${all === 1 ? "Sie teilen diesen Eintrag" : `Sie teilen ${shared} dieser ${items(all)}`}. Die Freigaben enden jetzt. Das Wiederherstellen bringt sie nicht zurück.`,
   emptyIt: "Papierkorb leeren",
   forGood: "Endgültig löschen",
-  forGoodTitle: (count) => `${things(count)} endgültig löschen?`,
+  forGoodTitle: (count) => `${items(count)} endgültig löschen?`,
   forGoodEffect: "Auch frühere Versionen werden gelöscht. Niemand kann sie zurückholen.",
   deleted: "Endgültig gelöscht",
 };

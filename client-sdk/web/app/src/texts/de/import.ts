@@ -1,6 +1,6 @@
 import type * as english from "../en/import.js";
 
-const things = (count: number): string => (count === 1 ? "Ein Eintrag" : `${count} Einträge`);
+const items = (count: number): string => (count === 1 ? "Ein Eintrag" : `${count} Einträge`);
 
 const FOREIGN = "Nichts wurde importiert. Nehmen Sie den Export so, wie er gespeichert wurde.";
 
@@ -12,13 +12,13 @@ export const importAll: typeof english.importAll = {
   chooseFolder: "Entpackten Ordner wählen",
   chooseOther: "Andere Datei wählen",
   checking: "Der Export wird geprüft …",
-  found: (count) => `${things(count)} zum Importieren`,
-  added: (count) => `${things(count)} importiert`,
+  found: (count) => `${items(count)} zum Importieren`,
+  added: (count) => `${items(count)} importiert`,
   nothingNew: "Dieser Export enthält keine neuen Einträge",
   versions: (count) => (count === 1 ? "Eine frühere Version" : `${count} frühere Versionen`),
   folders: (count) => (count === 1 ? "Ein neuer Ordner" : `${count} neue Ordner`),
-  trashed: (count) => `${things(count)} im Papierkorb`,
-  present: (count) => `${things(count)} schon vorhanden`,
+  trashed: (count) => `${items(count)} im Papierkorb`,
+  present: (count) => `${items(count)} schon vorhanden`,
   filed: (count) => `${count} davon einsortiert wie im Export`,
   size: (size) => `Zusammen ${size}`,
   losesFolders: "Dieser Tresor kann keine Ordner speichern. Alles kommt in eine Liste, auch was im Papierkorb lag.",

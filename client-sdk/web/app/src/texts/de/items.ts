@@ -1,8 +1,8 @@
 import type * as english from "../en/items.js";
 
-export const things: typeof english.things = { title: "Ablage", unnamed: "Ohne Namen", saved: "Gespeichert am" };
+export const items: typeof english.items = { title: "Ablage", unnamed: "Ohne Namen", saved: "Gespeichert am" };
 
-export const thingsOverview: typeof english.thingsOverview = {
+export const itemsOverview: typeof english.itemsOverview = {
   addFiles: "Dateien hinzufügen",
   addFact: "Angabe hinzufügen",
   empty: "Ihr Tresor ist bereit",
@@ -77,7 +77,7 @@ export const editDialogs: typeof english.editDialogs = {
   keepsOld: "Dabei entsteht eine neue Version. Die frühere bleibt, bis Sie sie löschen.",
 };
 
-export const thing: typeof english.thing = {
+export const item: typeof english.item = {
   gone: "Das ist nicht in Ihrem Tresor",
   goneAdvice: "Vielleicht wurde es auf einem anderen Gerät gelöscht.",
   share: "Teilen",

@@ -56,12 +56,12 @@ export const move: typeof english.move = {
   readOnly:
     "Nichts ist verloren. Bis Sie sich entscheiden, können Sie Ihre Ablage nur lesen. Passkeys müssen Sie danach in jedem Fall neu hinzufügen.",
   hasFile: "Mit der neuen Schlüsseldatei weitermachen",
-  anew: "Neu beginnen",
+  beginAgain: "Neu beginnen",
   undo: "Schlüssel lassen, wie er war",
   undone: "Ihr Schlüssel bleibt, wie er war. Haben Sie eine neue Schlüsseldatei gesichert, löschen Sie sie.",
   done: "Sie haben einen neuen Schlüssel",
   former: "Schlüsseldateien von früher gelten nicht mehr.",
-  toThings: "Zur Ablage",
+  toItems: "Zur Ablage",
 };
 
 export const walkQuestions: typeof english.walkQuestions = {

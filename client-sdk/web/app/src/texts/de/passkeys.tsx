@@ -50,7 +50,7 @@ export const passkeyName: typeof english.passkeyName = {
   hint: "Etwa „Mein Handy“. Der Dienst kann diesen Namen lesen.",
 };
 
-export const showHolder: typeof english.showHolder = {
+export const proveKey: typeof english.proveKey = {
   secret: "Geben Sie zuerst Ihr Geheimnis ein. Sie brauchen es, wenn der Passkey weg ist.",
   file: "Wählen Sie zuerst Ihre Schlüsseldatei. Sie brauchen sie, wenn der Passkey weg ist.",
   next: "Weiter",

@@ -21,7 +21,7 @@ export const protection: typeof english.protection = {
   renewed: "Ihr Schlüssel ist erneuert",
 };
 
-export const whoHolds: typeof english.whoHolds = {
+export const levelSection: typeof english.levelSection = {
   title: "Wer meinen Schlüssel hütet",
   moveWhy: "Weniger Menschen vertrauen und die ganze Ablage behalten.",
   left: "Die Verwahrer haben noch einen Schlüssel von Ihnen",
@@ -31,7 +31,7 @@ export const whoHolds: typeof english.whoHolds = {
   destroyed: "Ihr früherer Schlüssel ist vernichtet",
 };
 
-export const holders: typeof english.holders = {
+export const custodyStatus: typeof english.custodyStatus = {
   how: (needed: number, all: number) =>
     `Ihr Schlüssel ist auf ${all} Verwahrer verteilt. Beliebige ${needed} geben ihn zurück, zusammen mit Ihrer Anmeldung und Ihrem Geheimnis. ` +
     `Würden sich ${needed} verschwören, könnten sie Ihr Geheimnis unbegrenzt raten. Es muss also schwer zu erraten sein.`,
@@ -62,7 +62,7 @@ export const holders: typeof english.holders = {
 
 export const task: typeof english.task = { back: "Schutz" };
 
-export const confirmHolder: typeof english.confirmHolder = { show: "Zeigen Sie zuerst, dass Sie Ihre jetzige Schlüsseldatei haben." };
+export const confirmKeyFile: typeof english.confirmKeyFile = { show: "Zeigen Sie zuerst, dass Sie Ihre jetzige Schlüsseldatei haben." };
 
 export const downloadKey: typeof english.downloadKey = {
   warning: "Wer diese Datei hat, braucht kein Geheimnis",

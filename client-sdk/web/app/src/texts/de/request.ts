@@ -5,7 +5,7 @@ export const request: typeof english.request = {
   checking: "Der Absender wird geprüft …",
   refused: "Die Anfrage lässt sich nicht öffnen",
   nothingShared: "Durch das Öffnen wurde nichts aus Ihrer Ablage geteilt.",
-  toThings: "Zur Ablage",
+  toItems: "Zur Ablage",
 };
 
 export const requestWarnings: typeof english.requestWarnings = {
@@ -49,18 +49,18 @@ export const question: typeof english.question = {
   optional: "Freiwillig",
   change: "Ändern",
   file: "Datei wählen",
-  things: "Aus der Ablage",
+  items: "Aus der Ablage",
   missing: "Hier fehlt noch eine Antwort.",
 };
 
-export const thingPicker: typeof english.thingPicker = {
+export const itemPicker: typeof english.itemPicker = {
   search: "Ablage durchsuchen",
   none: "Nichts hat diesen Namen.",
   more: "Es gibt noch mehr. Suchen Sie nach einem Namen.",
   cancel: "Abbrechen",
 };
 
-export const chosenThing: typeof english.chosenThing = { fromThings: "Aus der Ablage" };
+export const chosenItem: typeof english.chosenItem = { fromItems: "Aus der Ablage" };
 
 export const requestTerms: typeof english.requestTerms = {
   writes: "schreibt",

@@ -107,7 +107,7 @@ export const lockOut: typeof english.lockOut = {
   done: "Fertig",
 };
 
-export const troubled: typeof english.troubled = {
+export const vaultNotOpen: typeof english.vaultNotOpen = {
   title: "Ihr Tresor öffnet sich nicht",
   lead: "Ihr Schlüssel ist zurück, aber etwas steht im Weg.",
   retry: "Erneut versuchen",

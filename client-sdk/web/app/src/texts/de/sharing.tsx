@@ -47,7 +47,7 @@ export const asks: typeof english.asks = {
   answer: "Antworten",
   answerTitle: (name: ReactNode) => <>Antwort an {name}</>,
   writes: "Ihr Kontakt schreibt",
-  thing: "Antworten mit",
+  item: "Antworten mit",
   choose: "Aus der Ablage wählen",
   missing: "Ist es noch nicht in Ihrem Tresor, legen Sie es erst in die Ablage. Diese Bitte wartet so lange.",
   share: "Teilen",
@@ -60,7 +60,7 @@ export const asks: typeof english.asks = {
 export const sharedByMe: typeof english.sharedByMe = {
   none: "Sie teilen gerade nichts",
   begin: "Öffnen Sie etwas in Ihrer Ablage und wählen Sie „Teilen“. Auch Ihre Antworten an Unternehmen erscheinen hier.",
-  toThings: "Zur Ablage",
+  toItems: "Zur Ablage",
   current: "Laufende Freigaben",
   ended: "Beendet",
   running: (time: string) => `Kann lesen bis ${time}`,

@@ -146,7 +146,7 @@ export const sheetOpened: typeof english.sheetOpened = {
 };
 
 export const sheetVault: typeof english.sheetVault = {
-  things: "Ablage",
+  items: "Ablage",
   readOnly: "Nur lesen",
   why: "Ein Wiederherstellungsblatt hat diesen Tresor geöffnet. Auf diesem Gerät bleibt nur, was Sie herunterladen.",
   empty: "Dieser Tresor ist leer",

@@ -33,7 +33,7 @@ export const activity = {
 };
 
 export const activityEntries = {
-  unknownThing: "an item that is gone",
+  unknownItem: "an item that is gone",
   unknownOther: "a former contact",
   sentences: typed<Record<EntryKind | "newVersion", Sentence>>({
     "key.enrolled": "Your key was stored under a secret",
@@ -47,22 +47,22 @@ export const activityEntries = {
     "key.seenByOperator": "A custodian looked at its data about you. It cannot read your key",
     "key.destroyedByOperator": "A custodian destroyed its part of your key",
     "key.restored": "A custodian went back to a backup",
-    "vault.put": (thing) => <>You stored {thing}</>,
-    newVersion: (thing) => <>You stored a new version of {thing}</>,
+    "vault.put": (item) => <>You stored {item}</>,
+    newVersion: (item) => <>You stored a new version of {item}</>,
     "vault.removed": "You deleted an item or an old version",
-    "vault.granted": (thing, other) => (
+    "vault.granted": (item, other) => (
       <>
-        You shared {thing} with {other}
+        You shared {item} with {other}
       </>
     ),
-    "vault.withdrawn": (thing, other) => (
+    "vault.withdrawn": (item, other) => (
       <>
-        You stopped sharing {thing} with {other}
+        You stopped sharing {item} with {other}
       </>
     ),
-    "vault.read": (thing, other) => (
+    "vault.read": (item, other) => (
       <>
-        Read by {other}: {thing}
+        Read by {other}: {item}
       </>
     ),
     "vault.readByMe": "You read something that was shared with you",
@@ -77,9 +77,9 @@ export const activityEntries = {
     "sheet.deleted": (_, sheet) => <>Deleted: {sheet}</>,
     "sheet.destroyedByOperator": (_, sheet) => <>A custodian destroyed its part of {sheet}</>,
     "sheet.opened": (_, sheet) => <>Your vault was opened with {sheet}</>,
-    "sheet.read": (thing, sheet) => (
+    "sheet.read": (item, sheet) => (
       <>
-        Read with {sheet}: {thing}
+        Read with {sheet}: {item}
       </>
     ),
     "vault.deleted": "Your vault was deleted",

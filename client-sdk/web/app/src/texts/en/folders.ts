@@ -1,6 +1,6 @@
 /** Folders, selecting and the trash. */
 
-const things = (count: number): string => (count === 1 ? "1 item" : `${count.toLocaleString("en")} items`);
+const items = (count: number): string => (count === 1 ? "1 item" : `${count.toLocaleString("en")} items`);
 
 export const folders = {
   way: "Folders above this one",
@@ -17,7 +17,7 @@ export const folders = {
   moveThis: "Move this folder",
   deleteThis: "Delete this folder",
   folder: "Folder",
-  holds: (count: number) => (count === 0 ? "Empty" : things(count)),
+  holds: (count: number) => (count === 0 ? "Empty" : items(count)),
   empty: "This folder is empty",
   emptyAdvice: "Add files here, or move items into it.",
   order: "Sort by",
@@ -49,20 +49,20 @@ export const trash = {
   lead: "Items stay here, and take up space, until you delete them for good.",
   empty: "The trash is empty",
   emptyAdvice: "Items that you delete come here first.",
-  trashed: (count: number) => (count === 0 ? "Folder deleted" : `${things(count)} moved to the trash`),
+  trashed: (count: number) => (count === 0 ? "Folder deleted" : `${items(count)} moved to the trash`),
   trashedOn: "Deleted on",
   undo: "Undo",
   notUndone: "That did not work. Restore it from the trash.",
   restore: "Restore",
-  restored: (count: number) => (count === 0 ? "Folder restored" : `${things(count)} restored`),
+  restored: (count: number) => (count === 0 ? "Folder restored" : `${items(count)} restored`),
   found: "In the trash",
   isHere: "This is in the trash.",
   shared: "Delete, and stop sharing?",
   endsShares: (shared: number, all: number) =>
-    `${all === 1 ? "You share this" : `You share ${shared} of these ${things(all)}`}. The sharing ends now. Restoring from the trash does not bring it back.`,
+    `${all === 1 ? "You share this" : `You share ${shared} of these ${items(all)}`}. The sharing ends now. Restoring from the trash does not bring it back.`,
   emptyIt: "Empty the trash",
   forGood: "Delete for good",
-  forGoodTitle: (count: number) => `Delete ${things(count)} for good?`,
+  forGoodTitle: (count: number) => `Delete ${items(count)} for good?`,
   forGoodEffect: "Earlier versions are deleted too. Nobody can bring them back.",
   deleted: "Deleted for good",
 };

@@ -2,7 +2,7 @@
 import type { ImportRefusal } from "@custodian/client/export";
 import type { Pair } from "../shapes.js";
 
-const things = (count: number): string => (count === 1 ? "One item" : `${count} items`);
+const items = (count: number): string => (count === 1 ? "One item" : `${count} items`);
 
 const FOREIGN = "Nothing was imported. Use the export just as it was saved.";
 
@@ -14,13 +14,13 @@ export const importAll = {
   chooseFolder: "Choose an unpacked folder",
   chooseOther: "Choose another file",
   checking: "Checking the export…",
-  found: (count: number) => `${things(count)} to import`,
-  added: (count: number) => `${things(count)} imported`,
+  found: (count: number) => `${items(count)} to import`,
+  added: (count: number) => `${items(count)} imported`,
   nothingNew: "This export has no new items",
   versions: (count: number) => (count === 1 ? "One earlier version" : `${count} earlier versions`),
   folders: (count: number) => (count === 1 ? "One new folder" : `${count} new folders`),
-  trashed: (count: number) => `${things(count)} in the trash`,
-  present: (count: number) => `${things(count)} that you already have`,
+  trashed: (count: number) => `${items(count)} in the trash`,
+  present: (count: number) => `${items(count)} that you already have`,
   filed: (count: number) => `${count} of them sorted as in the export`,
   size: (size: string) => `${size} in all`,
   losesFolders: "This vault cannot keep folders. Everything lands in one list, also what was in the trash.",

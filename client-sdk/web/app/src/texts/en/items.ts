@@ -1,8 +1,8 @@
 /** The list of items, the page of one item, and transfers. */
 
-export const things = { title: "My items", unnamed: "Without a name", saved: "Saved on" };
+export const items = { title: "My items", unnamed: "Without a name", saved: "Saved on" };
 
-export const thingsOverview = {
+export const itemsOverview = {
   addFiles: "Add files",
   addFact: "Add a fact",
   empty: "Your vault is ready",
@@ -77,7 +77,7 @@ export const editDialogs = {
   keepsOld: "This makes a new version. The former one stays until you delete it.",
 };
 
-export const thing = {
+export const item = {
   gone: "This is not in your vault",
   goneAdvice: "It may have been deleted on another device.",
   share: "Share",

@@ -52,12 +52,12 @@ export const move = {
   interrupted: "A change of your key was interrupted",
   readOnly: "Nothing is lost. Until you decide, you can only read your items. Whatever you choose, add your passkeys again afterwards.",
   hasFile: "Go on with the new key file",
-  anew: "Begin again",
+  beginAgain: "Begin again",
   undo: "Keep my key as it was",
   undone: "Your key stays as it was. If you saved a new key file, delete it.",
   done: "You have a new key",
   former: "Key files from before no longer work.",
-  toThings: "Go to my items",
+  toItems: "Go to my items",
 };
 
 export const walkQuestions = {

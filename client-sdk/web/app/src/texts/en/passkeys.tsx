@@ -47,7 +47,7 @@ export const addPasskey = {
 
 export const passkeyName = { label: "Name of the passkey", hint: "Such as “My phone”. The service can read this name." };
 
-export const showHolder = {
+export const proveKey = {
   secret: "First type your secret. You will need it when the passkey is gone.",
   file: "First choose your key file. You will need it when the passkey is gone.",
   next: "Continue",

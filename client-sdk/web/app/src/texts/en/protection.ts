@@ -21,7 +21,7 @@ export const protection = {
   renewed: "Your key is renewed",
 };
 
-export const whoHolds = {
+export const levelSection = {
   title: "Who keeps my key",
   moveWhy: "Trust fewer people, and keep all your items.",
   left: "The custodians still keep a key of yours",
@@ -31,7 +31,7 @@ export const whoHolds = {
   destroyed: "Your former key is destroyed",
 };
 
-export const holders = {
+export const custodyStatus = {
   how: (needed: number, all: number) =>
     `Your key is split among ${all} custodians. Any ${needed} of them give it back, together with your sign-in and your secret. ` +
     `If ${needed} of them conspired, they could guess at your secret without limit. So it must be hard to guess.`,
@@ -61,7 +61,7 @@ export const holders = {
 
 export const task = { back: "Protection" };
 
-export const confirmHolder = { show: "First show that you have your present key file." };
+export const confirmKeyFile = { show: "First show that you have your present key file." };
 
 export const downloadKey = {
   warning: "Whoever has this file needs no secret",

@@ -6,7 +6,7 @@ export const request = {
   checking: "Checking who sent it…",
   refused: "The request cannot be opened",
   nothingShared: "Opening it has shared none of your items.",
-  toThings: "Go to my items",
+  toItems: "Go to my items",
 };
 
 /** For each warning: what it is, what it means, and what the person confirms. */
@@ -50,18 +50,18 @@ export const question = {
   optional: "Optional",
   change: "Change",
   file: "Choose a file",
-  things: "From my items",
+  items: "From my items",
   missing: "This still needs an answer.",
 };
 
-export const thingPicker = {
+export const itemPicker = {
   search: "Search my items",
   none: "Nothing has that name.",
   more: "There are more. Search for a name.",
   cancel: "Cancel",
 };
 
-export const chosenThing = { fromThings: "From my items" };
+export const chosenItem = { fromItems: "From my items" };
 
 export const requestTerms = {
   writes: "writes",

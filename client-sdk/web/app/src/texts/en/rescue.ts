@@ -106,7 +106,7 @@ export const lockOut = {
   done: "Done",
 };
 
-export const troubled = {
+export const vaultNotOpen = {
   title: "Your vault does not open",
   lead: "Your key is back, but something is in the way.",
   retry: "Try again",

@@ -47,7 +47,7 @@ export const asks = {
   answer: "Answer",
   answerTitle: (name: ReactNode) => <>Answer {name}</>,
   writes: "Your contact writes",
-  thing: "Answer with",
+  item: "Answer with",
   choose: "Choose one of your items",
   missing: "If it is not in your vault yet, add it under My items first. This question will wait.",
   share: "Share",
@@ -60,7 +60,7 @@ export const asks = {
 export const sharedByMe = {
   none: "You share nothing right now",
   begin: "Open one of your items and choose Share. Your answers to businesses appear here too.",
-  toThings: "Go to My items",
+  toItems: "Go to My items",
   current: "Shared now",
   ended: "Ended",
   running: (time: string) => `Can read until ${time}`,

@@ -138,7 +138,7 @@ export const sheetOpened = {
 };
 
 export const sheetVault = {
-  things: "Stored items",
+  items: "Stored items",
   readOnly: "Read only",
   why: "A recovery sheet has opened this vault. Only what you download stays on this device.",
   empty: "This vault is empty",

@@ -9,7 +9,7 @@ import type { NodeId } from "../set.js";
 import type { AccountView, Destruction, ShownRecord } from "./account-view.js";
 import type { Report } from "./node-view.js";
 
-export interface Situation {
+export interface RetirementFacts {
   readonly view: AccountView;
   /** The record that the secret opened. Undefined for a first enrolment. */
   readonly present: Header | undefined;
@@ -42,7 +42,7 @@ export function hindranceToChange(view: AccountView, needed: number): "outdatedS
  * The records that forbid an enrolment, a change or a deletion.
  * @param allowPartial A node that has missed a change keeps a former record, which opens nothing. That record is then no obstacle.
  */
-export function obstacles({ view, present, dispensable }: Situation, allowPartial = false): ShownRecord[] {
+export function obstacles({ view, present, dispensable }: RetirementFacts, allowPartial = false): ShownRecord[] {
   const isInTheWay = (record: ShownRecord): boolean => record.couldBeHeld || (!record.isOnlyPending && !allowPartial);
   return view.beside(present).filter((record) => !dispensable.includes(record.header.id) && isInTheWay(record));
 }
@@ -51,7 +51,7 @@ export function obstacles({ view, present, dispensable }: Situation, allowPartia
  * After a recovery: former records with the same key, and remains that open nothing.
  * @param active The nodes that confirmed the present record as ACTIVE.
  */
-export function afterRecovery(situation: Situation & { present: Header }, active: readonly NodeId[]): Destruction[] {
+export function afterRecovery(situation: RetirementFacts & { present: Header }, active: readonly NodeId[]): Destruction[] {
   const { view, present, dispensable } = situation;
   const mayBeNeeded = (record: ShownRecord): boolean => record.couldBeHeldWithGone && !dispensable.includes(record.header.id);
   const kept = view.beside(present).filter((record) => mayBeNeeded(record) || record.unknown.length > 0);

@@ -30,7 +30,7 @@ interface Answer extends Question {
 }
 
 /** The shares gave the recovery key. */
-export interface Match {
+export interface MatchingShares {
   readonly keys: RecordKeys;
   readonly envelope: Uint8Array;
   readonly shares: readonly Share[];
@@ -41,7 +41,7 @@ export class Attempt {
   readonly #calls: ReadonlyMap<NodeId, Promise<Answer | undefined>>;
   readonly #answers: Arrivals<Answer | undefined>;
   #searched = 0;
-  #match: Match | undefined;
+  #match: MatchingShares | undefined;
 
   private constructor(
     private readonly operation: Operation,
@@ -89,7 +89,7 @@ export class Attempt {
   }
 
   /** Ends with the first t shares that fit. Undefined if none do. */
-  async match(): Promise<Match | undefined> {
+  async match(): Promise<MatchingShares | undefined> {
     await this.#answers.until(() => this.goodAnswers >= this.header.threshold);
     let isOver = false;
     await within(
@@ -105,7 +105,7 @@ export class Attempt {
    * @param isAllowed A Confirm puts a PENDING record into effect, so the caller may leave nodes out.
    * @returns The nodes that confirmed, each with the state of the record there.
    */
-  async confirm({ keys, shares }: Match, isAllowed: (node: NodeId) => boolean): Promise<Map<NodeId, RecordState>> {
+  async confirm({ keys, shares }: MatchingShares, isAllowed: (node: NodeId) => boolean): Promise<Map<NodeId, RecordState>> {
     const { operation, header } = this;
     const states = new Map<NodeId, RecordState>();
     await operation.run("confirming", [...this.#calls.keys()].filter(isAllowed), async (node) => {

@@ -17,7 +17,7 @@ import { type Deposit, prepare } from "./preparation.js";
 import { activate } from "./usual-state.js";
 
 /** The record that a change replaces. */
-export interface Replaced {
+export interface ReplacedRecord {
   readonly record: OpenedRecord;
   readonly isKept: boolean;
 }
@@ -33,7 +33,7 @@ export class Enrolment {
     private readonly view: AccountView,
     private readonly record: NewRecord,
     private readonly deposits: ReadonlyMap<NodeId, Deposit>,
-    private readonly replaced: Replaced | undefined,
+    private readonly replaced: ReplacedRecord | undefined,
   ) {
     this.#nodes = view.takers.filter((node) => deposits.has(node));
   }
@@ -43,7 +43,7 @@ export class Enrolment {
     view: AccountView,
     payload: SecretPayload,
     secret: TypedSecret,
-    replaced?: Replaced,
+    replaced?: ReplacedRecord,
   ): Promise<EnrollResult> {
     const record = await NewRecord.make(operation, view.nextGeneration, payload, { former: replaced?.record.header });
     try {

@@ -19,7 +19,7 @@ export class OpenedRecord {
   readonly owners: readonly [Owner, ...Owner[]];
   /** Earlier records that hold the same key. */
   readonly sameKey: readonly RecordId[];
-  readonly #secretMark: Uint8Array;
+  readonly #secretMac: Uint8Array;
 
   /** Takes the payload over, and copies the owner key. */
   constructor(
@@ -34,7 +34,7 @@ export class OpenedRecord {
       .map(({ recordId, ownerPrivateKey }) => ({ recordId, key: new SigningKey(ownerPrivateKey) }));
     this.owners = [{ recordId: header.recordId, key: new SigningKey(owner.privateKey.slice()) }, ...former];
     this.sameKey = payload.sameKey.filter(({ length }) => length === RECORD_ID_SIZE).map((id) => toHex(id));
-    this.#secretMark = this.#markOf(secret);
+    this.#secretMac = this.#macOf(secret);
   }
 
   get owner(): SigningKey {
@@ -50,16 +50,16 @@ export class OpenedRecord {
   }
 
   wasOpenedBy(secret: TypedSecret): boolean {
-    return equalBytes(this.#markOf(secret), this.#secretMark);
+    return equalBytes(this.#macOf(secret), this.#secretMac);
   }
 
   dispose(): void {
     zeroPayload(this.payload);
-    zero(this.#secretMark);
+    zero(this.#secretMac);
     this.owner.dispose();
   }
 
-  #markOf(secret: TypedSecret): Uint8Array {
+  #macOf(secret: TypedSecret): Uint8Array {
     return hmac(sha256, this.owner.privateKey, secret.bytes);
   }
 }

@@ -17,9 +17,9 @@ export async function deleteAll(operation: Operation, present: OpenedRecord, giv
     throw new RecordChangedError(operation.outcomes);
   }
   const isOwned = (header: Header): boolean => present.ownerOf(header) !== undefined;
-  const staying = outOfReach(view, isOwned);
-  if (staying.length > 0) {
-    throw new SeveralKeysError(leftoversOf(staying, present.header), operation.outcomes);
+  const remaining = outOfReach(view, isOwned);
+  if (remaining.length > 0) {
+    throw new SeveralKeysError(leftoversOf(remaining, present.header), operation.outcomes);
   }
   const done = await destroy(operation, forDeletion(view, isOwned), ({ report }) => present.ownerOf(report.header));
   const holding = view.after(done).nodes.filter(({ live }) => live.length > 0);

@@ -8,7 +8,7 @@ import { afterRecovery, quorumOf } from "../account/destroying.js";
 import { renewalOf } from "../account/renewal.js";
 import type { RecordId, SettlementReport } from "../results.js";
 import { type AccountQuery, ownAttempts } from "./account-query.js";
-import type { Attempt, Match } from "./attempt.js";
+import type { Attempt, MatchingShares } from "./attempt.js";
 import { destroy, nodesIn } from "./destruction.js";
 import type { Operation } from "./operation.js";
 
@@ -20,7 +20,7 @@ export async function settle(
   operation: Operation,
   query: AccountQuery,
   attempt: Attempt,
-  match: Match,
+  match: MatchingShares,
   sameKey: readonly RecordId[] | undefined,
 ): Promise<SettlementReport> {
   const present = attempt.header;

@@ -1,7 +1,7 @@
 /** Advice for people about a secret that they typed. It asks no node. */
 import { COMMON_SECRETS } from "../../generated/common-secrets.js";
 import { type SecretProblem, UnsupportedSecretError } from "../errors.js";
-import { normalise, withoutMark } from "./typed-secret.js";
+import { normalise, withoutByteOrderMark } from "./typed-secret.js";
 
 /** A likely cause of a wrong secret. It tells something about the secret, so do not log it. */
 export type SecretHint = "hiddenCharacter" | "blankAtEnd" | "capsLock";
@@ -41,7 +41,7 @@ const KEY_ROWS = [
  */
 export function throwIfWeak(secret: string): void {
   const lowerCase = normalise(secret).toLowerCase();
-  const problem = typingProblem(withoutMark(secret)) ?? guessingProblem(lowerCase);
+  const problem = typingProblem(withoutByteOrderMark(secret)) ?? guessingProblem(lowerCase);
   if (problem) {
     throw new UnsupportedSecretError(problem);
   }
@@ -49,7 +49,7 @@ export function throwIfWeak(secret: string): void {
 
 /** Hints for the message after a wrong secret. */
 export function hintsAfterWrong(secret: string): SecretHint[] {
-  const text = withoutMark(secret);
+  const text = withoutByteOrderMark(secret);
   const isShouted = /\p{Lu}.*\p{Lu}/su.test(text) && !/\p{Ll}/u.test(text.slice(1));
   return [typingProblem(text), isShouted ? ("capsLock" as const) : undefined].filter((hint) => hint !== undefined);
 }

@@ -5,7 +5,7 @@ import { UnsupportedSecretError } from "../errors.js";
 import { stretch } from "./stretching.js";
 
 /** The text without U+FEFF at its start, which editors write and nobody types. */
-export function withoutMark(text: string): string {
+export function withoutByteOrderMark(text: string): string {
   return text.replace(/^\uFEFF+/, "");
 }
 
@@ -14,7 +14,7 @@ export function withoutMark(text: string): string {
  * @throws {UnsupportedSecretError}
  */
 export function normalise(typed: string): string {
-  const text = withoutMark(typed);
+  const text = withoutByteOrderMark(typed);
   const problem =
     text === "" ? "empty" : !isWellFormed(text) ? "unpairedSurrogate" : /\p{Cn}/u.test(text) ? "unassignedCodePoint" : undefined;
   if (problem) {

@@ -51,7 +51,7 @@ export class Calls {
     return this.#persist((sending) => this.#server.unary(method, { vaultId: this.options.vault.id, ...request }, sending), extras);
   }
 
-  /** @param read It begins anew if the connection breaks. */
+  /** @param read It begins again if the connection breaks. */
   async stream<I extends DescMessage, O extends DescMessage, T>(
     method: DescMethodStreaming<I, O>,
     request: () => MessageInitShape<I>,

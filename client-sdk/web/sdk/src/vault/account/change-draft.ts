@@ -2,7 +2,7 @@ import { toBase64Url } from "../../base/base64.js";
 import { randomBytes } from "../../base/bytes.js";
 import { FieldError } from "../../base/json.js";
 import { VaultError } from "../errors.js";
-import { type AttributeKey, manifests } from "../formats/attribute.js";
+import { type ItemKey, manifests } from "../formats/item.js";
 import { type Change, changes, type PutItem } from "../formats/change.js";
 import { type Account, type Hash, hashOf } from "../formats/forms.js";
 import { withdrawals } from "../formats/grant.js";
@@ -71,7 +71,7 @@ export class ChangeDraft {
   }
 
   /** Stores a version whose content is uploaded. */
-  async put(attribute: string, version: number, key: AttributeKey, card: string, content: Hash): Promise<void> {
+  async put(attribute: string, version: number, key: ItemKey, card: string, content: Hash): Promise<void> {
     const named = { attribute, version, content, card: this.add(card) };
     const manifest = await manifests.sign({ v: 1, ...this.account, ...named, commitment: key.commitment, time: this.now }, this.signing);
     this.puts.push({ ...named, manifest: this.add(manifest), key: this.add(await withOwn(this.keyring, (own) => key.wrap(own))) });
@@ -106,11 +106,13 @@ export class ChangeDraft {
       withdraw: await Promise.all([...this.#withdrawals].map((grant) => this.#signWithdrawal(grant))),
       delete_account: this.deletesAccount || undefined,
     };
-    const staying = this.deletesAccount ? [] : [...inForce(state).filter(({ item }) => !this.#withdrawals.has(item.grant)), ...this.grants];
+    const remaining = this.deletesAccount
+      ? []
+      : [...inForce(state).filter(({ item }) => !this.#withdrawals.has(item.grant)), ...this.grants];
     const keyring = {
       ...this.keyring,
       counter: state.counter + 1,
-      state: await hashOfHoldings(versionsAfter(state.versions, [items]), staying),
+      state: await hashOfHoldings(versionsAfter(state.versions, [items]), remaining),
       former_signing: this.replacesKeys ? publicOf(this.signing) : undefined,
     };
     const change: Change = {

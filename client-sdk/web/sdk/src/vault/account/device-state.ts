@@ -1,6 +1,6 @@
 import { bytesOf, zero } from "../../base/bytes.js";
 import { VaultError } from "../errors.js";
-import type { Card } from "../formats/attribute.js";
+import type { Card } from "../formats/item.js";
 import type { GrantItem, PutItem } from "../formats/change.js";
 import { type Hash, quickHashOf } from "../formats/forms.js";
 import type { Grant } from "../formats/grant.js";
@@ -53,10 +53,10 @@ export const NO_ACCOUNT: DeviceState = {
   confirmations: "",
 };
 
-/** Give a new form of {@link DeviceState} a new name. A device then reads its account anew, and takes the vault's word once. */
+/** Give a new form of {@link DeviceState} a new name. A device then reads its whole account again, and takes the vault's word once. */
 const SAVED = "browser-state-1";
 
-/** The part of a state that the vault cannot give back. A device keeps it when it reads the account anew. */
+/** The part of a state that the vault cannot give back. A device keeps it when it reads the whole account again. */
 export function discard({ confirmations, ended, given }: DeviceState): DeviceState {
   const withdrawn = given.filter(({ withdrawn }) => withdrawn !== undefined).map(({ item }) => item.grant);
   return { ...NO_ACCOUNT, confirmations, ended: [...new Set([...ended, ...withdrawn])] };
@@ -86,7 +86,7 @@ export async function hashOfHoldings(versions: Iterable<PutItem>, grants: readon
   return quickHashOf(lines.sort().join(""));
 }
 
-/** 0 if the account has no such attribute. */
+/** 0 if the account has no such item. */
 export function newestVersion({ versions }: DeviceState, id: AttributeId): number {
   return versions.reduce((newest, { attribute, version }) => (attribute === id ? Math.max(newest, version) : newest), 0);
 }
@@ -111,7 +111,7 @@ export async function openState(saved: string, key: Uint8Array): Promise<DeviceS
   for (const line of saved.split("\n")) {
     const json = await orNothing(open(SAVED, line, key));
     if (json) {
-      // Only a holder of the root can have written it.
+      // Only somebody with the root can have written it.
       return JSON.parse(new TextDecoder().decode(json)) as DeviceState;
     }
   }

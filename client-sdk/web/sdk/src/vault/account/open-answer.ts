@@ -1,7 +1,7 @@
 import { create } from "@bufbuild/protobuf";
 import { toBase64Url } from "../../base/base64.js";
 import { mapInBatches } from "../../base/batches.js";
-import { breathe } from "../../base/breath.js";
+import { yieldToPage } from "../../base/yielding.js";
 import { FieldError } from "../../base/json.js";
 import { AccountStateSchema, type OlderAccount, type OpenResponse, type ReceivedAsk } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { type Change, changes } from "../formats/change.js";
@@ -36,7 +36,7 @@ export class OpenAnswer {
         onTime(part.value.timeMs);
       }
       answer.#add(part);
-      await (answer.#unhashed.length < HASHED_AT_ONCE ? breathe() : answer.#hash());
+      await (answer.#unhashed.length < HASHED_AT_ONCE ? yieldToPage() : answer.#hash());
     }
     await answer.#hash();
     return answer;

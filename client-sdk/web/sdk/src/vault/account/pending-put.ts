@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { wholeNumber } from "../../base/json.js";
-import { Card } from "../formats/attribute.js";
+import { Card } from "../formats/item.js";
 import { binary, Hash, Id } from "../formats/forms.js";
 import { SealedKind } from "../formats/jose.js";
 import type { UploadState } from "../results.js";
@@ -8,7 +8,7 @@ import { type DeviceState, type HeldVersion, newestVersion } from "./device-stat
 
 const PendingPut = v.strictObject({
   attribute: Id,
-  /** The attribute's newest version when the user stored this; 0 for a new attribute. */
+  /** The item's newest version when the user stored this; 0 for a new item. */
   follows: wholeNumber(),
   dek: binary(32),
   card: Card,

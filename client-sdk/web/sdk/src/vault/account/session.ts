@@ -7,7 +7,7 @@ import { isOfService, replacedBy } from "../formats/root.js";
 import type { VaultLoss } from "../results.js";
 import type { Calls } from "./calls.js";
 import { ChangeDraft, type SignedChange } from "./change-draft.js";
-import { send } from "./delivery.js";
+import { send } from "./change-delivery.js";
 import { broughtBack, type DeviceState, discard, inForce, NO_ACCOUNT, sealState } from "./device-state.js";
 import { findOlder } from "./older-account.js";
 import { OpenAnswer } from "./open-answer.js";
@@ -17,7 +17,7 @@ import { synchronise, withoutAccount } from "./synchronisation.js";
 const MOST_ROUNDS = 20;
 
 /** Fills the draft of a Change. It runs again if another device was faster. */
-export type Draw = (draft: ChangeDraft) => void | Promise<void>;
+export type FillDraft = (draft: ChangeDraft) => void | Promise<void>;
 
 /** What a session keeps of a root. */
 export interface RootFacts {
@@ -40,7 +40,7 @@ export interface Turn {
   readonly key: Uint8Array;
   refresh(): Promise<unknown>;
   /** @param newKey The Change puts the keyring under this key, and a copy under the present one. */
-  change(draw: Draw, newKey?: Uint8Array): Promise<void>;
+  change(draw: FillDraft, newKey?: Uint8Array): Promise<void>;
   /** Goes on with another root that opens the account. */
   switchTo(root: RootFacts): Promise<void>;
 }
@@ -122,7 +122,7 @@ export class Session {
     await this.inTurn((turn) => turn.refresh());
   }
 
-  async change(draw: Draw): Promise<void> {
+  async change(draw: FillDraft): Promise<void> {
     return this.inTurn((turn) =>
       turn.change((draft) => {
         if (this.isReadOnly) {
@@ -135,7 +135,7 @@ export class Session {
 
   /**
    * Reads something from the vault. If that contradicts the device's state, another device may have changed the account. So the work runs
-   * again for as long as a refresh brings news.
+   * again for as long as a refresh brings changes.
    */
   async withNewest<T>(work: () => Promise<T>): Promise<T> {
     for (;;) {
@@ -214,7 +214,7 @@ export class Session {
     throw read;
   }
 
-  async #change(draw: Draw, newKey?: Uint8Array): Promise<void> {
+  async #change(draw: FillDraft, newKey?: Uint8Array): Promise<void> {
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const draft = await ChangeDraft.begin(this.#state, this.#key, this.account, this.calls.now);
       await draw(draft);

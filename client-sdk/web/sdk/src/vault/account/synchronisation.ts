@@ -6,7 +6,7 @@ import { toBase64Url } from "../../base/base64.js";
 import { mapInBatches } from "../../base/batches.js";
 import { FieldError } from "../../base/json.js";
 import { contradiction, fromVault, VaultError } from "../errors.js";
-import { AttributeKey, manifests } from "../formats/attribute.js";
+import { ItemKey, manifests } from "../formats/item.js";
 import { type Change, changes, type PutItem } from "../formats/change.js";
 import { type Account, hashOf, isSameAccount, quickHashOf } from "../formats/forms.js";
 import { grants, withdrawals } from "../formats/grant.js";
@@ -53,7 +53,7 @@ export function withoutAccount(known: DeviceState, { state }: OpenAnswer): Devic
  * Checks that a manifest and a wrapped key belong to one of the owner's versions, and unwraps the key.
  * @throws {FieldError}
  */
-export async function openKey(put: PutItem, manifestJws: string, wrapped: string, own: Uint8Array): Promise<AttributeKey> {
+export async function openKey(put: PutItem, manifestJws: string, wrapped: string, own: Uint8Array): Promise<ItemKey> {
   const manifest = manifests.readUnverified(manifestJws);
   if (
     (await quickHashOf(manifestJws)) !== put.manifest ||
@@ -63,7 +63,7 @@ export async function openKey(put: PutItem, manifestJws: string, wrapped: string
   ) {
     throw new FieldError("manifest", "the one of this attribute and version");
   }
-  return AttributeKey.unwrap(wrapped, own, manifest);
+  return ItemKey.unwrap(wrapped, own, manifest);
 }
 
 /** Each Change has the hash of the one before. So the signature of the last one covers them all. */

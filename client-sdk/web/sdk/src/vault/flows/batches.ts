@@ -4,7 +4,7 @@
  */
 import type { ChangeDraft } from "../account/change-draft.js";
 import type { Session } from "../account/session.js";
-import type { AttributeKey, Card } from "../formats/attribute.js";
+import type { ItemKey, Card } from "../formats/item.js";
 import { ciphertextSize, encrypt } from "../formats/content.js";
 import type { Hash } from "../formats/forms.js";
 import type { TransferOptions } from "../options.js";
@@ -21,7 +21,7 @@ export const AT_ONCE = 4;
 export interface SentVersion {
   readonly attribute: string;
   readonly version: number;
-  readonly key: AttributeKey;
+  readonly key: ItemKey;
   readonly card: Card;
   readonly content: Hash;
 }

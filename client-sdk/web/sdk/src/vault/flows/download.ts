@@ -4,23 +4,23 @@ import { Chunks, free } from "../../base/freeing.js";
 import { type ReadResponse, type ReadStart, Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import type { Calls } from "../account/calls.js";
 import { contradiction, fromVault, isFailure } from "../errors.js";
-import type { AttributeKey } from "../formats/attribute.js";
+import type { ItemKey } from "../formats/item.js";
 import { decrypt } from "../formats/content.js";
 import type { Account, Hash } from "../formats/forms.js";
 import type { DownloadOptions, TransferOptions } from "../options.js";
 import { Spool } from "./spool.js";
 
-export interface Wanted {
+export interface WantedVersion {
   readonly attribute: string;
   readonly version: number;
-  /** The signed reading, for an attribute of somebody else. */
+  /** The signed reading, for an item of somebody else. */
   readonly read?: string;
 }
 
 /** What the checked start of an answer says. */
-export interface Expected {
+export interface ExpectedDownload {
   /** The download zeroes it. */
-  readonly key: AttributeKey;
+  readonly key: ItemKey;
   readonly content: Hash;
   /** Of the ciphertext. */
   readonly size: number;
@@ -34,8 +34,8 @@ export interface Expected {
  */
 export async function download(
   calls: Calls,
-  wanted: Wanted,
-  accept: (start: ReadStart) => Promise<Expected>,
+  wanted: WantedVersion,
+  accept: (start: ReadStart) => Promise<ExpectedDownload>,
   options: DownloadOptions,
 ): Promise<Blob> {
   const arrival = new Arrival(await calls.account(), accept, options);
@@ -60,7 +60,7 @@ export async function download(
   }
 }
 
-type Begun = Expected & { readonly spool: Spool };
+type Begun = ExpectedDownload & { readonly spool: Spool };
 
 /** A ciphertext that arrives over one connection or several. */
 class Arrival {
@@ -69,7 +69,7 @@ class Arrival {
 
   constructor(
     private readonly account: Account,
-    private readonly accept: (start: ReadStart) => Promise<Expected>,
+    private readonly accept: (start: ReadStart) => Promise<ExpectedDownload>,
     private readonly options: TransferOptions,
   ) {}
 

@@ -1,7 +1,7 @@
 /** Turns a device's state into what apps see. */
 import type { Quota } from "../../generated/custodian/vault/v1/vault_pb.js";
 import type { DeviceState, HeldVersion } from "../account/device-state.js";
-import type { Card } from "../formats/attribute.js";
+import type { Card } from "../formats/item.js";
 import { ciphertextSize } from "../formats/content.js";
 import { moment } from "../formats/forms.js";
 import type { VaultItem, VaultQuota } from "../results.js";
@@ -17,7 +17,7 @@ export function describedBy(about: Card | undefined): Pick<VaultItem, "card" | "
   return { card: { name, type, ...(file ? { file } : {}) }, size, changed: moment(changed) };
 }
 
-/** The newest version of each attribute, in the order of their names. */
+/** The newest version of each item, in the order of their names. */
 export function newestItems(state: DeviceState): VaultItem[] {
   const { compare } = new Intl.Collator();
   return [...newestOf(state).values()].map(itemOf).sort((one, other) => compare(one.card.name, other.card.name));

@@ -9,44 +9,44 @@ import { askForChanges } from "../account/open-call.js";
 import { factsOf, type RootFacts, rootIsChanging, type Session } from "../account/session.js";
 import { openKey, synchronise } from "../account/synchronisation.js";
 import { isFailure, VaultError } from "../errors.js";
-import { carriedKeys, carrying } from "../formats/carried-keys.js";
+import { carriedKeys, withCarriedKeys } from "../formats/carried-keys.js";
 import { changes } from "../formats/change.js";
 import { hashOf } from "../formats/forms.js";
 import { checkKeys, MOST_KEYS, withOwn } from "../formats/keyring.js";
 import { drawPoint, thumbprintOf } from "../formats/keys.js";
-import { replacing } from "../formats/root.js";
+import { withReplacementTag } from "../formats/root.js";
 
 export async function markRoot(session: Session, root: Uint8Array): Promise<Uint8Array> {
-  // The mark would make a root that is too short long enough.
+  // The replacement tag would make a root that is too short long enough.
   await withRoot(session, root, () => session.refresh());
-  return replacing(root, thumbprintOf((await session.openKeyring()).signing));
+  return withReplacementTag(root, thumbprintOf((await session.openKeyring()).signing));
 }
 
 /**
  * A copy of a new root that carries the keyring key of the root that it replaces, and the keys which that one carries.
- * @param isMarked Whether it also gets the line of {@link markRoot}.
+ * @param isTagged Whether it also gets the line of {@link markRoot}.
  */
-export async function extendRoot(session: Session, root: Uint8Array, replaced: Uint8Array, isMarked: boolean): Promise<Uint8Array> {
+export async function extendRoot(session: Session, root: Uint8Array, replaced: Uint8Array, isTagged: boolean): Promise<Uint8Array> {
   // The lines would make a root that is too short long enough.
-  await withRoot(session, root, () => (isMarked ? session.refresh() : Promise.resolve()));
-  const signing = isMarked ? thumbprintOf((await session.openKeyring()).signing) : undefined;
+  await withRoot(session, root, () => (isTagged ? session.refresh() : Promise.resolve()));
+  const signing = isTagged ? thumbprintOf((await session.openKeyring()).signing) : undefined;
   const earlier = carriedKeys(replaced);
-  return session.inTurn(({ key }) => Promise.resolve(carrying(root, [key, ...earlier], signing))).finally(() => zero(...earlier));
+  return session.inTurn(({ key }) => Promise.resolve(withCarriedKeys(root, [key, ...earlier], signing))).finally(() => zero(...earlier));
 }
 
 /**
  * Until a recovery has returned one of the two roots, both open the account: nobody can be sure which one the custodians keep.
- * @param staying A root that its holder has just returned. The new root takes the place of any other one, in the same Change.
+ * @param keptRoot A root that its level has just returned. The new root takes the place of any other one, in the same Change.
  */
-export async function changeRoot(session: Session, root: Uint8Array, staying?: Uint8Array, { endsSharing = false } = {}): Promise<void> {
+export async function changeRoot(session: Session, root: Uint8Array, keptRoot?: Uint8Array, { endsSharing = false } = {}): Promise<void> {
   return withRoot(session, root, (next) =>
     session.inTurn(async (turn) => {
       await turn.refresh();
-      if (staying) {
-        await withRoot(session, staying, (facts) => turn.switchTo(facts));
+      if (keptRoot) {
+        await withRoot(session, keptRoot, (facts) => turn.switchTo(facts));
       }
-      const seen = staying && session.state.lastChange;
-      if (staying || !session.state.isRootChanging) {
+      const seen = keptRoot && session.state.lastChange;
+      if (keptRoot || !session.state.isRootChanging) {
         await turn.change((draft) => {
           const { state, signing } = draft;
           if (session.hasFormerKeys || (state.isRootChanging && state.lastChange !== seen)) {
@@ -118,7 +118,7 @@ export async function isFormerRoot(session: Session, root: Uint8Array): Promise<
   });
 }
 
-/** One Change replaces every key of the account, wraps the attributes' keys anew, and ends all grants. */
+/** One Change replaces every key of the account, wraps the items' keys again, and ends all grants. */
 export async function replaceKeys(session: Session): Promise<void> {
   await session.refresh();
   return session.withNewest(() =>
@@ -140,13 +140,13 @@ export async function replaceKeys(session: Session): Promise<void> {
         draft.withdraw(inForce(draft.state));
         // The device does not keep the wrapped keys, so it reads the whole account.
         const all = await askForChanges(session.calls, 0);
-        await withOwn(former, (formerOwn) => withOwn(draft.keyring, (own) => wrapAnew(draft, all, formerOwn, own)));
+        await withOwn(former, (formerOwn) => withOwn(draft.keyring, (own) => rewrapKeys(draft, all, formerOwn, own)));
       }),
     ),
   );
 }
 
-async function wrapAnew(draft: ChangeDraft, all: OpenAnswer, formerOwn: Uint8Array, own: Uint8Array): Promise<void> {
+async function rewrapKeys(draft: ChangeDraft, all: OpenAnswer, formerOwn: Uint8Array, own: Uint8Array): Promise<void> {
   await mapInBatches(draft.state.versions, async (held) => {
     const { attribute, version, manifest, card, content } = held;
     const key = await openKey(held, all.find(manifest), all.find(held.key), formerOwn);

@@ -1,6 +1,6 @@
 import { zero } from "../../base/bytes.js";
 import { Calls } from "../account/calls.js";
-import { send } from "../account/delivery.js";
+import { send } from "../account/change-delivery.js";
 import { broughtBack, discard, NO_ACCOUNT, openState } from "../account/device-state.js";
 import { changeAfter, findOlder } from "../account/older-account.js";
 import { askForChanges } from "../account/open-call.js";

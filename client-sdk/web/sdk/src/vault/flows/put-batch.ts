@@ -1,7 +1,7 @@
-/** Stores several new attributes by one Change. Each of them can fail, or be cancelled, on its own. */
+/** Stores several new items by one Change. Each of them can fail, or be cancelled, on its own. */
 import type { Session } from "../account/session.js";
 import { isFailure, VaultError } from "../errors.js";
-import { AttributeKey } from "../formats/attribute.js";
+import { ItemKey } from "../formats/item.js";
 import { ciphertextSize } from "../formats/content.js";
 import { drawId } from "../formats/forms.js";
 import type { TransferOptions } from "../options.js";
@@ -33,7 +33,7 @@ export interface NewItem extends TransferOptions {
 interface Task extends NewItem {
   readonly data: Blob;
   readonly attribute: string;
-  readonly key: AttributeKey;
+  readonly key: ItemKey;
   sent?: SentVersion;
   /** Undefined until the item is stored or has failed. */
   outcome?: PutOutcome;
@@ -46,7 +46,7 @@ export async function putBatch(session: Session, items: readonly NewItem[]): Pro
   if (count < 2) {
     return Promise.all(candidates.slice(0, 1).map((item) => putAlone(session, item)));
   }
-  const tasks = candidates.slice(0, count).map((item): Task => ({ ...item, attribute: drawId(), key: new AttributeKey() }));
+  const tasks = candidates.slice(0, count).map((item): Task => ({ ...item, attribute: drawId(), key: new ItemKey() }));
   try {
     const atOnce = Math.min(AT_ONCE, Math.max(1, Math.floor(MOST_UNDER_WAY / Math.max(...sizes.slice(0, count)))));
     const closes = performance.now() + OPEN_MS;

@@ -9,7 +9,7 @@ import type { TransferOptions } from "../options.js";
 import type { VaultItem, WaitingUpload } from "../results.js";
 import { describedBy, itemOf } from "./listing.js";
 import { hashOfFile } from "./spool.js";
-import { finish, GivenCard, requireRoom } from "./storing.js";
+import { finish, GivenCard, requireFreeQuota } from "./storing.js";
 import { type TransferFolder, TransferFolders } from "./transfer-folder.js";
 
 /** The oldest first. It deletes the uploads that reached the account before their tab ended. */
@@ -53,7 +53,7 @@ export async function resume(session: Session, chosen: WaitingUpload, options: T
     }
     const { name, type = put.card.type, file } = read(GivenCard, chosen.card, "card");
     const ciphertext = await wholeCiphertext(folder, put, options.signal);
-    await requireRoom(session, ciphertext.size);
+    await requireFreeQuota(session, ciphertext.size);
     const item = await finish(session, { ...put, card: { ...put.card, name, type, file } }, ciphertext, options);
     folder.forget();
     return item;

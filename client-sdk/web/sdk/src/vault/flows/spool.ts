@@ -1,6 +1,6 @@
 import { createSHA256, type IHasher } from "hash-wasm";
 import { toBase64Url } from "../../base/base64.js";
-import { breathe } from "../../base/breath.js";
+import { yieldToPage } from "../../base/yielding.js";
 import { unshared } from "../../base/bytes.js";
 import { free } from "../../base/freeing.js";
 import { VaultError } from "../errors.js";
@@ -74,7 +74,7 @@ export class Spool {
 
 async function feed(hash: IHasher, bytes: Uint8Array): Promise<void> {
   for (let start = 0; start < bytes.length; start += STEP) {
-    await breathe();
+    await yieldToPage();
     hash.update(bytes.subarray(start, start + STEP));
   }
 }

@@ -7,12 +7,12 @@ import { notes, type PendingPut, versionWith } from "../account/pending-put.js";
 import { rootIsChanging, type Session } from "../account/session.js";
 import { openKey } from "../account/synchronisation.js";
 import { isFailure, VaultError } from "../errors.js";
-import { AttributeKey, CardText } from "../formats/attribute.js";
+import { ItemKey, CardText } from "../formats/item.js";
 import { ciphertextSize, encrypt } from "../formats/content.js";
 import { withOwn } from "../formats/keyring.js";
 import type { DownloadOptions, VersionOptions } from "../options.js";
 import type { AttributeId, VaultCard, VaultItem } from "../results.js";
-import { download, type Expected } from "./download.js";
+import { download, type ExpectedDownload } from "./download.js";
 import { itemOf, UNKNOWN_TYPE } from "./listing.js";
 import { Spool } from "./spool.js";
 import { explainWrite } from "./transfer-folder.js";
@@ -41,11 +41,11 @@ export async function put(
   const data = blobOf(given);
   const named = cardOf(givenCard, data);
   const total = ciphertextSize(data.size);
-  await requireRoom(session, total);
+  await requireFreeQuota(session, total);
 
   const follows = options.seen ?? newestVersion(session.state, attribute);
   const spool = await Spool.begin(session.account, total);
-  const key = new AttributeKey();
+  const key = new ItemKey();
   try {
     for await (const segment of encrypt(data, key, { vault: session.account.vault, attribute })) {
       options.signal?.throwIfAborted();
@@ -64,7 +64,7 @@ export async function put(
     return item;
   } catch (thrown) {
     if (isFailure(thrown, "tooLarge")) {
-      // The user makes room and stores it anew. From a file that stays, it would be stored a second time.
+      // The user makes room and stores it again. From a file that stays, it would be stored a second time.
       spool.folder?.forget();
     }
     throw thrown;
@@ -79,7 +79,7 @@ export async function finish(session: Session, pending: PendingPut, ciphertext: 
   const { attribute, content } = pending;
   await upload(session.calls, ciphertext, content, options);
   options.signal?.throwIfAborted();
-  const key = new AttributeKey(fromBase64Url(pending.dek));
+  const key = new ItemKey(fromBase64Url(pending.dek));
   try {
     let version = 0;
     await session.change(async (draft) => {
@@ -121,7 +121,11 @@ export async function remove(session: Session, isMeant: (held: HeldVersion) => b
   });
 }
 
-async function expect(held: HeldVersion, start: { manifest: string; key: Uint8Array; size: bigint }, own: Uint8Array): Promise<Expected> {
+async function expect(
+  held: HeldVersion,
+  start: { manifest: string; key: Uint8Array; size: bigint },
+  own: Uint8Array,
+): Promise<ExpectedDownload> {
   const key = await openKey(held, start.manifest, new TextDecoder().decode(start.key), own);
   return { key, content: held.content, size: held.about ? ciphertextSize(held.about.size) : Number(start.size) };
 }
@@ -146,7 +150,7 @@ export function blobOf(data: VaultData): Blob {
 }
 
 /** Refuses what the vault would refuse, before it is encrypted or sent. */
-export async function requireRoom(session: Session, size: number): Promise<void> {
+export async function requireFreeQuota(session: Session, size: number): Promise<void> {
   if (refusalOf(session, size)) {
     // Another device may have made room since the vault's last answer.
     await session.refresh();

@@ -27,7 +27,7 @@ const PAUSES_MS = [100, 200, 400, 800, 1600, 3200, 6400];
 const UPLOAD = { ...Vault.method.upload, methodKind: "unary" } as const;
 
 /** Follows the vault's answers, and ends an upload that would go on for ever. */
-export class Headway {
+export class UploadWatchdog {
   #furthest = 0;
   #idle = 0;
   #setbacks = 0;
@@ -53,7 +53,7 @@ export async function upload(calls: Calls, ciphertext: Blob, hash: Hash, { progr
     return Math.min(Number(answer.received), ciphertext.size);
   };
 
-  const headway = new Headway();
+  const headway = new UploadWatchdog();
   let [received, piece] = [0, MESSAGE];
   while (received < ciphertext.size) {
     progress?.({ stage: "uploading", bytes: received, total: ciphertext.size });

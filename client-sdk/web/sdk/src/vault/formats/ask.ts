@@ -1,6 +1,6 @@
 /** An ask between contacts, and its dismissal (vault.md, sections 7 and 9). */
 import * as v from "valibot";
-import { CardText } from "./attribute.js";
+import { CardText } from "./item.js";
 import { Terms } from "./consent.js";
 import { ACCOUNT, Id, listOf, Time, USER, VaultName } from "./forms.js";
 import { SignedKind } from "./jose.js";

@@ -1,7 +1,7 @@
 /** The keyring keys of the roots that a root has replaced (keys.md, section 2). They open backups of the vault from before the walk. */
 import { bytesOf, concat, equalBytes, sha256, zero } from "../../base/bytes.js";
 import type { Hash } from "./forms.js";
-import { bodyOf, replacing } from "./root.js";
+import { bodyOf, withReplacementTag } from "./root.js";
 
 const MOST = 8;
 const KEY_LABEL = bytesOf("\nFormer key ");
@@ -32,11 +32,11 @@ export function carriedKeys(root: Uint8Array): Uint8Array[] {
  * @param keys Newest first.
  * @param signing The signing key that its last line names, if any.
  */
-export function carrying(root: Uint8Array, keys: readonly Uint8Array[], signing?: Hash): Uint8Array {
+export function withCarriedKeys(root: Uint8Array, keys: readonly Uint8Array[], signing?: Hash): Uint8Array {
   const head = root.at(-1) === NEW_LINE ? root.subarray(0, -1) : root;
   const oldestFirst = keys.slice(0, MOST).reverse().map(toDigits);
   const before = concat(head, ...oldestFirst.flatMap((digits) => [KEY_LABEL, digits]), SUM_LABEL);
-  const after = signing ? replacing(new Uint8Array(), signing) : Uint8Array.of(NEW_LINE);
+  const after = signing ? withReplacementTag(new Uint8Array(), signing) : Uint8Array.of(NEW_LINE);
   const copy = concat(before, checksum(before, after), after);
   zero(before, ...oldestFirst);
   return copy;
@@ -48,7 +48,7 @@ function endsWithKey(text: Uint8Array): boolean {
 }
 
 /**
- * A copy of the root with one changed byte must not open the vault. The walk would give the vault to that copy, and the holder's root would
+ * A copy of the root with one changed byte must not open the vault. The walk would give the vault to that copy, and the level's root would
  * open nothing.
  */
 function checksum(before: Uint8Array, after: Uint8Array): Uint8Array {

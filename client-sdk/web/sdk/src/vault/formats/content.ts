@@ -1,10 +1,10 @@
-/** An attribute's content, encrypted in segments (vault.md, section 6). Memory holds one segment at a time. */
+/** An item's content, encrypted in segments (vault.md, section 6). Memory holds one segment at a time. */
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { fromBase64Url } from "../../base/base64.js";
 import { concat, labelled, pad, randomBytes, sha256, u32, u8, unshared, zero } from "../../base/bytes.js";
 import { free } from "../../base/freeing.js";
 import { FieldError } from "../../base/json.js";
-import type { AttributeKey } from "./attribute.js";
+import type { ItemKey } from "./item.js";
 import { BLOCK, withoutPadding } from "./jose.js";
 
 const SEGMENT = 1024 * 1024;
@@ -13,7 +13,7 @@ const SALT = 32;
 /** Its length, the salt, and the first 7 bytes of each nonce. */
 const HEADER = 40;
 
-/** The attribute that a content belongs to. It opens for no other. */
+/** The item that a content belongs to. It opens for no other. */
 export interface ContentPlace {
   readonly vault: string;
   readonly attribute: string;
@@ -28,7 +28,7 @@ export function ciphertextSize(dataSize: number): number {
 /** The ciphertext, segment by segment. Never call it twice with the same `random`. */
 export async function* encrypt(
   data: Blob,
-  key: AttributeKey,
+  key: ItemKey,
   place: ContentPlace,
   random = randomBytes(HEADER - 1),
 ): AsyncGenerator<Uint8Array> {
@@ -54,7 +54,7 @@ export async function* encrypt(
  * The data, piece by piece. Compare the ciphertext's hash with the manifest first: everybody who may read it could make another.
  * @throws {FieldError}
  */
-export async function* decrypt(ciphertext: Blob, key: AttributeKey, place: ContentPlace): AsyncGenerator<Uint8Array> {
+export async function* decrypt(ciphertext: Blob, key: ItemKey, place: ContentPlace): AsyncGenerator<Uint8Array> {
   const header = await bytesIn(ciphertext.slice(0, HEADER));
   const padded = ciphertext.size - HEADER - TAG * Math.ceil(ciphertext.size / SEGMENT);
   if (header[0] !== HEADER || padded <= 0 || padded % BLOCK !== 0) {
@@ -88,7 +88,7 @@ function paddedSize(dataSize: number): number {
 
 type Cipher = (use: "encrypt" | "decrypt", index: number, isLast: boolean, bytes: Uint8Array) => Promise<Uint8Array>;
 
-async function cipherFor(header: Uint8Array, key: AttributeKey, { vault, attribute }: ContentPlace): Promise<Cipher> {
+async function cipherFor(header: Uint8Array, key: ItemKey, { vault, attribute }: ContentPlace): Promise<Cipher> {
   const info = concat(labelled("custodian/vault/v1 content", vault), fromBase64Url(attribute));
   const derived = hkdf(sha256, key.bytes, header.subarray(1, 1 + SALT), info, 32);
   const imported = await crypto.subtle.importKey("raw", unshared(derived), "AES-GCM", false, ["encrypt", "decrypt"]);

@@ -38,7 +38,7 @@ export function listOf<Item extends v.GenericSchema>(item: Item, most: number, f
 }
 
 export const Hash = binary(32);
-/** The id of an attribute, a grant or a reading. */
+/** The id of an item, a grant or a reading. */
 export const Id = binary(16);
 export const Time = wholeNumber();
 export const Version = wholeNumber(1, 2 ** 32 - 1);

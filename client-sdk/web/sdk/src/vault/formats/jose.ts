@@ -8,7 +8,7 @@ import { fromBase64Url, isBase64Url } from "../../base/base64.js";
 import { bytesOf, pad, unpad, zero } from "../../base/bytes.js";
 import { FieldError, parseJson, read } from "../../base/json.js";
 import { Hash } from "./forms.js";
-import { minimal, type PrivateKey, type PrivatePoint, publicOf, type PublicKey, PublicPoint, thumbprintOf } from "./keys.js";
+import { withoutLeadingZeros, type PrivateKey, type PrivatePoint, publicOf, type PublicKey, PublicPoint, thumbprintOf } from "./keys.js";
 
 /** Padded data has a multiple of this length. */
 export const BLOCK = 4096;
@@ -220,7 +220,7 @@ function readingKeyFor(header: Uint8Array, keys: readonly PrivateKey[], name: st
   if (!key) {
     throw new FieldError(`${name}.header.kid`, "a reading key of this account");
   }
-  return minimal(key);
+  return withoutLeadingZeros(key);
 }
 
 function partsOf(compact: string, count: number, name: string): string[] {

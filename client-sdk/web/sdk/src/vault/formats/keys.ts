@@ -55,7 +55,7 @@ export function thumbprintOf(key: PublicKey): Hash {
 }
 
 /** A copy for WebCrypto, which refuses RSA numbers with leading zeros. The keyring keeps each key in the form that it had. */
-export function minimal(key: PrivateKey): PrivateKey {
+export function withoutLeadingZeros(key: PrivateKey): PrivateKey {
   return key.kty === "EC"
     ? { ...key }
     : { ...key, d: trim(key.d), p: trim(key.p), q: trim(key.q), dp: trim(key.dp), dq: trim(key.dq), qi: trim(key.qi) };

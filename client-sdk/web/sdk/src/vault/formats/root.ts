@@ -31,10 +31,10 @@ export function bodyOf(root: Uint8Array): Uint8Array {
 }
 
 /** A copy of the root, with a last line that names a signing key. */
-export function replacing(root: Uint8Array, signing: Hash): Uint8Array {
+export function withReplacementTag(root: Uint8Array, signing: Hash): Uint8Array {
   const body = root.at(-1) === NEW_LINE ? root.subarray(0, -1) : root;
-  const marked = new Uint8Array(body.length + REPLACES.length + THUMBPRINT + 1);
-  marked.set(body);
-  marked.set([...REPLACES, ...bytesOf(`${signing}\n`)], body.length);
-  return marked;
+  const tagged = new Uint8Array(body.length + REPLACES.length + THUMBPRINT + 1);
+  tagged.set(body);
+  tagged.set([...REPLACES, ...bytesOf(`${signing}\n`)], body.length);
+  return tagged;
 }

@@ -8,7 +8,7 @@ import type { GrantId } from "../sharing/results.js";
 import type { VaultSlot } from "../slots/results.js";
 import type { OperatorAct, VaultEvent, VaultHistoryEvent } from "./results.js";
 
-/** By the `event` and the `version` of an entry without an attribute (accounts.md, section 4). */
+/** By the `event` and the `version` of an entry without an item (accounts.md, section 4). */
 const ACTS = new Map<string, OperatorAct>([
   ["keyringChanged 1", "suspended"],
   ["keyringChanged 2", "resumed"],

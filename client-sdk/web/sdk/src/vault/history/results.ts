@@ -14,7 +14,7 @@ export interface VaultHistoryEvent {
   readonly time: Date;
   readonly event: VaultEvent;
   readonly attribute: AttributeId | undefined;
-  /** 0 without an attribute. */
+  /** 0 without an item. */
   readonly version: number;
   /** That version, if it is the user's and the account still has it. */
   readonly item: VaultItem | undefined;
@@ -28,7 +28,7 @@ export interface VaultHistoryEvent {
   /** For `keyringChanged`: the slot that was added or renamed then, if the vault still has it. */
   readonly slot?: VaultSlot;
   /**
-   * For a reading: somebody used a recovery sheet. Without an attribute, they opened the vault. For `keyringChanged`: the sheet's pass was
+   * For a reading: somebody used a recovery sheet. Without an item, they opened the vault. For `keyringChanged`: the sheet's pass was
    * added. The device knows the sheet's number only while the vault still has that pass.
    */
   readonly sheet?: { readonly number: number | undefined };

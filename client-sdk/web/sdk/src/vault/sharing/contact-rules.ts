@@ -53,7 +53,7 @@ export function withKeys(contact: Contact, { counter, signing }: AccountKeys): C
  * The contact that an invitation makes.
  * @param isConfirmed If not, a thief may have raised the counter, so that the contact's true keys look outdated.
  */
-export function invited(name: string, invitation: Invitation, known?: Contact, isConfirmed = true): Contact {
+export function invitedContact(name: string, invitation: Invitation, known?: Contact, isConfirmed = true): Contact {
   return { name, ...invitation, counter: isConfirmed && known?.signing === invitation.signing ? known.counter : 0, keys: known?.keys };
 }
 
@@ -107,5 +107,5 @@ export function standingOf(
     warnings.push("unconfirmedContact");
   }
   // Only the domain vouches for a contact in doubt, so it loses the user's name for it.
-  return { contact: known && warnings.length === 0 ? known : invited(domain, invitation, known, false), warnings };
+  return { contact: known && warnings.length === 0 ? known : invitedContact(domain, invitation, known, false), warnings };
 }

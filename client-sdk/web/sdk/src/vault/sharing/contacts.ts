@@ -6,7 +6,7 @@ import { inForce } from "../account/device-state.js";
 import type { Session } from "../account/session.js";
 import { isFailure, VaultError } from "../errors.js";
 import { dismissals, MOST_DISMISSED } from "../formats/ask.js";
-import { CardText } from "../formats/attribute.js";
+import { CardText } from "../formats/item.js";
 import { isSameAccount, isSameUser, userOf } from "../formats/forms.js";
 import { drawNumber, introductions, readNumber } from "../formats/introduction.js";
 import { decodeFile, findInvitation, type Invitation, linkOf } from "../formats/invitation.js";
@@ -18,7 +18,7 @@ import {
   describeContact,
   findContact,
   findUnconfirmed,
-  invited,
+  invitedContact,
   keep,
   keepConfirmed,
   knownContact,
@@ -79,7 +79,7 @@ export class Contacts {
     const found = this.#read(invitation);
     await this.#session.change(async (draft) => {
       const known = findContact(draft.keyring, found);
-      const contact = invited(name, found, known, !known || !(await unconfirmedIn(draft)).has(known));
+      const contact = invitedContact(name, found, known, !known || !(await unconfirmedIn(draft)).has(known));
       await keepConfirmed(draft, withKeys(contact, await keysOf(calls, contact)));
     });
     return contactOf({ name, ...found });

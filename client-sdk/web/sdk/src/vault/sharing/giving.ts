@@ -7,7 +7,7 @@ import type { Session } from "../account/session.js";
 import { openKey } from "../account/synchronisation.js";
 import { contradiction } from "../errors.js";
 import { type Agreement, sealForReader } from "../formats/answer.js";
-import type { AttributeKey } from "../formats/attribute.js";
+import type { ItemKey } from "../formats/item.js";
 import { ciphertextSize } from "../formats/content.js";
 import { drawId, type Hash, hashOf, userOf } from "../formats/forms.js";
 import { type Grant, grants } from "../formats/grant.js";
@@ -17,14 +17,14 @@ import { thumbprintOf } from "../formats/keys.js";
 import type { ChosenItem } from "./results.js";
 
 /** One version of the owner's, with its key. */
-export interface Gift extends ChosenItem {
+export interface VersionToShare extends ChosenItem {
   readonly manifest: Hash;
   /** The caller zeroes it. */
-  readonly key: AttributeKey;
+  readonly key: ItemKey;
 }
 
-/** The device keeps no attribute's key. So it reads the start of the version, without its content. */
-export async function findGift(session: Session, { id, version }: ChosenItem): Promise<Gift> {
+/** The device keeps no item's key. So it reads the start of the version, without its content. */
+export async function findVersionToShare(session: Session, { id, version }: ChosenItem): Promise<VersionToShare> {
   return session.withNewest(async () => {
     const held = heldVersion(session.state, id, version);
     const keyring = await session.openKeyring();
@@ -40,7 +40,13 @@ export async function findGift(session: Session, { id, version }: ChosenItem): P
  * @param reader Checked against the contact's invitation.
  * @returns The hash of the grant.
  */
-export async function give(draft: ChangeDraft, gift: Gift, reader: AccountKeys, agreement: Agreement, until: number): Promise<Hash> {
+export async function give(
+  draft: ChangeDraft,
+  gift: VersionToShare,
+  reader: AccountKeys,
+  agreement: Agreement,
+  until: number,
+): Promise<Hash> {
   const { account, keyring } = draft;
   const reading = readingKeyOf(reader);
   // Another device may have removed the version meanwhile.

@@ -14,7 +14,7 @@ import { askSite } from "./asker-site.js";
 import { findUnconfirmed, keepConfirmed, standingOf, withKeys } from "./contact-rules.js";
 import { keysOf } from "./contacts.js";
 import { answersAmong, openGiven } from "./given.js";
-import { findGift, type Gift, give } from "./giving.js";
+import { findVersionToShare, type VersionToShare, give } from "./giving.js";
 import type { ChosenItem, GivenAnswer, OpenedRequest, RequestWarning } from "./results.js";
 import { consentOf } from "./words.js";
 
@@ -72,10 +72,10 @@ export class Requests {
     }
     const asker = await confirmAsker(session, signed);
     const code = drawCode();
-    const gifts = new Map<number, Gift>();
+    const gifts = new Map<number, VersionToShare>();
     try {
       for (const [index, item] of chosen) {
-        gifts.set(index, await findGift(session, item));
+        gifts.set(index, await findVersionToShare(session, item));
       }
       await session.change(async (draft) => this.#draw(draft, signed, await requireAsSeen(draft, opened, signed, asker), gifts, code));
     } finally {
@@ -101,7 +101,13 @@ export class Requests {
     return answersTo(findRequest(link), this.#session.state, await this.#session.openKeyring());
   }
 
-  async #draw(draft: ChangeDraft, request: SignedRequest, contact: Contact, gifts: ReadonlyMap<number, Gift>, code: string): Promise<void> {
+  async #draw(
+    draft: ChangeDraft,
+    request: SignedRequest,
+    contact: Contact,
+    gifts: ReadonlyMap<number, VersionToShare>,
+    code: string,
+  ): Promise<void> {
     const { calls } = this.#session;
     const keys = await keysOf(calls, contact);
     await keepConfirmed(draft, withKeys(contact, keys));

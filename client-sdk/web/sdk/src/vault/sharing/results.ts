@@ -25,7 +25,7 @@ export interface VaultConsent {
   readonly language?: string;
 }
 
-/** A grant of the user: one contact may read one version of one attribute for a time. */
+/** A grant of the user: one contact may read one version of one item for a time. */
 export interface VaultShare {
   readonly id: GrantId;
   readonly attribute: AttributeId;

@@ -4,8 +4,8 @@ import type { ChangeDraft } from "../account/change-draft.js";
 import { inForce } from "../account/device-state.js";
 import type { Session } from "../account/session.js";
 import { contradiction, VaultError } from "../errors.js";
-import { download, type Expected } from "../flows/download.js";
-import { AttributeKey, type Card, manifests } from "../formats/attribute.js";
+import { download, type ExpectedDownload } from "../flows/download.js";
+import { ItemKey, type Card, manifests } from "../formats/item.js";
 import { writeConsent } from "../formats/consent.js";
 import { ciphertextSize } from "../formats/content.js";
 import { drawId, type Hash, hashOf, isSameAccount } from "../formats/forms.js";
@@ -16,7 +16,7 @@ import type { VaultContact, VaultItem } from "../results.js";
 import { keep, knownContact, unconfirmedIn, withKeys } from "./contact-rules.js";
 import { keysOf } from "./contacts.js";
 import { openGiven } from "./given.js";
-import { findGift, give } from "./giving.js";
+import { findVersionToShare, give } from "./giving.js";
 import { openGrants, verifyGrant } from "./received.js";
 import type { ChosenItem, GrantId, SharedItem, VaultConsent, VaultShare } from "./results.js";
 import { termsOf } from "./words.js";
@@ -46,7 +46,7 @@ export class Shares {
   }
 
   /**
-   * Lets a contact read one version of an attribute.
+   * Lets a contact read one version of an item.
    * @param until Count it from the vault's `now`: the device's clock may be wrong.
    */
   async share(item: ChosenItem, reader: VaultContact, consent: VaultConsent, until: Date): Promise<VaultShare> {
@@ -56,7 +56,7 @@ export class Shares {
       throw new RangeError("until should be in the future");
     }
     const seen = knownContact(await session.openKeyring(), reader);
-    const gift = await findGift(session, item);
+    const gift = await findVersionToShare(session, item);
     let hash: Hash;
     await session
       .change(async (draft) => {
@@ -106,7 +106,7 @@ export class Shares {
     const hash = hashOf(signedGrant);
     const read = await readings.sign({ v: 1, vault: account.vault, grant: hash, read: drawId(), time: calls.now }, keyring.signing);
     let card = { name: "", type: "" };
-    const accept = async (start: ReadStart): Promise<Expected> => {
+    const accept = async (start: ReadStart): Promise<ExpectedDownload> => {
       const { about, ...expected } = await openGranted(start, grant, hash, keyring);
       card = { name: about.name, type: about.type, ...(about.file ? { file: about.file } : {}) };
       try {
@@ -139,7 +139,7 @@ async function requireReader(draft: ChangeDraft, reader: VaultContact, seen: Con
 }
 
 /** @throws {FieldError} */
-async function openGranted(start: ReadStart, grant: Grant, hash: Hash, { reading }: Keyring): Promise<Expected & { about: Card }> {
+async function openGranted(start: ReadStart, grant: Grant, hash: Hash, { reading }: Keyring): Promise<ExpectedDownload & { about: Card }> {
   const manifest = manifests.readUnverified(start.manifest);
   const isOfGrant = isSameAccount(manifest, { vault: grant.vault, ...grant.owner }) && manifest.attribute === grant.attribute;
   if (hashOf(start.manifest) !== grant.manifest || !isOfGrant || manifest.version !== grant.version) {
@@ -148,7 +148,7 @@ async function openGranted(start: ReadStart, grant: Grant, hash: Hash, { reading
   if (hashOf(start.card) !== manifest.card) {
     throw new FieldError("card", "the one that the manifest names");
   }
-  const key = await AttributeKey.unwrap(decoder.decode(start.key), reading, manifest, hash);
+  const key = await ItemKey.unwrap(decoder.decode(start.key), reading, manifest, hash);
   try {
     const about = await key.openCard(decoder.decode(start.card));
     return { key, about, content: manifest.content, size: ciphertextSize(about.size) };

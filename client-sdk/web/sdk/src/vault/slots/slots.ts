@@ -42,7 +42,7 @@ export class Slots {
   }
 
   /**
-   * Stores the root under a passkey, and zeroes the touch's output. Do that only after the root has come back from its holder once.
+   * Stores the root under a passkey, and zeroes the touch's output. Do that only after the root has come back from its level once.
    * @param root The one with which the vault is open.
    * @param name 1 to 100 characters. The vault's operator can read it.
    */

@@ -1,7 +1,7 @@
 import { makePasskey, type PasskeyInput } from "@custodian/client/passkey";
 import { Fingerprint, LifeBuoy, LockKeyholeOpen, ShieldAlert } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { marked } from "../../../bridge/passkey-domains.js";
+import { withDomainPrefix } from "../../../bridge/passkey-domains.js";
 import { problemOf } from "../../../bridge/problem.js";
 import type { Passkey } from "../../../engine/passkeys/rules.js";
 import { engine, useTopic } from "../../../page/engine.js";
@@ -17,7 +17,7 @@ import { Points } from "../../../ui/gate.js";
 import { Loaded, ProblemNotice } from "../../../ui/problem-notice.js";
 import { toast } from "../../../ui/toast.js";
 import { NameField } from "./name-field.js";
-import { ShowHolder } from "./show-holder.js";
+import { ProveKey } from "./prove-key.js";
 
 /** It always asks first. A passkey can choose a new secret, so an open tab alone must not be enough to add one. */
 export function AddPasskey(): ReactNode {
@@ -32,7 +32,7 @@ export function AddPasskey(): ReactNode {
       ) : isShown ? (
         <Loaded query={present}>{(all) => <Naming present={all} />}</Loaded>
       ) : (
-        <ShowHolder onShown={() => setIsShown(true)} />
+        <ProveKey onShown={() => setIsShown(true)} />
       )}
     </Task>
   );
@@ -51,7 +51,7 @@ function Naming({ present }: { present: readonly Passkey[] }): ReactNode {
     // After a theft, the person must tell former passkeys from this one in their password manager.
     const userName = `${user?.name ?? settings.name}, ${name.trim()}, ${date(new Date())}`;
     const rpId = settings.packaged?.passkey_domain;
-    const input = made ?? marked(await makePasskey({ appName: settings.name, userName, exclude: present, rpId }), settings);
+    const input = made ?? withDomainPrefix(await makePasskey({ appName: settings.name, userName, exclude: present, rpId }), settings);
     try {
       await engine().passkeys.add(await askPasskey([input], settings), name.trim());
     } catch (thrown) {

@@ -16,7 +16,7 @@ import { Row, Rows, Section } from "../../../ui/screen.js";
 import { toast } from "../../../ui/toast.js";
 import { NameField } from "./name-field.js";
 import "./passkeys.css";
-import { ShowHolder } from "./show-holder.js";
+import { ProveKey } from "./prove-key.js";
 
 const DIALOGS = { rename: RenameDialog, remove: RemoveDialog };
 
@@ -104,7 +104,7 @@ function RemoveDialog({ passkey, onClose }: PasskeyDialogProps): ReactNode {
     return (
       mayRemove === false && (
         <Dialog title={title} onClose={onClose}>
-          <ShowHolder onShown={retry} />
+          <ProveKey onShown={retry} />
           <Button look="quiet" onPress={onClose}>
             {t.cancel}
           </Button>

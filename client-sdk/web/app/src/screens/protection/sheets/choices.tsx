@@ -12,7 +12,7 @@ import { Button } from "../../../ui/button.js";
 import { Field, Form } from "../../../ui/fields.js";
 import { Notice } from "../../../ui/notice.js";
 import { Loaded } from "../../../ui/problem-notice.js";
-import { Unanswered } from "./list.js";
+import { SilentCustodians } from "./list.js";
 import { useWaitName } from "./wait.js";
 
 export type Choice = Pick<Draft, "kind" | "waitMs" | "label">;
@@ -25,13 +25,13 @@ export function Choices({ onChosen, children }: { onChosen: (choice: Choice) => 
   const id = useId();
   const waitName = useWaitName();
   const look = useOnce(() => engine().sheetWatch.look());
-  const news = useTopic("sheets");
+  const overview = useTopic("sheets");
   const [kind, setKind] = useState<Choice["kind"]>("drawer");
   const [picked, setPicked] = useState<number>();
   const [label, setLabel] = useState("");
   const [refused, setRefused] = useState<string>();
   const { run } = useAction();
-  const shortestMs = news?.shortestWaitMs ?? 0;
+  const shortestMs = overview?.shortestWaitMs ?? 0;
   const waitMs = picked ?? firstWait(kind, shortestMs) ?? shortestMs;
   async function submit(): Promise<void> {
     if (await engine().sheetMaking.isLabel(label)) {
@@ -41,10 +41,10 @@ export function Choices({ onChosen, children }: { onChosen: (choice: Choice) => 
     }
   }
   return (
-    <Loaded query={{ ...look, data: news }}>
+    <Loaded query={{ ...look, data: overview }}>
       {(read) => (
         <Form onSubmit={() => run(submit)}>
-          <Unanswered news={read} />
+          <SilentCustodians overview={read} />
           <fieldset className="sheet-kinds">
             <legend>{t.who}</legend>
             {KINDS.map((one) => (
@@ -93,7 +93,7 @@ export function Choices({ onChosen, children }: { onChosen: (choice: Choice) => 
 }
 
 /** The warning that some custodians will not tell the person of a claim. */
-export function Untold({ draft, onAddress, onAnyway }: { draft: Draft; onAddress: () => void; onAnyway: () => void }): ReactNode {
+export function NoAlertWarning({ draft, onAddress, onAnyway }: { draft: Draft; onAddress: () => void; onAnyway: () => void }): ReactNode {
   const t = useTexts().newSheet;
   const { list } = useFormats();
   const language = useLanguage();

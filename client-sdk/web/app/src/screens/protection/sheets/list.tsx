@@ -1,13 +1,13 @@
 import { FileText, Plus } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { isClaimed, liveSheets, type Sheet, type SheetNews } from "../../../bridge/sheets.js";
+import { isClaimed, liveSheets, type Sheet, type SheetOverview } from "../../../bridge/sheets.js";
 import { engine, useTopic } from "../../../page/engine.js";
 import { useFormats } from "../../../page/formats.js";
 import { useTexts } from "../../../page/language.js";
 import { go } from "../../../page/route.js";
 import { useAction, useOnce } from "../../../page/work.js";
 import { type SheetChange, SheetDialog } from "../../../parts/sheets/changes.js";
-import { useWhich } from "../../../parts/sheets/which.js";
+import { useSheetTitle } from "../../../parts/sheets/use-sheet-title.js";
 import { Button, LinkButton } from "../../../ui/button.js";
 import { Badge, Notice, type Tone } from "../../../ui/notice.js";
 import { Loaded, ProblemNotice } from "../../../ui/problem-notice.js";
@@ -26,19 +26,19 @@ const TONES: Record<Sheet["state"], Tone | undefined> = {
 export function SheetList(): ReactNode {
   const { sheets: t, task } = useTexts();
   const look = useOnce(() => engine().sheets.tidy());
-  const news = useTopic("sheets");
+  const overview = useTopic("sheets");
   const [asked, setAsked] = useState<SheetChange>();
-  const make = news?.isSupported && (
+  const make = overview?.isSupported && (
     <LinkButton look="primary" icon={Plus} href="#/protection/new-sheet">
       {t.make}
     </LinkButton>
   );
   return (
     <Screen title={t.title} lead={t.lead} back={{ href: "#/protection", label: task.back }}>
-      <Loaded query={{ ...look, data: news }}>
+      <Loaded query={{ ...look, data: overview }}>
         {(read) => (
           <>
-            <Unanswered news={read} />
+            <SilentCustodians overview={read} />
             {liveSheets(read).length > 0 && <ProblemNotice problem={read.vaultProblem} note={t.passesUnknown} onRetry={look.retry} />}
             {read.sheets.length > 0 ? (
               <div className="sheets stack">
@@ -65,7 +65,7 @@ export function SheetList(): ReactNode {
 }
 
 /** Says which custodians have not answered, and asks them again. */
-export function Unanswered({ news: { silent, canMake, isLoginEnded } }: { news: SheetNews }): ReactNode {
+export function SilentCustodians({ overview: { silent, canMake, isLoginEnded } }: { overview: SheetOverview }): ReactNode {
   const t = useTexts().sheets;
   const { list } = useFormats();
   const { run, isRunning } = useAction();
@@ -93,7 +93,7 @@ function SheetRow({ sheet, onAsk }: { sheet: Sheet; onAsk: (change: SheetChange[
   const waitName = useWaitName();
   const { run, isRunning, problem } = useAction();
   const { number, state, kind, created, waitMs, holdsKey, shouldBeReplaced, successor } = sheet;
-  const name = (state === "deleted" ? t.former : sheetNames.name)(useWhich()(sheet));
+  const name = (state === "deleted" ? t.former : sheetNames.name)(useSheetTitle()(sheet));
   const isSplit = sheet.onlyStoppedAt.length > 0;
   const split = sheet.isStoppedInEffect ? t.inEffect : t.partly;
   const [label, tone]: [string, Tone | undefined] =

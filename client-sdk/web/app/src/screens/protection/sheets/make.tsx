@@ -16,7 +16,7 @@ import { LinkButton } from "../../../ui/button.js";
 import { Points } from "../../../ui/gate.js";
 import { ProblemNotice } from "../../../ui/problem-notice.js";
 import { Waiting } from "../../../ui/progress.js";
-import { type Choice, Choices, Untold } from "./choices.js";
+import { type Choice, Choices, NoAlertWarning } from "./choices.js";
 import { CheckPaper, ObstacleNotice, PrintStep } from "./steps.js";
 
 type Phase =
@@ -28,9 +28,9 @@ type Phase =
 /** With the number of a worn sheet in its address, it makes that sheet's successor. */
 export function MakeSheet(): ReactNode {
   const [, , worn] = useRoute();
-  const news = useTopic("sheets");
-  const { number, kind, waitMs, label } = liveSheets(news).find((sheet) => String(sheet.number) === worn) ?? {};
-  return worn && !news ? <Waiting /> : <Steps former={kind && waitMs && number ? { number, kind, waitMs, label } : undefined} />;
+  const overview = useTopic("sheets");
+  const { number, kind, waitMs, label } = liveSheets(overview).find((sheet) => String(sheet.number) === worn) ?? {};
+  return worn && !overview ? <Waiting /> : <Steps former={kind && waitMs && number ? { number, kind, waitMs, label } : undefined} />;
 }
 
 function Steps({ former }: { former: (Choice & { number: number }) | undefined }): ReactNode {
@@ -98,7 +98,7 @@ function Steps({ former }: { former: (Choice & { number: number }) | undefined }
         </Task>
       );
     case "warning":
-      return <Untold draft={phase.draft} onAddress={() => begin(phase.draft)} onAnyway={() => print(phase.draft)} />;
+      return <NoAlertWarning draft={phase.draft} onAddress={() => begin(phase.draft)} onAnyway={() => print(phase.draft)} />;
     case "printing":
       return <PrintStep draft={phase.draft} onPrinted={() => setPhase({ ...phase, name: "checking" })} />;
     case "checking":

@@ -1,0 +1,156 @@
+import { Camera, type LucideIcon, Upload } from "lucide-react";
+import { type ReactNode, useEffect, useEffectEvent, useState, useSyncExternalStore } from "react";
+import { FileTrigger } from "react-aria-components";
+import type { NewFile } from "../../engine/items/transfers.js";
+import { engine } from "../../page/engine.js";
+import { useTexts } from "../../page/language.js";
+import { Store } from "../../page/store.js";
+import { Button } from "../../ui/button.js";
+import { Notice } from "../../ui/notice.js";
+import { filesIn, MOST_FILES, onlyInCloud } from "./dropped.js";
+
+interface FileButtonProps {
+  readonly look?: "primary";
+  readonly icon: LucideIcon;
+  readonly allowsMultiple?: boolean;
+  readonly onChoose: (files: [File, ...File[]]) => void;
+  readonly children: string;
+}
+
+export function FileButton({ allowsMultiple, onChoose, ...button }: FileButtonProps): ReactNode {
+  function choose(files: FileList | null): void {
+    const [first, ...others] = files ?? [];
+    if (first) {
+      onChoose([first, ...others]);
+    }
+  }
+  return (
+    <FileTrigger allowsMultiple={allowsMultiple} onSelect={choose}>
+      <Button {...button} />
+    </FileTrigger>
+  );
+}
+
+/** Opens the camera. A computer would open its dialog for files, so only a device with a touch screen gets this button. */
+export function PhotoButton({ onChoose }: Pick<FileButtonProps, "onChoose">): ReactNode {
+  const t = useTexts().addingFiles;
+  function choose(files: FileList | null): void {
+    const photo = files?.[0];
+    if (photo) {
+      // An iPhone names every photo "image.jpg". Sweden writes times in an order that sorts.
+      const time = new Date().toLocaleString("sv").replaceAll(":", ".");
+      onChoose([new File([photo], `${t.photo} ${time}${/\.\w+$/.exec(photo.name)?.[0] ?? ""}`, { type: photo.type })]);
+    }
+  }
+  return (
+    matchMedia("(pointer: coarse)").matches && (
+      <FileTrigger acceptedFileTypes={["image/*"]} defaultCamera="environment" onSelect={choose}>
+        <Button icon={Camera}>{t.takePhoto}</Button>
+      </FileTrigger>
+    )
+  );
+}
+
+export function addFiles(files: readonly File[], into: string): void {
+  void engine().transfers.add(
+    files.map((file) => ({ file, folders: [] })),
+    into,
+  );
+}
+
+const lastRefusal = new Store<"none" | "tooMany" | "unreadable" | undefined>(undefined);
+const leftInCloud = new Store<readonly string[]>([]);
+
+/** If it refuses the files or leaves some out, the {@link DropArea} says why. */
+export function addMany(files: readonly NewFile[], into: string): void {
+  lastRefusal.set(files.length === 0 ? "none" : files.length > MOST_FILES ? "tooMany" : undefined);
+  leftInCloud.set(lastRefusal.get() ? [] : files.flatMap((file) => onlyInCloud(file) ?? []));
+  const present = files.filter((file) => !onlyInCloud(file));
+  if (!lastRefusal.get() && present.length > 0) {
+    void engine().transfers.add(present, into);
+  }
+}
+
+/** While it is drawn, the whole window takes dropped files and folders. */
+export function DropArea({ into }: { into: string }): ReactNode {
+  const t = useTexts().addingFiles;
+  const refusal = useSyncExternalStore(lastRefusal.subscribe, lastRefusal.get);
+  useEffect(() => () => lastRefusal.set(undefined), []);
+  const isOver = useDrops(
+    (dropped) =>
+      void filesIn(dropped).then(
+        (files) => addMany(files, into),
+        () => lastRefusal.set("unreadable"),
+      ),
+  );
+  return (
+    <>
+      {refusal && (
+        <Notice tone="warning" title={t.refused} actions={<Button onPress={() => lastRefusal.set(undefined)}>{t.ok}</Button>}>
+          {refusal === "tooMany" ? t.tooMany(MOST_FILES) : t[refusal]}
+        </Notice>
+      )}
+      <LeftInCloud />
+      {isOver && (
+        <p className="drop-area">
+          <Upload />
+          {t.drop}
+        </p>
+      )}
+    </>
+  );
+}
+
+function LeftInCloud(): ReactNode {
+  const t = useTexts().addingFiles;
+  const paths = useSyncExternalStore(leftInCloud.subscribe, leftInCloud.get);
+  // The names must not outlast a lock.
+  useEffect(() => () => leftInCloud.set([]), []);
+  return (
+    paths.length > 0 && (
+      <Notice tone="warning" title={t.onlyInCloud(paths.length)} actions={<Button onPress={() => leftInCloud.set([])}>{t.ok}</Button>}>
+        <p>{t.download}</p>
+        <WhichFiles paths={paths} />
+      </Notice>
+    )
+  );
+}
+
+export function WhichFiles({ paths }: { paths: readonly string[] }): ReactNode {
+  return (
+    <details open={paths.length <= 3}>
+      <summary>{useTexts().addingFiles.which}</summary>
+      {paths.map((path, at) => (
+        <p key={at}>
+          <bdi>{path}</bdi>
+        </p>
+      ))}
+    </details>
+  );
+}
+
+/** Returns whether files are being dragged over the window. */
+function useDrops(onDrop: (dropped: DataTransfer) => void): boolean {
+  // Each element under the pointer reports that it was entered and left.
+  const [depth, setDepth] = useState(0);
+  const follow = useEffectEvent((event: DragEvent) => {
+    if (!event.dataTransfer?.types.includes("Files")) {
+      return;
+    }
+    event.preventDefault();
+    if (event.type === "drop") {
+      setDepth(0);
+      onDrop(event.dataTransfer);
+    } else if (event.type !== "dragover") {
+      setDepth((was) => Math.max(0, was + (event.type === "dragenter" ? 1 : -1)));
+    }
+  });
+  useEffect(() => {
+    const ended = new AbortController();
+    for (const name of ["dragenter", "dragover", "dragleave", "drop"] as const) {
+      addEventListener(name, (event) => follow(event), { signal: ended.signal });
+    }
+    return () => ended.abort();
+  }, []);
+  return depth > 0;
+}

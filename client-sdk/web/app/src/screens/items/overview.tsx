@@ -1,0 +1,155 @@
+import type { VaultQuota } from "@custodian/client/vault";
+import { ChevronRight, FolderInput, FolderLock, FolderPlus, FolderUp, Pencil, Plus, Trash2, Upload } from "lucide-react";
+import { type ReactNode, use, useMemo, useState } from "react";
+import { FileTrigger } from "react-aria-components";
+import type { Listing } from "../../engine/items/filing.js";
+import { useFormats } from "../../page/formats.js";
+import { useTexts } from "../../page/language.js";
+import type { Query } from "../../page/work.js";
+import { Button, IconButton } from "../../ui/button.js";
+import { Notice } from "../../ui/notice.js";
+import { Loaded } from "../../ui/problem-notice.js";
+import { Empty, Screen } from "../../ui/screen.js";
+import { addFiles, addMany, DropArea, FileButton, PhotoButton } from "./adding-files.js";
+import { filesOfFolder } from "./dropped.js";
+import { AddFactDialog } from "./edit-dialogs.js";
+import { type FolderEntry, folderEntries, isWithin } from "./entries.js";
+import { type Filing, useFiling } from "./filing.js";
+import { FolderContents, type ListState, ToolButton } from "./folder-contents.js";
+import { IsReadOnly, useItemLabels } from "./labels.js";
+
+interface OverviewProps extends ListState {
+  readonly query: Query<Listing & { room: VaultQuota | undefined }>;
+  /** The screen shows the top if no folder has this id. */
+  readonly folderId: string | undefined;
+}
+
+export function Overview({ query, folderId, ...looking }: OverviewProps): ReactNode {
+  const t = useTexts().itemsOverview;
+  const ofSheet = useTexts().sheetVault;
+  const listing = query.data;
+  const folders = useMemo(() => (listing ? folderEntries(listing.folders, listing.items) : []), [listing]);
+  const folder = folders.find(({ id }) => id === folderId);
+  const into = folder?.path ?? "";
+  const filing = useFiling(listing);
+  const [isAdding, setIsAdding] = useState(false);
+  const isReadOnly = use(IsReadOnly);
+  const { empty, emptyAdvice } = { ...t, ...(isReadOnly && ofSheet) };
+  const hasAny = listing !== undefined && listing.items.length + folders.length + listing.trash.length > 0;
+  const actions = !isReadOnly && (
+    <>
+      <FileButton look="primary" icon={Upload} allowsMultiple onChoose={(files) => addFiles(files, into)}>
+        {t.addFiles}
+      </FileButton>
+      <PhotoButton onChoose={(files) => addFiles(files, into)} />
+      <Button icon={Plus} onPress={() => setIsAdding(true)}>
+        {t.addFact}
+      </Button>
+    </>
+  );
+  const tools = !isReadOnly && listing && <FolderTools into={into} filing={listing.canFile ? filing : undefined} />;
+  return (
+    <div className="stack tight">
+      {folder && <Way folder={folder} folders={folders} filing={isReadOnly ? undefined : filing} />}
+      <Screen title={useItemLabels().title} heading={folder && <bdi>{folder.name}</bdi>} actions={hasAny && actions}>
+        {!isReadOnly && <DropArea into={into} />}
+        {listing && <IndexNotice {...listing} />}
+        {filing.shown}
+        <Loaded query={query}>
+          {(loaded) =>
+            hasAny ? (
+              <>
+                <FolderContents {...looking} listing={loaded} folders={folders} path={into} filing={filing} tools={tools} />
+                {!isReadOnly && loaded.room && <StorageUse {...loaded.room} />}
+              </>
+            ) : (
+              <Empty
+                icon={FolderLock}
+                title={empty}
+                actions={
+                  actions && (
+                    <>
+                      {actions}
+                      <div className="first-tools">{tools}</div>
+                    </>
+                  )
+                }
+              >
+                {emptyAdvice}
+              </Empty>
+            )
+          }
+        </Loaded>
+        {isAdding && <AddFactDialog items={listing?.items ?? []} into={into} onClose={() => setIsAdding(false)} />}
+      </Screen>
+    </div>
+  );
+}
+
+function FolderTools({ into, filing }: { into: string; filing: Filing | undefined }): ReactNode {
+  const t = useTexts().folders;
+  return (
+    <>
+      {filing && <ToolButton icon={FolderPlus} label={t.newFolder} onPress={() => filing.makeFolder(into)} />}
+      <FileTrigger acceptDirectory onSelect={(files) => addMany(filesOfFolder(files ?? []), into)}>
+        <ToolButton icon={FolderUp} label={t.addFolder} />
+      </FileTrigger>
+    </>
+  );
+}
+
+/** The links to the folders above, and what the person can do with this one. */
+function Way({ folder, folders, filing }: { folder: FolderEntry; folders: readonly FolderEntry[]; filing?: Filing }): ReactNode {
+  const t = useTexts().folders;
+  const { title, routeOf } = useItemLabels();
+  const above = folders.filter(({ path }) => isWithin(folder.folder, path)).sort((one, other) => one.path.length - other.path.length);
+  return (
+    <div className="way">
+      <nav aria-label={t.way}>
+        {[undefined, ...above].map((step) => (
+          <a key={step?.id ?? ""} href={routeOf(step)}>
+            <bdi>{step?.name ?? title}</bdi>
+            <ChevronRight />
+          </a>
+        ))}
+      </nav>
+      {filing && (
+        <>
+          <IconButton icon={Pencil} label={t.renameThis} onPress={() => filing.rename(folder)} />
+          <IconButton icon={FolderInput} label={t.moveThis} onPress={() => filing.move([folder])} />
+          <IconButton
+            icon={Trash2}
+            label={t.deleteThis}
+            onPress={() => filing.trash([folder], () => location.replace(routeOf(above.at(-1))))}
+          />
+        </>
+      )}
+    </div>
+  );
+}
+
+function IndexNotice({ state }: Listing): ReactNode {
+  const t = useTexts().folders;
+  return (
+    (state === "damaged" || state === "newer") && (
+      <Notice tone="warning" title={t[state]}>
+        {t[`${state}Advice`]}
+      </Notice>
+    )
+  );
+}
+
+function StorageUse({ used, limit, oldVersions }: VaultQuota): ReactNode {
+  const t = useTexts().itemsOverview;
+  const { size } = useFormats();
+  const isTight = used > 0.8 * limit;
+  return (
+    <p className={`room muted small ${isTight ? "warning" : "info"}`}>
+      {t.room(size(used), size(limit))}
+      {isTight && oldVersions > 0 && `. ${t.old(size(oldVersions))}`}
+      <span className="gauge">
+        <span style={{ width: `${Math.min(100, (100 * used) / limit)}%` }} />
+      </span>
+    </p>
+  );
+}

@@ -1,0 +1,36 @@
+/** The screens that load only when they are needed, so that the first one comes quickly. */
+import { createElement, type FunctionComponent, lazy, type ReactNode, useState } from "react";
+import { engine } from "../page/engine.js";
+import { loadInsideTexts } from "../page/language.js";
+
+let loaded: FunctionComponent | undefined;
+
+async function loadVaultScreens(): Promise<{ default: FunctionComponent }> {
+  const [screens] = await Promise.all([import("./frame/vault-screens.js"), loadInsideTexts()]);
+  loaded = screens.VaultScreens;
+  return { default: loaded };
+}
+
+/** Loads the screens and the worker's code for the open vault, while the person is still unlocking it. */
+export function warmUp(): void {
+  Promise.all([loadVaultScreens(), engine().life.warmUp()]).catch(() => undefined);
+}
+
+const LazyVaultScreens = lazy(loadVaultScreens);
+
+/** A lazy component waits once even if its code is there, and React then keeps the fallback for 300 ms. */
+export function VaultScreens(): ReactNode {
+  const [screen] = useState(() => loaded ?? LazyVaultScreens);
+  return createElement(screen);
+}
+
+export const WithSheet = lazy(async () => {
+  const [screens] = await Promise.all([import("./frame/with-sheet.js"), loadInsideTexts()]);
+  return { default: screens.WithSheet };
+});
+
+export const VaultNotOpen = lazy(async () => ({ default: (await import("./rescue/vault-not-open.js")).VaultNotOpen }));
+export const KeepKey = lazy(async () => ({ default: (await import("./key-only/keep-key.js")).KeepKey }));
+export const KeyIsBack = lazy(async () => ({ default: (await import("./key-only/key-is-back.js")).KeyIsBack }));
+export const NotSaved = lazy(async () => ({ default: (await import("./not-saved.js")).NotSaved }));
+export const SheetClaims = lazy(async () => ({ default: (await import("../parts/sheets/claims.js")).SheetClaims }));

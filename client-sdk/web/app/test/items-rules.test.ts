@@ -1,0 +1,211 @@
+import { VaultError, type VaultFailure } from "@custodian/client/vault";
+import { expect, test } from "vitest";
+import { FreeNames, renamingsOf, tidy } from "../src/engine/items/names.js";
+import { isAmong } from "../src/engine/items/repeats.js";
+import { dayOf, displayOf, formatOf, MIB } from "../src/parts/items/content.js";
+import { readText } from "../src/parts/items/encodings.js";
+import { filesOfFolder } from "../src/screens/items/dropped.js";
+import { folderEntries, ORDERS, outermost, searchIn, sorted } from "../src/screens/items/entries.js";
+
+test.each([
+  ["image/png", 1, "picture"],
+  ["Text/Plain ; charset=utf-8", 1, "text"],
+  ["image/svg+xml", 1, "none"],
+  ["text/html", 1, "none"],
+  ["text/html;image/png", 1, "none"],
+  ["image/png,text/html", 1, "none"],
+  ["image/png", 26 * MIB, "tooLarge"],
+  ["text/plain", MIB, "tooLarge"],
+  ["Application/PDF", 32 * MIB, "pdf"],
+  ["application/pdf", 33 * MIB, "tooLarge"],
+  ["image/png", 0, "empty"],
+])("Display_%s_Of%iBytes_Is_%s", (type, size, display) => {
+  expect(displayOf(type, size)).toBe(display);
+});
+
+test.each([
+  ["image/heic", "IMG_1.heic", "HEIC"],
+  ["", "old.7z", "7Z"],
+  ["image/svg+xml", "Logo", "SVG"],
+  ["application/octet-stream", "Taxes 12.2026", undefined],
+  ["x/<b>", "a.\u202efdp", undefined],
+])("Format_%s_Named_%s_Is_%s", (type, name, format) => {
+  expect(formatOf(type, name)).toBe(format);
+});
+
+test("Text_InEachUsualEncoding_IsTheSame", () => {
+  const files = [Buffer.from("Köln"), Buffer.from("\ufeffKöln"), Buffer.from("\ufeffKöln", "utf16le"), Buffer.from("Köln", "latin1")];
+
+  expect(files.map((file) => readText(file).text)).toEqual(["Köln", "Köln", "Köln", "Köln"]);
+  expect(files.map((file) => readText(file).isGuessed)).toEqual([false, false, false, true]);
+});
+
+test.each(["Grüße aus Köln", "Договор аренды", "สัญญาเช่า", "租赁合同\r\n第一条"])("Text_%s_InUtf16_IsReadWithAndWithoutItsMark", (text) => {
+  const files = [text, `\ufeff${text}`].flatMap((whole) => [Buffer.from(whole, "utf16le"), Buffer.from(whole, "utf16le").swap16()]);
+
+  expect(files.map(readText)).toMatchObject([true, true, false, false].map((isGuessed) => ({ text, isGuessed })));
+});
+
+test.each([
+  ["windows-1252", "Déclaration de succession à Orléans", "44e9636c61726174696f6e2064652073756363657373696f6e20e0204f726ce9616e73"],
+  ["windows-1250", "Umowa najmu, Łódź, część druga", "556d6f7761206e616a6d752c20a3f3649f2c20637aea9ce6206472756761"],
+  ["windows-1254", "Kira sözleşmesi, Ağustos ayı", "4b6972612073f67a6c65fe6d6573692c2041f07573746f73206179fd"],
+  ["windows-1251", "Договор аренды квартиры", "c4eee3eee2eef020e0f0e5ede4fb20eae2e0f0f2e8f0fb"],
+  ["koi8-r", "Договор аренды квартиры", "e4cfc7cfd7cfd220c1d2c5cec4d920cbd7c1d2d4c9d2d9"],
+  ["windows-1253", "Συμβόλαιο ενοικίασης", "d3f5ece2fcebe1e9ef20e5edefe9eadfe1f3e7f2"],
+  ["windows-1255", "חוזה שכירות לדירה", "e7e5e6e420f9ebe9f8e5fa20ece3e9f8e4"],
+  ["windows-1256", "عقد إيجار المنزل", "dadecf20c5edccc7d120c7e1e3e4d2e1"],
+  ["shift_jis", "これはアパートの契約書です", "82b182ea82cd83418370815b836782cc8c5f96f18f9182c582b7"],
+  ["gb18030", "这是我们的租房合同", "d5e2cac7ced2c3c7b5c4d7e2b7bfbacfcdac"],
+  ["big5", "這是我們的租房合同", "b36fac4fa7daadccaabaafb2a9d0a658a650"],
+  ["euc-kr", "이것은 임대 계약서입니다", "c0ccb0cdc0ba20c0d3b4eb20b0e8bee0bcadc0d4b4cfb4d9"],
+])("Text_In_%s_IsGuessed", (encoding, text, hex) => {
+  expect(readText(Buffer.from(hex, "hex"))).toEqual({ text, encoding, isGuessed: true });
+});
+
+test("Text_CutOffOrWithControlCharacters_GetsTheNote", () => {
+  const files = [Buffer.from("Договор").subarray(0, -1), Buffer.from("\ufeffKöln").subarray(0, 5), Buffer.from("a text\0")];
+
+  expect(files.map(readText)).toMatchObject(["Догово\ufffd", "K\ufffd", "a text\0"].map((text) => ({ text, isGuessed: true })));
+});
+
+test("Folder_WithFilesOfTheSystem_LeavesOnlyThoseOut", () => {
+  const litter = [
+    "Thumbs.db",
+    "a/THUMBS.DB",
+    "ehthumbs.db",
+    "Desktop.ini",
+    ".DS_Store",
+    "._a.pdf",
+    "~$will.docx",
+    "~WRL0001.tmp",
+    "Icon\r",
+  ];
+  const folders = ["__MACOSX/a.pdf", "$RECYCLE.BIN/a.pdf", "@eaDir/a.jpg/small.jpg"];
+  const own = ["thumbs.db.txt", "my desktop.ini", "Icon", "~will.docx", "notes.tmp"];
+  const files = [...litter, ...folders, ...own].map((path) => Object.assign(new File([], path), { webkitRelativePath: `Papers/${path}` }));
+
+  expect(filesOfFolder(files).map(({ file }) => file.name)).toEqual(own);
+});
+
+test.each([
+  [["ab", "cd"], true],
+  [["ab", "cD"], false],
+  [["Ab", "cd"], false],
+  [["ab", "c"], false],
+  [["ab", "cd", "e"], false],
+  [[], false],
+])("Comparison_OfAbcdWithThePieces_%j_Gives_%s", async (pieces, isSame) => {
+  async function getVersion(_id: string, _version: number, { into }: { into: WritableStream<Uint8Array> }): Promise<void> {
+    const writer = into.getWriter();
+    await Promise.all(pieces.map((piece) => writer.write(Buffer.from(piece))));
+  }
+
+  expect(await isAmong(new Blob(["abcd"]), [item("stored")], { getVersion } as never, {})).toBe(isSame);
+});
+
+test("FileAgain_WhoseStoredItemIsDamaged_CountsAsChangedButNotWhileTheVaultIsAway", async () => {
+  const compare = (failure: VaultFailure) => {
+    const getVersion = () => Promise.reject(new VaultError(failure, "it fails"));
+    return isAmong(new Blob([]), [item("stored")], { getVersion } as never, {});
+  };
+
+  expect(await compare("untrustworthy")).toBe(false);
+  await expect(compare("unavailable")).rejects.toMatchObject({ failure: "unavailable" });
+});
+
+test("Day_OnlyOneThatExists_IsADate", () => {
+  expect(["1990-04-17", "1990-02-30", "1990-04", "17"].map((text) => dayOf(text)?.getDate())).toEqual([
+    17,
+    undefined,
+    undefined,
+    undefined,
+  ]);
+});
+
+test("Name_TooLongBrokenOrBlank_BecomesOneThatTheVaultTakes", () => {
+  expect([" a\r\nb ", "\ud800", `a${"😀".repeat(600)}`].map(tidy)).toEqual(["a b", "?", `a${"😀".repeat(449)}`]);
+});
+
+test("Name_TakenInAnyCase_GetsTheNextNumber", () => {
+  const names = new FreeNames(["Scan.PDF", ".env", "Bu\u0308ro"].map((name) => ({ name, folder: "" })));
+
+  expect(["scan.pdf", "scan.pdf", ".env", "Büro"].map((name) => names.take(name))).toEqual([
+    "scan (2).pdf",
+    "scan (3).pdf",
+    ".env (2)",
+    "Büro (2)",
+  ]);
+});
+
+function item(name: string, file?: string, folder = "", size = 1) {
+  return { id: name, name, folder, version: 1, size, changed: new Date(100 - size), card: { name: "former", file, type: "text/plain" } };
+}
+
+test("Search_WordsInAnyOrderCaseOrAccent_FindsNamesFilesAndFolders", () => {
+  const find = searchIn([item("Alte Straße", "lease.txt"), item("Café"), item("Neue Straße", undefined, "Flat")]);
+
+  const found = ["STRASSE", "cafe\u0301 ", "lease alte", ".*", "flat str", "flat"].map((typed) => find(typed).map(({ id }) => id));
+
+  expect(found).toEqual([["Alte Straße", "Neue Straße"], ["Café"], ["Alte Straße"], [], ["Neue Straße"], []]);
+});
+
+test.each([
+  ["Œuvre", "oeuvre"],
+  ["oeuvre", "œuvre"],
+  ["Ærø", "aero"],
+  ["Søren", "soeren"],
+  ["Łódź", "lodz"],
+  ["Đorđe", "dorde"],
+  ["Đorđe", "djordje"],
+  ["Işık İzmir", "isik izmir"],
+  ["GROẞE ﬁle", "grosse file"],
+  ["Müller", "mueller"],
+  ["Mu\u0308ller", "muller"],
+  ["Mueller", "MÜLLER"],
+  ["Århus", "aarhus"],
+  ["ΟΔΟΣΤΡΩΜΑ", "ΟΔΟΣ"],
+  ["Anna’s will", "anna's"],
+])("Search_TheName_%s_IsFoundBy_%s", (name, typed) => {
+  expect(searchIn([item(name), item("other")])(typed).map(({ id }) => id)).toEqual([name]);
+});
+
+test("Arrivals_WhoseNamesLookTaken_GetNumbersAndNoOtherItemDoes", () => {
+  const stayed = [item("a.txt"), item("my will"), item("twin"), item("TWIN"), item("b.txt", "f", "other")];
+  const arrived = ["A.txt", "a (2).txt", "my  wi\u200bll", "b.txt", "B.txt"].map((name) => ({ ...item(name), id: `new ${name}` }));
+
+  const renamings = renamingsOf([...arrived, ...stayed], new Set(arrived.map(({ id }) => id)));
+
+  expect(renamings.map(({ item, name }) => [item, name])).toEqual([
+    ["new A.txt", "A (3).txt"],
+    ["new my  wi\u200bll", "my  wi\u200bll (2)"],
+    ["new B.txt", "B (2).txt"],
+  ]);
+});
+
+test("Order_EachOne_HasFoldersFirstAndCountsNumbersInNames", () => {
+  const items = [item("scan 10", "f", "", 3), item("Scan 2", "f", "", 2), item("Tax number")];
+  const all = [...items, ...folderEntries([{ id: "z", path: "z" }], [])];
+
+  expect(
+    ORDERS.map((order) =>
+      sorted(all, order, "en")
+        .map(({ name }) => name)
+        .join(),
+    ),
+  ).toEqual(["z,Tax number,Scan 2,scan 10", "z,Tax number,Scan 2,scan 10", "z,scan 10,Scan 2,Tax number", "z,scan 10,Scan 2,Tax number"]);
+});
+
+test("Folder_WithOthersBelowIt_CountsAndTakesAlongAllInThem", () => {
+  const items = [item("deep", "f", "a/b", 2), item("near", "f", "a", 3), item("beside", "f", "ab")];
+  const folders = folderEntries(
+    ["a", "a/b"].map((path) => ({ id: path, path })),
+    items,
+  );
+
+  expect(folders).toMatchObject([
+    { name: "a", count: 2, size: 5 },
+    { name: "b", folder: "a", count: 1, size: 2 },
+  ]);
+  expect(outermost([...folders, ...items]).map(({ id }) => id)).toEqual(["a", "beside"]);
+});

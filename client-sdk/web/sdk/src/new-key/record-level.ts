@@ -1,0 +1,279 @@
+import type { AccountView } from "../custody/account/account-view.js";
+import { chosenRecord } from "../custody/account/choice.js";
+import { absence, leftoversOf, shortage } from "../custody/account/description.js";
+import { obstacles } from "../custody/account/destroying.js";
+import type { CustodianClient } from "../custody/client.js";
+import { OutdatedSetError, RecordChangedError, TokenRejectedError } from "../custody/errors.js";
+import { AccountQuery } from "../custody/flows/account-query.js";
+import type { CallOptions, RecoverOptions } from "../custody/options.js";
+import type { RecoverResult } from "../custody/recover-result.js";
+import type { LeftoverRecord, NodeOutcomes, RecordId } from "../custody/results.js";
+import { PUBLIC_SECRET } from "../custody/secrets/advice.js";
+import type { NodeId } from "../custody/set.js";
+import { NewKeyError } from "./errors.js";
+import type { KeyLevel, LevelState, KeptRoot } from "./key-level.js";
+import { contentTypeOf, type ReplacementTag, unfinishedTag } from "./replacement-tag.js";
+import type { FormerKeyOptions, NewKeyQuestions } from "./options.js";
+import type { SavedKeys } from "./saved-keys.js";
+
+/** What all nodes show now. */
+interface Shown {
+  readonly view: AccountView;
+  readonly outcomes: NodeOutcomes;
+}
+
+/** Nodes that keep a root in a record: custodians under the user's secret, or the service under the public one. */
+export class RecordLevel implements KeyLevel {
+  readonly #options: CallOptions;
+  /** The recoveries that this level has made. */
+  readonly #recoveries: RecoverResult[] = [];
+  /** These, and the caller's. */
+  readonly #opened = new Set<RecoverResult>();
+  /** The records that were there when the user was asked, and the one that the walk replaces. No other is destroyed. */
+  #givenUp: RecordId[] = [];
+  #present: RecoverResult | undefined;
+  #presentSecret: string | undefined;
+  #next: { secret: string; record?: RecordId } | undefined;
+
+  /** @param askSecret Undefined for the service. */
+  private constructor(
+    private readonly client: CustodianClient,
+    private readonly askSecret: NewKeyQuestions["secret"],
+    private readonly saved: SavedKeys,
+    { progress, signal }: CallOptions,
+    private readonly given?: FormerKeyOptions["recovered"],
+  ) {
+    this.#options = { progress, signal };
+  }
+
+  static of(level: "custodians" | "service", options: FormerKeyOptions, saved: SavedKeys): RecordLevel {
+    const { custodians, service, ask, recovered } = options;
+    const client = level === "service" ? service?.client : custodians;
+    if (!client) {
+      throw new TypeError(`${level} should be given for this holder`);
+    }
+    const missing = (): never => {
+      throw new TypeError("ask.secret should be given for the holder custodians");
+    };
+    return level === "service"
+      ? new RecordLevel(client, undefined, saved, options)
+      : new RecordLevel(client, ask.secret ?? missing, saved, options, recovered);
+  }
+
+  /** The recovery of the root that it gave back last. */
+  get recovered(): RecoverResult {
+    if (!this.#present) {
+      throw new Error("the level has given no root back");
+    }
+    return this.#present;
+  }
+
+  async look(): Promise<LevelState> {
+    const shown = await this.#show();
+    if (shown.view.unknown.length > 0) {
+      throw new OutdatedSetError(shown.view.unknown);
+    }
+    const chosen = chosenRecord(shown.view);
+    return {
+      nodes: this.#participants,
+      missing: this.#missingIn(shown),
+      spare: this.#spareIn(shown),
+      canGiveBack: chosen !== undefined,
+      records: obstacles(
+        { view: shown.view, present: undefined, dispensable: [] },
+        this.client.settings.allowPartial && chosen !== undefined,
+      ).length,
+      isLocked: chosen?.attempts.isExhausted ?? false,
+    };
+  }
+
+  async giveBack(fits: (root: Uint8Array) => Promise<boolean>): Promise<KeptRoot> {
+    const present = (this.#present = await this.#recoverPresent(fits));
+    this.#opened.add(present);
+    const { beside, sameKey } = await this.#besidePresent();
+    this.#givenUp = beside.map(({ record }) => record.id);
+    const others = beside.filter(({ isHeld, record }) => isHeld && !sameKey.includes(record.id));
+    const kept = { root: present.privateKey, stored: present.record.created };
+    if (!this.askSecret) {
+      // The public secret opens them all, so the walk sees each root before it destroys it. A thief may have locked one.
+      const reads = await Promise.allSettled(others.map(({ record }) => this.#read(record.id, PUBLIC_SECRET)));
+      return { ...kept, unopened: others.filter((_, at) => reads[at]?.status === "rejected") };
+    }
+    const tag = unfinishedTag({ contentType: present.contentType, leftovers: beside });
+    const unfinished = tag && { ...tag, readFormer: async () => this.#read(tag.former, await this.#secret("former")) };
+    return { ...kept, unfinished, unopened: others };
+  }
+
+  async prepare(): Promise<void> {
+    const secret = await this.#secret("new");
+    const typed = this.client.newSecret(secret);
+    try {
+      if (this.askSecret && (await this.#present?.use((opened) => Promise.resolve(opened.wasOpenedBy(typed))))) {
+        throw new RangeError("the new secret should differ from the present one");
+      }
+    } finally {
+      typed.dispose();
+    }
+    this.#next = { secret };
+  }
+
+  async deposit(root: Uint8Array, tag: Omit<ReplacementTag, "former"> | undefined): Promise<void> {
+    const [{ client }, former, secret] = [this, this.#present, this.#next?.secret ?? ""];
+    if (!former) {
+      this.#next = { secret, record: (await client.enroll(root, secret, this.#options)).record.id };
+      return;
+    }
+    await this.#release(this.#givenUp);
+    const contentType = tag && contentTypeOf({ ...tag, former: former.record.id });
+    const how = { ...this.#options, contentType, keepFormerRecord: true, giveUp: this.#givenUp };
+    this.#next = { secret, record: (await client.replace(former, root, secret, how)).record.id };
+    this.#givenUp.push(former.record.id);
+  }
+
+  /** It tries no other record: a wrong secret there would look like the thief's. */
+  async recover(): Promise<Uint8Array> {
+    const { secret = "", record } = this.#next ?? {};
+    this.#present = await this.#recover(secret, { record });
+    this.#presentSecret = secret;
+    return this.#present.privateKey;
+  }
+
+  async destroyOthers(): Promise<void> {
+    const before = await this.#besidePresent();
+    if (before.beside.length === 0) {
+      return;
+    }
+    this.#requireEnough(before);
+    await this.#release(this.#givenUp);
+    await (before.canRetire ? this.client.retire(this.recovered, this.#givenUp, this.#options) : this.#renew());
+
+    // Whoever can recover another record can replace the new one.
+    const after = await this.#besidePresent();
+    const held = after.beside.filter(({ isHeld }) => isHeld);
+    if (held.some(({ record }) => !this.#givenUp.includes(record.id))) {
+      throw new RecordChangedError(after.outcomes);
+    }
+    if (held.length > 0) {
+      throw new NewKeyError("nodesMissing", [...new Set([...held.flatMap(({ nodes }) => nodes), ...this.#missingIn(after)])]);
+    }
+  }
+
+  async destroyAll(): Promise<void> {
+    if (!this.#present) {
+      return;
+    }
+    await this.#release([this.#present.record.id, ...this.#givenUp]);
+    if ((await this.#besidePresent()).beside.some(({ isNewer }) => isNewer)) {
+      // The present owner key does not reach a newer record.
+      await this.#renew();
+    }
+    const { isComplete, remaining } = await this.client.delete(this.recovered, { ...this.#options, giveUp: this.#givenUp });
+    if (!isComplete) {
+      throw new NewKeyError("nodesMissing", remaining);
+    }
+  }
+
+  dispose(): void {
+    this.#recoveries.forEach((recovered) => recovered.dispose());
+  }
+
+  get #participants(): NodeId[] {
+    return this.client.custodians.participants.map(({ id }) => id);
+  }
+
+  get #needed(): number {
+    return this.client.begin({}).needed;
+  }
+
+  async #secret(which: "present" | "former" | "new"): Promise<string> {
+    return this.askSecret ? this.askSecret(which) : PUBLIC_SECRET;
+  }
+
+  /** Nobody types a secret for a record that is not there. */
+  async #recoverPresent(accept: (root: Uint8Array) => Promise<boolean>): Promise<RecoverResult> {
+    const { view, outcomes } = await this.#show();
+    if (!chosenRecord(view)) {
+      throw absence(view, outcomes);
+    }
+    if (this.given) {
+      return typeof this.given === "function" ? this.given() : this.given;
+    }
+    this.#presentSecret = await this.#secret("present");
+    return this.#recover(this.#presentSecret, { accept, tryOlderRecords: !this.askSecret });
+  }
+
+  /** Reads the key of another record. That puts the record into effect nowhere, and costs the present one no attempt. */
+  async #read(record: RecordId, secret: string): Promise<Uint8Array> {
+    return (await this.#recover(secret, { record, accept: () => false })).privateKey;
+  }
+
+  async #recover(secret: string, how: RecoverOptions): Promise<RecoverResult> {
+    const recovered = await this.client.recover(secret, { ...this.#options, ...how });
+    this.#recoveries.push(recovered);
+    this.#opened.add(recovered);
+    await recovered.settlement;
+    return recovered;
+  }
+
+  /** A further record reaches retired nodes and those that a Deposit left out, and takes the place of newer ones. */
+  async #renew(): Promise<void> {
+    const secret = this.#presentSecret ?? (await this.#secret("present"));
+    const { record } = await this.client.renew(this.recovered, secret, { ...this.#options, giveUp: this.#givenUp });
+    this.#givenUp.push(this.recovered.record.id);
+    this.#next = { secret, record: record.id };
+    await this.recover();
+  }
+
+  /** Has each root that it knows in these records checked, before they are destroyed. */
+  async #release(records: readonly RecordId[]): Promise<void> {
+    for (const recovered of this.#opened) {
+      if (records.includes(recovered.record.id)) {
+        await this.saved.release(recovered.privateKey);
+      }
+    }
+  }
+
+  async #besidePresent(): Promise<Shown & { beside: LeftoverRecord[]; sameKey: readonly RecordId[]; canRetire: boolean }> {
+    return this.recovered.use(async ({ header, sameKey }) => {
+      const { view, outcomes } = await this.#show();
+      const present = view.find(header);
+      if (!present?.isHeld) {
+        throw view.couldHideRecord || present?.couldBeHeld ? absence(view, outcomes) : new RecordChangedError(outcomes);
+      }
+      const beside = leftoversOf(view.beside(header), header);
+      const active = view.takers.filter((node) => view.active(header).includes(node));
+      // A Retire reaches only older records, at nodes that have the present one in effect.
+      const canRetire =
+        active.length >= this.#needed && beside.every(({ isNewer, nodes }) => !isNewer && nodes.every((node) => active.includes(node)));
+      return { view, outcomes, beside, sameKey, canRetire };
+    });
+  }
+
+  #spareIn({ view }: Shown): number {
+    return view.couldHideWholeRecord ? 0 : this.#participants.length - this.#needed;
+  }
+
+  #requireEnough(shown: Shown): void {
+    const missing = this.#missingIn(shown);
+    if (missing.length > this.#spareIn(shown)) {
+      throw new NewKeyError("nodesMissing", missing);
+    }
+  }
+
+  /** @throws {TokenRejectedError} If a new login would bring them back. */
+  #missingIn({ view, outcomes }: Shown): NodeId[] {
+    const missing = this.#participants.filter((node) => !view.takers.includes(node));
+    const error = shortage(this.#needed, view.takers.length, outcomes);
+    if (view.takers.length < this.#needed && error instanceof TokenRejectedError) {
+      throw error;
+    }
+    return missing.length > 0 || !view.couldHideWholeRecord ? missing : [...view.silent, ...view.strays];
+  }
+
+  async #show(): Promise<Shown> {
+    const operation = this.client.begin(this.#options);
+    const view = await new AccountQuery(operation).whole();
+    operation.signal?.throwIfAborted();
+    return { view, outcomes: operation.outcomes };
+  }
+}
