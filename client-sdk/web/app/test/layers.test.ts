@@ -1,34 +1,33 @@
 /** The app's folders have an order, as those of the C# projects have. An import of a type counts, and so does a dynamic import. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { posix } from "node:path";
+import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import ts from "typescript";
 import { expect, test } from "vitest";
+import { circlesIn, importsIn, sourcesIn } from "../../sdk/test/harness/imports.js";
 import { loadCatalogue } from "../src/texts/catalogues.js";
 
 /** For each folder, all that is directly in it. Each uses only those before it. */
 const ORDERS: Record<string, string> = {
   "": "settings extension bridge engine texts page ui parts screens main.tsx",
   "engine/":
-    "account entrance things sharing activity sheets protection passkeys new-key sheet-holder features.ts engine.ts engine.worker.ts",
-  "parts/": "things sharing secret key-file levels logins passkeys email sheets safety tasks",
+    "account entrance items sharing activity sheets protection passkeys new-key sheet-holder features.ts engine.ts engine.worker.ts",
+  "parts/": "items sharing secret key-file levels logins passkeys email sheets safety tasks",
   "screens/":
-    "rescue entrance key-only things shared contacts request activity new-key protection sheet-holder frame " +
-    "allow-sites.tsx not-saved.tsx unfit-browser.tsx broken.tsx later.ts app.tsx",
+    "rescue entrance key-only items shared contacts request activity new-key protection sheet-holder frame " +
+    "allow-sites.tsx not-saved.tsx unfit-browser.tsx app-stopped.tsx lazy.ts app.tsx",
 };
 
 /** These put the screens together. */
-const HOSTS = ["frame", "later.ts", "app.tsx"];
+const HOSTS = ["frame", "lazy.ts", "app.tsx"];
 
 /** Whole screens that another screen leads to. Anything else that two screens need belongs in parts/. */
-const DOORS = ["screens/rescue/later.ts", "screens/new-key/stolen.tsx", "screens/new-key/move.tsx"];
+const DOORS = ["screens/rescue/lazy.ts", "screens/new-key/stolen.tsx", "screens/new-key/move.tsx"];
 
 /** The inner half of the catalogue loads with these. */
-const WITH_INSIDE_TEXTS = ["screens/frame/inside.tsx", "screens/frame/with-sheet.tsx"];
+const WITH_INSIDE_TEXTS = ["screens/frame/vault-screens.tsx", "screens/frame/with-sheet.tsx"];
 
 const SOURCE = fileURLToPath(new URL("../src/", import.meta.url));
-const FILES = readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).filter((file) => /\.tsx?$/.test(file));
-const IMPORTS = FILES.flatMap(importsOf);
+const FILES = sourcesIn(SOURCE);
+const IMPORTS = importsIn(SOURCE);
 
 test.each(Object.entries(ORDERS))("Order_OfSrc/%s_NamesAllThatIsThere", (folder, order) => {
   expect(order.split(" ").sort()).toEqual(readdirSync(SOURCE + folder).sort());
@@ -40,15 +39,7 @@ test.each(Object.entries(ORDERS))("Imports_InSrc/%s_NeverRunUpwards", (folder, o
 });
 
 test("Imports_BetweenFiles_FormNoCircle", () => {
-  const cleared = new Set<string>();
-  function follow(file: string, way: string[]): void {
-    expect(way, `a circle: ${[...way.slice(way.indexOf(file)), file].join(" > ")}`).not.toContain(file);
-    if (!cleared.has(file)) {
-      IMPORTS.filter(({ from }) => from === file).forEach(({ to }) => follow(to, [...way, file]));
-      cleared.add(file);
-    }
-  }
-  FILES.forEach((file) => follow(file, []));
+  expect(circlesIn(IMPORTS)).toEqual([]);
 });
 
 test("Screens_OfDifferentFolders_TakeNoPartsFromOneAnother", () => {
@@ -79,29 +70,17 @@ test("Screens_BeforeTheVaultIsOpen_NeedNoTextThatLoadsWithIt", async () => {
   expect(sections.filter(({ name }) => !(name in outerHalf))).toEqual([]);
 });
 
-test("Catalogues_WithTheirFurtherFiles_HaveTheSameSections", async () => {
+test("Catalogues_OfBothLanguages_HaveTheSameSections", async () => {
   const [english, german] = await Promise.all([loadCatalogue("en", true), loadCatalogue("de", true)]);
   expect(Object.keys(english)).toContain("sheetCode");
   expect(Object.keys(german).sort()).toEqual(Object.keys(english).sort());
 });
 
-function importsOf(from: string): { from: string; to: string; isType: boolean }[] {
-  const text = readFileSync(SOURCE + from, "utf8");
-  return ts
-    .preProcessFile(text)
-    .importedFiles.filter(({ fileName }) => fileName.startsWith("."))
-    .map(({ fileName, pos }) => {
-      const path = posix.join(posix.dirname(from), fileName);
-      const to = [".ts", ".tsx"].map((ending) => path.replace(/\.js$/, ending)).find((file) => existsSync(SOURCE + file)) ?? path;
-      return { from, to, isType: /\bimport type [^;]*$/.test(text.slice(0, pos)) };
-    });
-}
-
 function importsWithin(folder: string) {
   return IMPORTS.filter(({ from, to }) => from.startsWith(folder) && to.startsWith(folder));
 }
 
-/** `things` for `engine/` and `engine/things/names.ts`. */
+/** `items` for `engine/` and `engine/items/names.ts`. */
 function childOf(folder: string, file: string): string {
   return file.slice(folder.length).split("/")[0]!;
 }

@@ -4,8 +4,8 @@ import type { ReactNode } from "react";
 /** A title, and the text below it. */
 export type Pair = readonly [string, string];
 
-/** A line of the activity. It may name a thing and another person. */
-export type Sentence = string | ((thing: ReactNode, other: ReactNode) => ReactNode);
+/** A line of the activity. It may name an item and another person. */
+export type Sentence = string | ((item: ReactNode, other: ReactNode) => ReactNode);
 
 export interface LevelTexts {
   readonly title: string;
@@ -17,10 +17,7 @@ export interface LevelTexts {
   readonly present: string;
 }
 
-/**
- * Gives a part of the English catalogue its type, such as one text for each kind of problem.
- * @__NO_SIDE_EFFECTS__
- */
+/** Gives a part of an English section its type, such as one text for each level. */
 export function typed<T>(texts: T): T {
   return texts;
 }

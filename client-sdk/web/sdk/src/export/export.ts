@@ -5,11 +5,10 @@ import type { VaultClient } from "../vault/client.js";
 import { isFailure, VaultError } from "../vault/errors.js";
 import { openPadded, orNothing } from "../vault/formats/jose.js";
 import { withAnyOwn } from "../vault/formats/keyring.js";
-import type { VaultItem } from "../vault/results.js";
+import type { VaultContact, VaultItem } from "../vault/results.js";
 import { openGiven } from "../vault/sharing/given.js";
 import { openGrants } from "../vault/sharing/received.js";
-import type { VaultContact } from "../vault/sharing/results.js";
-import { attributesIn, type PlacedVersion, placeVersions } from "./layout.js";
+import { itemsDirectoryOf, type PlacedVersion, placeVersions } from "./layout.js";
 import { fileNameOf, keyOf } from "./names.js";
 import { PlainPaths } from "./plain-paths.js";
 import { jsonOf, textOfEvent, textOfGiven, textOfReceived } from "./texts.js";
@@ -92,7 +91,7 @@ export class VaultExport {
     const { filed, trash, folders } = await this.#list();
     const versions = placeVersions([...filed, ...trash], vault.listOldVersions());
     for (const directory of new Set([
-      ...["", ...folders].map(attributesIn),
+      ...["", ...folders].map(itemsDirectoryOf),
       "consents",
       ...(vault.isOpenedWithSheet ? [] : ["received"]),
     ])) {

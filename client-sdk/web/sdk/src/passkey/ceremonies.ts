@@ -110,13 +110,16 @@ export async function touchPasskey(inputs: readonly PasskeyInput[], options: Pas
 /** Tells the browser that a passkey opens nothing any more. Some browsers then delete it; the others do nothing. It never fails. */
 export function forgetPasskey(credential: string, { rpId = location.hostname }: PasskeyOptions = {}): Promise<void> {
   if (canUsePasskeys() && "signalUnknownCredential" in PublicKeyCredential) {
-    // Early versions of Safari 26 never settle this promise.
+    // Early versions of Safari 26 never settle this promise: https://github.com/WebKit/WebKit/pull/55585
     PublicKeyCredential.signalUnknownCredential({ rpId, credentialId: credential }).catch(() => undefined);
   }
   return Promise.resolve();
 }
 
-/** 1Password on iOS fails on `evalByCredential`, so only several passkeys use it. Both forms give the same output. */
+/**
+ * 1Password on iOS fails on `evalByCredential`, so only several passkeys use it. Both forms give the same output.
+ * See https://github.com/avibe-bot/avibe/pull/797
+ */
 function prfInputsOf(salts: ReadonlyMap<string, string>): AuthenticationExtensionsPRFInputs {
   const inputs = [...salts].map(([credential, salt]) => [credential, { first: bufferOf(salt) }] as const);
   return inputs.length === 1 ? { eval: inputs[0]?.[1] } : { evalByCredential: Object.fromEntries(inputs) };

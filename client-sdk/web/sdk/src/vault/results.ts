@@ -1,9 +1,7 @@
-import type { VaultContact } from "./sharing/results.js";
-
 /** 22 characters of base64url. */
 export type AttributeId = string;
 
-/** The owner's description of an attribute. The vault cannot read it. Each text has at most 1000 characters. Only `name` must not be empty. */
+/** The owner's description of an item. The vault cannot read it. Each text has at most 1000 characters. Only `name` must not be empty. */
 export interface VaultCard {
   /** Such as `Passport`. */
   readonly name: string;
@@ -13,7 +11,7 @@ export interface VaultCard {
   readonly file?: string;
 }
 
-/** One version of an attribute. */
+/** One version of an item. */
 export interface VaultItem {
   readonly id: AttributeId;
   /** From 1. */
@@ -65,7 +63,15 @@ export interface VaultDescription {
   readonly resetTime: Date | undefined;
 }
 
-/** The things that a device knew, and that a restored vault lacks. */
+/** A person or business that the user knows. */
+export interface VaultContact {
+  /** The user's name for them. Empty if they are no contact any more. */
+  readonly name: string;
+  readonly issuer: string;
+  readonly subject: string;
+}
+
+/** What a device knew, and a restored vault lacks. */
 export interface VaultLoss {
   /** The versions, in the order of their names. */
   readonly items: readonly VaultItem[];

@@ -48,6 +48,6 @@ export interface AccountHistory {
    * an old one. An empty list says nothing: the nodes do not witness one another, or too few are there to sign.
    */
   readonly witnessed: readonly NodeId[];
-  /** Nodes that have older events than those shown here. */
+  /** Nodes that have older events than those shown here. Reading stops at 20,000 entries, or after three times `attemptTimeoutMs`. */
   readonly cutOff: readonly NodeId[];
 }

@@ -7,16 +7,17 @@ import { isOfService, replacedBy } from "../formats/root.js";
 import type { VaultLoss } from "../results.js";
 import type { Calls } from "./calls.js";
 import { ChangeDraft, type SignedChange } from "./change-draft.js";
-import { send } from "./delivery.js";
+import { send } from "./change-delivery.js";
 import { broughtBack, type DeviceState, discard, inForce, NO_ACCOUNT, sealState } from "./device-state.js";
 import { findOlder } from "./older-account.js";
 import { OpenAnswer } from "./open-answer.js";
+import { askForAllChanges, askForChanges } from "./open-call.js";
 import { synchronise, withoutAccount } from "./synchronisation.js";
 
 const MOST_ROUNDS = 20;
 
 /** Fills the draft of a Change. It runs again if another device was faster. */
-export type Draw = (draft: ChangeDraft) => void | Promise<void>;
+export type FillDraft = (draft: ChangeDraft) => void | Promise<void>;
 
 /** What a session keeps of a root. */
 export interface RootFacts {
@@ -39,7 +40,7 @@ export interface Turn {
   readonly key: Uint8Array;
   refresh(): Promise<unknown>;
   /** @param newKey The Change puts the keyring under this key, and a copy under the present one. */
-  change(draw: Draw, newKey?: Uint8Array): Promise<void>;
+  change(draw: FillDraft, newKey?: Uint8Array): Promise<void>;
   /** Goes on with another root that opens the account. */
   switchTo(root: RootFacts): Promise<void>;
 }
@@ -121,7 +122,7 @@ export class Session {
     await this.inTurn((turn) => turn.refresh());
   }
 
-  async change(draw: Draw): Promise<void> {
+  async change(draw: FillDraft): Promise<void> {
     return this.inTurn((turn) =>
       turn.change((draft) => {
         if (this.isReadOnly) {
@@ -134,7 +135,7 @@ export class Session {
 
   /**
    * Reads something from the vault. If that contradicts the device's state, another device may have changed the account. So the work runs
-   * again for as long as a refresh brings news.
+   * again for as long as a refresh brings changes.
    */
   async withNewest<T>(work: () => Promise<T>): Promise<T> {
     for (;;) {
@@ -175,7 +176,7 @@ export class Session {
   async #refresh(): Promise<OpenAnswer> {
     const known = this.#state;
     const earlier = this.calls.options.readAhead?.take();
-    const answer = await (known.keyring ? OpenAnswer.ask(this.calls, known.counter) : OpenAnswer.askAll(this.calls, await earlier));
+    const answer = await (known.keyring ? askForChanges(this.calls, known.counter) : askForAllChanges(this.calls, await earlier));
     const { carriedKey, ...own } = this.#root;
     // A walk may have given the account to the session's root by now.
     const root: RootFacts = carriedKey && (await answer.hasKeyringUnder(own.key)) ? own : this.#root;
@@ -213,7 +214,7 @@ export class Session {
     throw read;
   }
 
-  async #change(draw: Draw, newKey?: Uint8Array): Promise<void> {
+  async #change(draw: FillDraft, newKey?: Uint8Array): Promise<void> {
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const draft = await ChangeDraft.begin(this.#state, this.#key, this.account, this.calls.now);
       await draw(draft);
@@ -273,7 +274,7 @@ export class Session {
       return;
     }
     const [before, formerKey, formerRoot] = [this.#state, this.#key, this.#root];
-    const state = await synchronise(discard(before), await OpenAnswer.ask(this.calls, 0), this.account, key);
+    const state = await synchronise(discard(before), await askForChanges(this.calls, 0), this.account, key);
     if (state.lastChange !== before.lastChange) {
       throw new VaultError("contended", "another device changed the account at the same time; try again");
     }

@@ -1,6 +1,6 @@
 import type { VaultEntry } from "../../log/entry.js";
-import type { AttributeId, VaultItem } from "../results.js";
-import type { GrantId, VaultContact } from "../sharing/results.js";
+import type { AttributeId, VaultContact, VaultItem } from "../results.js";
+import type { GrantId } from "../sharing/results.js";
 import type { VaultSlot } from "../slots/results.js";
 
 /** The events of vault.md, section 10. */
@@ -14,7 +14,7 @@ export interface VaultHistoryEvent {
   readonly time: Date;
   readonly event: VaultEvent;
   readonly attribute: AttributeId | undefined;
-  /** 0 without an attribute. */
+  /** 0 without an item. */
   readonly version: number;
   /** That version, if it is the user's and the account still has it. */
   readonly item: VaultItem | undefined;
@@ -28,7 +28,7 @@ export interface VaultHistoryEvent {
   /** For `keyringChanged`: the slot that was added or renamed then, if the vault still has it. */
   readonly slot?: VaultSlot;
   /**
-   * For a reading: somebody used a recovery sheet. Without an attribute, they opened the vault. For `keyringChanged`: the sheet's pass was
+   * For a reading: somebody used a recovery sheet. Without an item, they opened the vault. For `keyringChanged`: the sheet's pass was
    * added. The device knows the sheet's number only while the vault still has that pass.
    */
   readonly sheet?: { readonly number: number | undefined };
@@ -42,7 +42,10 @@ export interface VaultHistoryEvent {
 export interface VaultHistory {
   /** Newest first. Each entry of the log names the one before it, so none is missing in between. */
   readonly events: readonly VaultHistoryEvent[];
-  /** When each of the user's grants was last used. If the history is cut off, a missing grant may have been used too. */
+  /**
+   * When each of the user's grants was last used. If the history is cut off, a missing grant may have been used too. The log names no
+   * grant, so a reading counts for each grant that lets this reader read this version.
+   */
   readonly lastRead: ReadonlyMap<GrantId, Date>;
   /** Whether the vault's signatures were checked with `logKeys`. If not, nothing was verified: the vault may have made up the whole list. */
   readonly isSigned: boolean;
