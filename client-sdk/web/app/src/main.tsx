@@ -4,6 +4,7 @@ import { carryProblems } from "./bridge/carry-problems.js";
 import { type Problem, problemOf } from "./bridge/problem.js";
 import { accentsOf } from "./page/accent.js";
 import { missingParts } from "./page/browser.js";
+import { keepClicksOnTarget } from "./page/clicks.js";
 import { startEngine, stopEngine, unsavedNow } from "./page/engine.js";
 import { startLanguage } from "./page/language.js";
 import { isForOtherTab, Login } from "./page/login.js";
@@ -19,6 +20,7 @@ import "./ui/controls.css";
 import "./ui/layout.css";
 
 takeSheetLinks();
+keepClicksOnTarget();
 
 const root = createRoot(document.getElementById("app") ?? document.body);
 

@@ -1,4 +1,4 @@
-/** The browser tests need no luck with the moment of a click. */
+/** A banner that comes late pushes the screen down. A click at that moment must not be lost. */
 import { expect, test } from "vitest";
 import { Person } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";
@@ -23,4 +23,20 @@ test("Click_ABannerComesBetweenPressAndRelease_ReachesButtonCheckboxAndLink", as
   await open(tab, "Tax number");
 
   expect(await tab.page.getByText("Late banner").count()).toBe(4);
+});
+
+test("Click_TheMouseLeavesTheButtonBeforeItsRelease_IsCancelled", async () => {
+  const person = new Person();
+  await (await person.settleIn()).put("12 345", { name: "Tax number" });
+  const tab = await (await app.newDevice()).enter(person);
+  const { mouse } = tab.page;
+
+  await tab.page.getByRole("button", { name: "Lock", exact: true }).hover();
+  await mouse.down();
+  await mouse.move(700, 5, { steps: 5 });
+  await mouse.up();
+
+  // A locked vault would not open the item.
+  await open(tab, "Tax number");
+  await tab.sees("12 345");
 });

@@ -6,6 +6,7 @@ import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { PROGRAMS, ROOT } from "../../sdk/test/harness/repository.js";
 import { APP, type RunningServer, startNode, startVault } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
+import { keepClicksOnTarget } from "../src/page/clicks.js";
 import { useApp } from "./harness/app.js";
 import { Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { ownVault } from "./harness/own-vault.js";
@@ -34,6 +35,8 @@ test("Release_FilledABrowserAndPostgres_ThisVersionGoesOnWithBoth", async () => 
   const [person, tab] = [new Person(), await app.newDeviceOnDisk()];
   await Authenticator.of(tab);
   app.built = join(RELEASE, "app");
+  // The released app loses a click if a banner comes meanwhile.
+  await tab.page.addInitScript(keepClicksOnTarget);
   await useReleasedApp(tab, person);
 
   await Promise.all([vault.replace(PROGRAMS.vault), ...nodes.map((node) => node.replace(PROGRAMS.node))]);

@@ -2,7 +2,6 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { keepClicksOnTarget } from "../../app/test/harness/clicks.js";
 import { chooseLevel } from "../../app/test/harness/levels.js";
 import { Tab } from "../../app/test/harness/tab.js";
 import { CustodianLogKeys } from "../../sdk/src/custody/index.js";
@@ -29,7 +28,6 @@ afterAll(async () => {
 async function openOnNewDevice(address: string): Promise<Tab> {
   const page = await browser.newPage({ locale: "en-GB" });
   page.setDefaultTimeout(200_000);
-  await keepClicksOnTarget(page);
   await page.goto(address);
   return new Tab(page);
 }

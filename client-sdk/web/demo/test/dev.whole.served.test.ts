@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { SECRET } from "../../sdk/test/harness/person.js";
-import { keepClicksOnTarget } from "../../app/test/harness/clicks.js";
 import { Tab } from "../../app/test/harness/tab.js";
 import { launchOptions } from "../../sdk/test/harness/browser.js";
 import { ROOT } from "../../sdk/test/harness/repository.js";
@@ -47,7 +46,6 @@ test("Dev_EditedTextAndComponent_ShowInTheOpenVault", async () => {
   const tab = new Tab(page);
   const [complaints, loaded]: [string[], string[]] = [[], []];
   page.setDefaultTimeout(200_000);
-  await keepClicksOnTarget(page);
   page.on("pageerror", (error) => complaints.push(String(error)));
   page.on("console", (message) => message.text().includes("Content Security Policy") && complaints.push(message.text()));
   page.on("request", (request) => loaded.push(request.url()));

@@ -5,7 +5,6 @@ import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import * as german from "../../app/src/texts/de-outside.js";
 import * as english from "../../app/src/texts/en-outside.js";
-import { keepClicksOnTarget } from "../../app/test/harness/clicks.js";
 import { DESKTOP, PHONE, violations } from "../../app/test/harness/inspection.js";
 import { Tab } from "../../app/test/harness/tab.js";
 import { launchOptions } from "../../sdk/test/harness/browser.js";
@@ -47,7 +46,6 @@ afterAll(async () => {
 async function open(address: string, locale: string): Promise<Tab> {
   const page = await browser.newPage({ locale, viewport: DESKTOP });
   page.setDefaultTimeout(200_000);
-  await keepClicksOnTarget(page);
   await page.goto(address);
   return new Tab(page);
 }

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { keepClicksOnTarget } from "../../app/test/harness/clicks.js";
+import { keepClicksOnTarget } from "../../app/src/page/clicks.js";
 import { DESKTOP } from "../../app/test/harness/inspection.js";
 import { downloadPlain, giveCode, START } from "../../app/test/harness/sheet-holder.js";
 import { makeSheet, seesInActivity } from "../../app/test/harness/sheets.js";
@@ -37,7 +37,6 @@ afterAll(async () => {
 async function newDevice(address?: string, inside = browser): Promise<Tab> {
   const page = await (await inside.newContext({ locale: "en-GB", viewport: DESKTOP })).newPage();
   page.setDefaultTimeout(Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000);
-  await keepClicksOnTarget(page);
   await page.goto(address ?? demo.app);
   return new Tab(page);
 }
@@ -82,7 +81,10 @@ async function withReleasedApp(): Promise<Tab> {
   const rules = `MAP ${new URL(demo.app).host} 127.0.0.1:${site.port}, MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`;
   const other = await chromium.launch(launchOptions(site, `--host-resolver-rules=${rules}`));
   onTestFinished(() => other.close().then(site.close));
-  const tab = await newDevice(demo.app, other);
+  const tab = await newDevice("about:blank", other);
+  // The released app loses a click if a banner comes meanwhile.
+  await tab.page.addInitScript(keepClicksOnTarget);
+  await tab.page.goto(demo.app);
   await tab.sees("New here?");
   expect(await tab.control("I have a recovery sheet").count()).toBe(0);
   return tab;

@@ -4,7 +4,6 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished } from "vitest";
 import { launchOptions, startBrowser } from "../../../sdk/test/harness/browser.js";
 import { APP } from "../../../sdk/test/harness/servers.js";
 import { headersOf } from "../../src/settings/headers.js";
-import { keepClicksOnTarget } from "./clicks.js";
 import { DESKTOP } from "./inspection.js";
 import { BUILT, serveApp, usualSettings } from "./site.js";
 import { Tab } from "./tab.js";
@@ -56,7 +55,6 @@ export function useApp(changes: object = {}) {
   };
 
   async function prepare(profile: BrowserContext): Promise<void> {
-    await keepClicksOnTarget(profile);
     profile.setDefaultTimeout(PATIENCE_MS);
     profile.on("weberror", (error) => complaints.push(String(error.error())));
     profile.on("console", (message) => {
