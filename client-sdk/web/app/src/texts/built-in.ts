@@ -3,6 +3,7 @@ import type { Pair } from "./shapes.js";
 
 export const BUILT_IN = {
   languageChoice: { language: "Language" },
+  helpLink: { help: "Help" },
   brand: { extension: "Extension" },
   gate: { signedInAs: "Signed in as", signOut: "Sign out" },
   broken: {

@@ -4,6 +4,7 @@ import { useBuiltInTexts } from "../page/language.js";
 import { signOut, SiteContext } from "../page/site.js";
 import { Brand, LanguageChoice } from "./brand.js";
 import { Button } from "./button.js";
+import { HelpLink } from "./help-link.js";
 import type { Tone } from "./notice.js";
 import { Title } from "./title.js";
 
@@ -62,6 +63,7 @@ export function Gate({ icon: Icon, tone, title, heading, lead, isWide = false, h
             </Button>
           </>
         )}
+        <HelpLink />
       </footer>
     </div>
   );

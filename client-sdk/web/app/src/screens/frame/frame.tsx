@@ -6,6 +6,7 @@ import { signOut, useSite } from "../../page/site.js";
 import { Brand, LanguageChoice } from "../../ui/brand.js";
 import { Button } from "../../ui/button.js";
 import { FormDialog } from "../../ui/dialog.js";
+import { HelpLink } from "../../ui/help-link.js";
 import "./frame.css";
 import { type Place, PLACES } from "./places.js";
 
@@ -32,6 +33,7 @@ export function Frame({ place, children }: { place: Place; children: ReactNode }
       <main className="stack">{isDrawn && children}</main>
       <footer>
         <bdi>{user?.name}</bdi>
+        <HelpLink />
         <LanguageChoice />
         <Button look="quiet" onPress={() => void signOut(login)}>
           {t.signOut}

@@ -2,6 +2,8 @@ import type * as english from "../en/common.js";
 
 export const languageChoice: typeof english.languageChoice = { language: "Sprache" };
 
+export const helpLink: typeof english.helpLink = { help: "Hilfe (englisch)" };
+
 export const brand: typeof english.brand = { extension: "Erweiterung" };
 
 export const gate: typeof english.gate = { signedInAs: "Angemeldet als", signOut: "Abmelden" };

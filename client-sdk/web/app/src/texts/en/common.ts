@@ -4,6 +4,8 @@ import { BUILT_IN } from "../built-in.js";
 
 export const languageChoice = BUILT_IN.languageChoice;
 
+export const helpLink = BUILT_IN.helpLink;
+
 export const brand = BUILT_IN.brand;
 
 export const gate = BUILT_IN.gate;
