@@ -68,6 +68,7 @@ tests packages "the packages for .NET, and the sample bank built on them"
 script quickstarts "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
 script fresh-trials "the quick start and the demo, in a Debian that has only the .NET SDK and Node.js; needs root" "fresh_machine trials"
 script fresh-tests "tests/run.sh in such a Debian; needs root" "fresh_machine tests"
+script manual "the manual as a site, with the API reference of both SDKs, and each of its links" manual
 script github "the linters of the files for GitHub" github
 script upgrade "nodes of the first release, upgraded one at a time and rolled back" upgrade
 script released-custody "the custody of the second release, at today's vault" released_custody
@@ -127,6 +128,8 @@ quickstarts() {
 }
 
 fresh_machine() { bash "$here/fresh-machine.sh" "$1"; }
+
+manual() { "$root/deploy/manual.sh" "$work/manual"; }
 
 github() {
   need_conda_program actionlint actionlint "$artifacts/actionlint" https://github.com/rhysd/actionlint/releases

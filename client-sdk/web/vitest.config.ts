@@ -7,7 +7,7 @@ const PATIENCE_MS = 240_000;
 const LONG = ["**/*.whole.served.test.ts"];
 
 /** As `Effort=All`: the slower tests without servers, and those with real ones. */
-const SLOWER_ALONE = ["demo/test/{deployment,site}.test.ts"];
+const SLOWER_ALONE = ["demo/test/{deployment,site}.test.ts", "manual/test/site.test.ts"];
 const SLOWER_SERVED = [
   "app/test/!(lifetime|engine).served.test.ts",
   "sdk/test/{browser,folders}/*.served.test.ts",

@@ -32,7 +32,7 @@ public sealed partial class GlossaryTests
         string[] texts =
         [
             .. Directory
-                .GetFiles(Repository.PathOf("client-sdk/web/app/src/texts"), "*en.ts*", SearchOption.AllDirectories)
+                .GetFiles(Repository.PathOf("client-sdk/web/app/src/texts/en"), "*.ts*", SearchOption.AllDirectories)
                 .SelectMany(file => Literal().Matches(File.ReadAllText(file)))
                 .Select(literal => Placeholder().Replace(literal.Value, "")),
         ];

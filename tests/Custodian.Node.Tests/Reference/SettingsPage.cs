@@ -29,7 +29,7 @@ internal static class SettingsPage
 
         ### Access tokens
 
-        These say whether the provider's [access tokens](docs/operators/access-tokens.md) count, and what they look like.
+        These say whether the provider's [access tokens](docs/operators/appendix/access-tokens.md) count, and what they look like.
 
         @ issuers:N:access_tokens issuers:
 
@@ -58,7 +58,7 @@ internal static class SettingsPage
 
         ## HSM
 
-        A node uses a [PKCS#11 token](docs/operators/hsm.md), a [TPM](docs/operators/tpm.md) or [AWS KMS](docs/operators/aws-kms.md).
+        A node uses a [PKCS#11 token](docs/operators/hsm.md), a [TPM](docs/operators/hsm.md#a-tpm) or [AWS KMS](docs/operators/appendix/aws-kms.md).
 
         @ hsm:kind hsm:module hsm:token hsm:serial hsm:tcti hsm:region hsm:endpoint hsm:pin_file hsm:
 
@@ -112,7 +112,7 @@ internal static class SettingsPage
         once.
 
         **Behind a load balancer,** all clients have one address, unless the balancer
-        [tells the server each client's address](docs/operators/install.md#behind-a-load-balancer). If it cannot, set
+        [tells the server each client's address](docs/operators/appendix/containers.md#behind-a-load-balancer). If it cannot, set
         `limits:address_connections`, `limits:address_rate`, `limits:address_calls` and `limits:address_watches` to 0. Then a single client
         without a token can keep other nodes from witnessing with this one.
 
@@ -153,7 +153,7 @@ internal static class SettingsPage
 
         A business's server logs in with a client id and a secret, and gets an access token. If its issuer has `client_ids`, set
         `issuers:N:access_tokens` to `true` at the vault. Put the `audience`, `resource` and `scope` that the provider needs into the
-        business's [`vault.json`](docs/people/scripts.md#the-vaults-file).
+        business's [`vault.json`](docs/custody.md#the-vaults-file).
 
         A call `Received` that waits for new events does not count as in progress. Up to 4096 can wait, 32 of each usual account. A load
         balancer must let a call be silent for more than 30 s.

@@ -12,7 +12,7 @@ export function renderBlock(code: string, language: string, address: string, dia
   if (language === "mermaid") {
     const file = `diagrams/${createHash("sha256").update(code).digest("hex").slice(0, 16)}.svg`;
     // The library would fetch a font.
-    diagrams.set(file, renderMermaidSVG(code, { ...COLOURS, padding: 16 }).replace(/@import url\(.*\);/g, ""));
+    diagrams.set(file, renderMermaidSVG(code, { ...COLOURS, font: "Arial", padding: 16 }).replace(/@import url\(.*\);/g, ""));
     const link = linkFrom(address, file);
     return `<a class="diagram" href="${link}"><img src="${link}" alt="${escapeHtml(`A diagram: ${code}`)}"></a>\n`;
   }

@@ -25,6 +25,22 @@ export interface Found extends Entry {
 /** People type questions. These words would decide nothing. */
 const COMMON = new Set("a an and are be can do does for from how i if in is it me my of on or the to what when where with".split(" "));
 
+/** Forms that the stemmer does not join. */
+const SAME = new Map(
+  Object.entries({
+    forgot: "forget",
+    forgotten: "forget",
+    lost: "lose",
+    stole: "stolen",
+    theft: "stolen",
+    died: "die",
+    death: "die",
+    dead: "die",
+    email: "mail",
+    emails: "mail",
+  }),
+);
+
 /** The longest pages repeat every word. Most readers want a guide first, and find these by their exact words. */
 const DETAILED = /^(spec|threats|project|reference\/(dotnet|typescript))\//;
 
@@ -59,7 +75,7 @@ export function openIndex({ entries, terms }: Index): (query: string, from: stri
 export function stemsOf(word: string): string[] {
   const parts = word.split(/_|(?<=\p{Ll})(?=\p{Lu})/u);
   const words = [...new Set([word, ...parts].map((part) => part.toLowerCase()))];
-  return words.filter((part) => part !== "" && !COMMON.has(part)).map(stemmer);
+  return words.filter((part) => part !== "" && !COMMON.has(part)).map((part) => stemmer(SAME.get(part) ?? part));
 }
 
 function wordsOf(text: string): string[] {
