@@ -10,8 +10,8 @@ internal static class SettingsPage
     private const string Layout = """
         It lists each setting of a node and of a vault. [Settings](docs/operators/settings.md) shows how to set them.
 
-        `tls:key` stands for `"tls": { "key": … }` in the configuration file, and `N` for a position in a list, from 0. A name that ends in
-        `_s` is in seconds, and one with `_ms` in milliseconds. A required setting of an optional feature is needed only if you use that
+        `tls:key` stands for `"tls": { "key": … }` in the configuration file, and `N` for a position in a list, from 0. A name that ends
+        in `_s` is in seconds, and one with `_ms` in milliseconds. A required setting of an optional feature is needed only if you use that
         feature.
 
         ## Every server
@@ -58,7 +58,8 @@ internal static class SettingsPage
 
         ## HSM
 
-        A node uses a [PKCS#11 token](docs/operators/hsm.md), a [TPM](docs/operators/hsm.md#a-tpm) or [AWS KMS](docs/operators/appendix/aws-kms.md).
+        A node uses a [PKCS#11 token](docs/operators/hsm.md), a [TPM](docs/operators/hsm.md#a-tpm) or
+        [AWS KMS](docs/operators/appendix/aws-kms.md).
 
         @ hsm:kind hsm:module hsm:token hsm:serial hsm:tcti hsm:region hsm:endpoint hsm:pin_file hsm:
 

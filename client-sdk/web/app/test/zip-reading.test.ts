@@ -71,7 +71,7 @@ test.each([
 
   const { items, skipped } = await readContents(await filesOfZip(new Blob([zip])), () => true);
 
-  const texts = await Promise.all(attributes.flatMap(({ versions }) => versions).map(async ({ file }) => (await file.read()).text()));
+  const texts = await Promise.all(items.flatMap(({ versions }) => versions).map(async ({ file }) => (await file.read()).text()));
   expect([texts, skipped]).toEqual([["v1", "v2"], []]);
 });
 
