@@ -38,6 +38,9 @@ afterAll(async () => {
 test.each([
   ["help/index.html", "I lost my phone", "help/get-back-in.html#i-lost-my-phone"],
   ["index.html", "forgotten secret", "help/get-back-in.html#i-forgot-my-secret"],
+  ["index.html", "someone hacked my account", "help/get-back-in.html#my-sign-in-was-stolen"],
+  ["index.html", "server won't start", "operators/runbook.html#the-server-wont-start"],
+  ["index.html", "hsm:sessions", "reference/settings.html#hsm"],
   ["custody.html", "vault withdraw", "reference/custody.html#custody-vault-withdraw"],
   ["operators/install.html", "how do I restore a node?", "operators/backup.html#restore-a-node"],
   ["apps/account.html", "putBatch", "reference/typescript/vault.html#putbatch"],

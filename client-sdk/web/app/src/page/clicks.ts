@@ -11,7 +11,8 @@ export function keepClicksOnTarget(): void {
   function capture({ target }: MouseEvent): void {
     // A finger has left the screen before its `mousedown`.
     if (press?.pointerType === "mouse" && press.button === 0) {
-      control = (target as Element).closest(CONTROLS);
+      // A `select` opens its list at the press, also inside a label.
+      control = target instanceof HTMLSelectElement ? null : (target as Element).closest(CONTROLS);
       control?.setPointerCapture(press.pointerId);
     }
   }

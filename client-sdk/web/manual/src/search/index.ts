@@ -23,7 +23,9 @@ export interface Found extends Entry {
 }
 
 /** People type questions. These words would decide nothing. */
-const COMMON = new Set("a an and are be can do does for from how i if in is it me my of on or the to what when where with".split(" "));
+const COMMON = new Set(
+  "a an and are be can do does for from how i if in is it me my of on or somebody someone the to what when where with".split(" "),
+);
 
 /** Forms that the stemmer does not join. */
 const SAME = new Map(
@@ -41,15 +43,16 @@ const SAME = new Map(
   }),
 );
 
-/** The longest pages repeat every word. Most readers want a guide first, and find these by their exact words. */
-const DETAILED = /^(spec|threats|project|reference\/(dotnet|typescript))\//;
+/** Most readers want a guide first. They find the other pages by their exact words. */
+const DETAILED = /^(spec|threats|project)\/|^reference\/(?!settings|metrics)|^(architecture|database|releasing|tests|web-code)\./;
 
 const OPTIONS: Options = { fields: ["title", "heading", "text"], tokenize: wordsOf, processTerm: stemsOf };
 
 /** A script that sets the global `manualIndex`. A page on the disk may load a script, but may not fetch JSON. */
 export function indexScript(entries: readonly Entry[]): string {
   const search = new MiniSearch(OPTIONS);
-  search.addAll(entries.map((entry, id) => ({ ...entry, id })));
+  // The first section's heading is the title, which must not count twice.
+  search.addAll(entries.map((entry, id) => ({ ...entry, id, title: entry.title === entry.heading ? "" : entry.title })));
   const index: Index = { entries, terms: search.toJSON() };
   return `var manualIndex = JSON.parse(${JSON.stringify(JSON.stringify(index))});\n`;
 }
@@ -71,13 +74,13 @@ export function openIndex({ entries, terms }: Index): (query: string, from: stri
       .map(({ id, terms: stems }) => ({ ...entryOf(id), stems }));
 }
 
-/** `UnlockWithKeyAsync` counts as a whole, and as each of its words. */
+/** A name such as `UnlockWithKeyAsync` or `hsm:sessions` counts as a whole, and as each of its words. */
 export function stemsOf(word: string): string[] {
-  const parts = word.split(/_|(?<=\p{Ll})(?=\p{Lu})/u);
+  const parts = word.split(/[_:]|(?<=\p{Ll})(?=\p{Lu})/u);
   const words = [...new Set([word, ...parts].map((part) => part.toLowerCase()))];
   return words.filter((part) => part !== "" && !COMMON.has(part)).map((part) => stemmer(SAME.get(part) ?? part));
 }
 
 function wordsOf(text: string): string[] {
-  return text.match(/[\p{L}\p{N}_]+/gu) ?? [];
+  return text.match(/[\p{L}\p{N}_]+(:[\p{L}_]+)*/gu) ?? [];
 }

@@ -2,7 +2,7 @@ import type * as english from "../en/common.js";
 
 export const languageChoice: typeof english.languageChoice = { language: "Sprache" };
 
-export const helpLink: typeof english.helpLink = { help: "Hilfe (englisch)" };
+export const helpLink: typeof english.helpLink = { help: "Hilfe (EN)" };
 
 export const brand: typeof english.brand = { extension: "Erweiterung" };
 
