@@ -67,9 +67,10 @@ CS
 quiet dotnet run
 grep -qx "the key came back" "$folder/log" || { cat "$folder/log"; exit 1; }
 
-# Each of these pages begins with a whole program, and shows what it prints.
-for page in docs/apps/account.md docs/apps/custody.md docs/apps/sharing.md docs/apps/new-key.md docs/apps/sheets.md; do
-  block "$page" csharp 1 >Program.cs
+# Each of these pages has a whole program, in the block with that number, and shows what it prints.
+for program in account.md:1 custody.md:1 sharing.md:1 new-key.md:2 sheets.md:1; do
+  page=docs/apps/${program%:*}
+  block "$page" csharp "${program#*:}" >Program.cs
   quiet dotnet run --no-restore
   block "$page" text 1 | diff - "$folder/log" || { echo "failed: the program of $page prints something else"; exit 1; }
 done

@@ -48,7 +48,7 @@ public sealed class CustodianClientOptions
 
     /// <summary>
     /// How often a call is sent again after a transient failure. Default 2; 0..10. A resend costs the user no attempt: it names the try it
-    /// belongs to.
+    /// belongs to. A recovery that your app repeats is a new try, and can cost one.
     /// </summary>
     public int MaxRetries { get; set; } = 2;
 

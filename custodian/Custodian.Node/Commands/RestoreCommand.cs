@@ -308,7 +308,8 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
 
         text.WriteLine("next      custodian serve, with the same --config");
         text.WriteLine(
-            "trial     if the real node goes on elsewhere, first remove 'witness' from node.json here, or that node refuses Evaluate"
+            "trial     if the real node goes on elsewhere, first remove 'witness' and 'deployment' from node.json here, "
+                + "or that node refuses Evaluate"
         );
     }
 }

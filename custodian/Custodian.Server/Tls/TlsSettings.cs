@@ -23,8 +23,8 @@ internal sealed record TlsSettings(string? CertificateFile, string? KeyFile, str
     /// <setting name="tls:pfx">Certificate and key as one PFX file, in place of the two PEM files.</setting>
     /// <setting name="tls:pfx_password_file">A file with the password of the PFX file.</setting>
     /// <setting name="tls:minimum">The lowest version of TLS.</setting>
-    /// <setting name="tls:pins">The <see href="docs/operators/appendix/sets.md#pins">pins</see> that clients have for this server. The server does
-    /// not use a renewed certificate that they would refuse.</setting>
+    /// <setting name="tls:pins">The <see href="docs/operators/appendix/sets.md#pins">pins</see> that clients have for this server.
+    /// The server does not use a renewed certificate that they would refuse.</setting>
     internal static TlsSettings Read(SettingsReader settings)
     {
         var tls = new TlsSettings(

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Custodian.Client;
 using Custodian.Client.Tests.Cli;
 using Custodian.EndToEnd.Tests.Node;
@@ -5,7 +6,7 @@ using Custodian.EndToEnd.Tests.Node;
 namespace Custodian.EndToEnd.Tests.Clients;
 
 /// <summary>
-/// A person at a terminal, with five real nodes and a real login server. The person types only the commands that docs/people shows.
+/// A person at a terminal, with five real nodes and a real login server. The person types only the commands that docs/custody.md shows.
 /// </summary>
 [Collection(LoginServer.Collection)]
 [Trait("Effort", "All")]
@@ -16,9 +17,7 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
 
     private const string AddressOnThePage = "https://acme.example/custodians.json";
 
-    private static readonly string Pages = string.Concat(
-        Directory.GetFiles(Path.Combine(Programs.Root, "docs/people")).Select(File.ReadAllText)
-    );
+    private static readonly string Page = File.ReadAllText(Path.Combine(Programs.Root, "docs/custody.md"));
 
     private Realm _realm = null!;
 
@@ -204,7 +203,7 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
     /// <summary>A command of the page, with the address that the custodians have here.</summary>
     private string AsShown(string command)
     {
-        Assert.Contains($"\n{command}", Pages, StringComparison.Ordinal);
+        Assert.Matches($"(\n *|`){Regex.Escape(command)}", Page);
         return command.Replace(AddressOnThePage, _realm.SetFile, StringComparison.Ordinal);
     }
 

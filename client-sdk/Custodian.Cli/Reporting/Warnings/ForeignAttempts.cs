@@ -8,7 +8,8 @@ internal static class ForeignAttempts
     /// </summary>
     internal const string Advice =
         "if that was you, all is well. If not: (1) change your login password, and sign out everywhere; (2) log in again with custody login; "
-        + "(3) run custody change-secret; (4) if your secret was easy to guess, somebody may have your key. Then replace it with custody stolen";
+        + "(3) run custody change-secret; (4) if your secret was easy to guess, somebody may have your key. Then replace it with "
+        + "custody stolen";
 
     /// <summary>The same while the person is changing the secret.</summary>
     internal const string AdviceBeforeNewSecret =
