@@ -55,10 +55,8 @@ public sealed partial class MailTextTests
     [MemberData(nameof(Languages))]
     public void Of_EveryKind_QuotesOnlyLabelsThatTheAppHas(string language)
     {
-        string texts = Path.Combine(Repository.Root, "client-sdk/web/app/src/texts");
-        string catalogue = string.Concat(
-                Directory.GetFiles(texts, $"*{language}.ts*", SearchOption.AllDirectories).Select(File.ReadAllText)
-            )
+        string texts = Path.Combine(Repository.Root, "client-sdk/web/app/src/texts", language);
+        string catalogue = string.Concat(Directory.GetFiles(texts).Select(File.ReadAllText))
             .Replace(@"\u00ad", "", StringComparison.Ordinal);
         string[] labels =
         [
