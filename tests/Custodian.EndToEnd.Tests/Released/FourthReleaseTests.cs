@@ -185,6 +185,7 @@ public sealed class FourthReleaseTests : IAsyncLifetime
         await _release.StartMailAsync();
         _release.Expected = ["sheets:shortest_wait_s: is 1", WitnessedNodes.Uncosigned];
         await Task.WhenAll(_release.StartNodesAsync(), _release.StartVaultAsync());
+        await _release.UntilReadyAsync();
     }
 
     private async Task AssertRecoversAsync(string secret)

@@ -85,6 +85,15 @@ internal sealed partial class Release : IAsyncDisposable
         await ServeAsync(Programs.Vault, "vault/vault.json", Read("vault.json"));
     }
 
+    /// <summary>Waits until the vault and the started nodes are ready. A server with witnesses listens before they have answered.</summary>
+    internal Task UntilReadyAsync()
+    {
+        IEnumerable<JsonNode?> nodes = Read("custodians.json")["nodes"]!.AsArray().Where(node => Nodes.Contains((string)node!["node_id"]!));
+        return Task.WhenAll(
+            nodes.Append(Read("vault.json")).Select(server => WitnessedNodes.UntilSaysAsync((string)server!["address"]!, "ready\n"))
+        );
+    }
+
     /// <summary>Updates what <c>custody setup</c> has kept on a device. See <see cref="Update"/>.</summary>
     internal void UpdateSetup(string device)
     {
