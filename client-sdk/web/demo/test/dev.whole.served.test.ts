@@ -59,7 +59,7 @@ test("Dev_EditedTextAndComponent_ShowInTheOpenVault", async () => {
 
   await edit("texts/en/items.ts", 'items = { title: "My items"', 'items = { title: "My treasures"');
   await tab.seesHeading("My treasures");
-  await edit("ui/brand.tsx", "?.settings.name}", "?.settings.name} (edited)");
+  await edit("ui/brand.tsx", "{settings?.name}", "{settings?.name} (edited)");
   await tab.sees("Acme Vault (edited)");
 
   await tab.seesHeading("My treasures");
