@@ -9,6 +9,9 @@ import WebSocket from "ws";
 import { onLoopback } from "../../../sdk/test/harness/chromium.js";
 import { type Browser, startSession } from "./webdriver.js";
 
+/** The driver gets a free port on IPv6, and then demands the same number on IPv4. It ends if another socket has that one. */
+const PORT_TAKEN = "IPv4 port not available";
+
 /**
  * @param folder It gets the new profile, and the downloads in `Downloads`.
  * @param sites The port of the sites under `.example`.
@@ -21,14 +24,16 @@ export async function startChromium(folder: string, sites: number, certificate: 
     detached: true,
   });
   const lines = createInterface(driver.stdout)[Symbol.asyncIterator]();
+  let printed = "";
   async function listening(): Promise<string> {
     for await (const line of lines) {
+      printed += `\n${line}`;
       const port = /started successfully on port (\d+)/.exec(line)?.[1];
       if (port) {
         return `127.0.0.1:${port}`;
       }
     }
-    throw new Error("chromedriver has ended");
+    throw new Error(`chromedriver has ended. It printed:${printed}`);
   }
   const key = new X509Certificate(certificate).publicKey.export({ type: "spki", format: "der" });
   const { executablePath: binary, args = [] } = onLoopback();
@@ -39,7 +44,14 @@ export async function startChromium(folder: string, sites: number, certificate: 
     ...(process.getuid?.() === 0 ? ["--no-sandbox"] : []),
   ];
   const prefs = { "intl.accept_languages": "en-GB" };
-  return startSession(driver, listening, { "goog:chromeOptions": { binary, args: [...args, ...own], prefs } }, sites);
+  try {
+    return await startSession(driver, listening, { "goog:chromeOptions": { binary, args: [...args, ...own], prefs } }, sites);
+  } catch (thrown) {
+    if (!printed.includes(PORT_TAKEN)) {
+      throw thrown;
+    }
+    return startChromium(folder, sites, certificate);
+  }
 }
 
 /** Installs an unpacked extension while the browser runs. The driver cannot send this command. */
