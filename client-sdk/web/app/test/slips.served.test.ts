@@ -88,6 +88,30 @@ test("Draft_UnderTranslationEscapeBackAndAReload_IsNeverDroppedInSilence", async
   await tab.sees("What you were typing was not saved");
 });
 
+test("Unlock_ALetterComesWhileADrawingIsDue_KeepsTheLetter", async () => {
+  const person = new Person();
+  await person.settleIn();
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.signIn(person);
+  const field = tab.page.getByLabel("Your secret", { exact: true });
+  await field.focus();
+
+  // The form's clock ticks each second, and React then posts null to itself to draw later. A busy device is slow to deliver that.
+  await tab.page.evaluate(
+    () =>
+      new Promise<void>((held) => {
+        const { postMessage } = MessagePort.prototype;
+        MessagePort.prototype.postMessage = function (this: MessagePort, ...all: [unknown]) {
+          return all[0] === null ? held() : postMessage.apply(this, all);
+        };
+      }),
+  );
+  await tab.page.keyboard.insertText("w");
+
+  expect(await field.inputValue()).toBe("w");
+});
+
 test("Unlock_TheSiteHasANewVersion_SaysSoAndCostsNoAttempt", async () => {
   const person = new Person();
   await person.settleIn();

@@ -58,7 +58,8 @@ function useHasBegun(until?: "submit"): boolean {
   useEffect(() => {
     const ended = new AbortController();
     for (const name of ["input", "pointerdown", ...(until ? [until] : [])]) {
-      addEventListener(name, () => setHasBegun(name !== until), { capture: true, signal: ended.signal });
+      // React must hear of an input first. If it drew before that, it would put the field's former text back.
+      addEventListener(name, () => setHasBegun(name !== until), { capture: name !== "input", signal: ended.signal });
     }
     return () => ended.abort();
   }, [until]);
