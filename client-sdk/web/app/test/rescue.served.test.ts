@@ -156,14 +156,27 @@ longTest("KeepKey_InAnAppWithoutAVault_ComesBackByteForByte", async () => {
   await tab.inspect("key-is-back");
 });
 
-longTest("FirstUse_AfterADeletionThatMissedANode_MakesAFreshStartBesideTheRemains", async () => {
+/** Somebody deletes their key while these nodes do not answer, and then begins anew. */
+async function beginBesideRemainsAt(nodes: string[]): Promise<Tab> {
   const person = new Person();
-  const custody = await person.custody({ fetch: new Line().cut(["node-5"], "Delete").fetch });
+  const custody = await person.custody({ fetch: new Line().cut(nodes, "Delete").fetch });
   await custody.enroll(makeRoot("custodians"), SECRET);
-  expect((await custody.delete(await custody.recover(SECRET))).remaining).toEqual(["node-5"]);
-
+  expect((await custody.delete(await custody.recover(SECRET))).remaining).toEqual(nodes);
   const tab = await arrive(person);
   await tab.chooseSecret(NEW_SECRET, "Create my vault");
+  return tab;
+}
+
+longTest("FirstUse_AfterADeletionThatMissedOneNode_NeedsNoFreshStart", async () => {
+  const tab = await beginBesideRemainsAt(["node-5"]);
+
+  await tab.press("Lock");
+  await tab.unlock(NEW_SECRET);
+});
+
+test("FirstUse_AfterADeletionThatMissedTwoNodes_MakesAFreshStartBesideTheRemains", async () => {
+  const tab = await beginBesideRemainsAt(["node-4", "node-5"]);
+
   await tab.seesHeading("Remains of an earlier key are in the way");
   await tab.press(/I have neither secret nor key file/);
   await tab.press("Begin again");

@@ -82,6 +82,7 @@ export class CustodianClient {
   /**
    * Keeps the key of a user who has none with these custodians.
    * @throws {AlreadyEnrolledError}
+   * @throws {SeveralKeysError} The remains of a former record are in the way. Make a fresh start.
    */
   async enroll(key: Uint8Array, secret: string, options: EnrollOptions = {}): Promise<EnrollResult> {
     return this.#withNew(key, secret, options, async (copy, typed) => {

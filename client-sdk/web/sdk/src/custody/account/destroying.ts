@@ -38,6 +38,12 @@ export function hindranceToChange(view: AccountView, needed: number): "outdatedS
   return lacksAnswers(view, needed) || view.takers.length < needed ? "tooFewNodes" : undefined;
 }
 
+/** Whether a first enrolment can reach so many nodes. A node that has any record in effect does not take it. */
+export function canEnrolAt(view: AccountView, needed: number): boolean {
+  const isFree = (node: NodeId): boolean => !view.liveAt(node).some(({ state }) => state === RecordState.ACTIVE);
+  return view.set.participants.filter(({ id }) => isFree(id)).length >= needed;
+}
+
 /**
  * The records that forbid an enrolment, a change or a deletion.
  * @param allowPartial A node that has missed a change keeps a former record, which opens nothing. That record is then no obstacle.

@@ -5,7 +5,7 @@ import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import type { AccountView } from "../account/account-view.js";
 import { chosenRecord } from "../account/choice.js";
 import { leftoversOf, shortageForChange, summaryOf } from "../account/description.js";
-import { hindranceToChange, lacksAnswers, obstacles } from "../account/destroying.js";
+import { canEnrolAt, hindranceToChange, lacksAnswers, obstacles } from "../account/destroying.js";
 import { AlreadyEnrolledError, EnrollmentRefusedError, OutdatedSetError, RecordChangedError, SeveralKeysError } from "../errors.js";
 import type { RecordId } from "../results.js";
 import type { NodeId } from "../set.js";
@@ -35,7 +35,8 @@ export async function usualState(
     throw shortageForChange(view, view.set.participants.length, operation.outcomes);
   }
   const situation = { view, present: present?.header, dispensable: [...(present?.sameKey ?? []), ...givenUp] };
-  const inTheWay = obstacles(situation, operation.settings.allowPartial);
+  const canPassRemains = operation.settings.allowPartial && (present !== undefined || canEnrolAt(view, operation.needed));
+  const inTheWay = obstacles(situation, canPassRemains);
   if (inTheWay.length > 0) {
     throw present && !view.find(present.header)
       ? new RecordChangedError(operation.outcomes)
