@@ -203,7 +203,7 @@ longTest("Receiving_HostileTextsAndAnHtmlFile_StayTextAndADownload_AndAsksAreSet
   expect(await tab.page.locator("img, iframe, object, embed").count()).toBe(0);
   expect(await tab.page.getByText("Inside the file").count()).toBe(0);
   expect(await saved(tab)).toEqual({
-    name: `_img src=x onerror=_throw 1___${"W".repeat(18)}.html`,
+    name: `_img src=x onerror=_throw 1___${"W".repeat(90)}.html`,
     text: `<h1>Inside the file</h1>${MARKUP}`,
   });
 
