@@ -177,7 +177,8 @@ longTest("SignOutOthers_AfterANewSignIn_EndsTheOtherLoginAndKeepsTheKeyAndTheSha
 
   await expectSignedOut(other);
   // The servers would refuse a new login from this browser's old session at the provider.
-  await other.reauthenticate();
+  await other.signInAfterLockOut();
+  await other.unlock();
   owner.person.signInAgain();
   expect(await (await owner.person.recover()).shares.list()).toMatchObject([{ withdrawn: undefined }]);
 });

@@ -1,5 +1,5 @@
 import type { OpenIdUser } from "@custodian/client/login";
-import { createContext, use, useEffect, useState } from "react";
+import { createContext, use, useEffect, useState, useSyncExternalStore } from "react";
 import type { Settings } from "../settings/settings.js";
 import { stopEngine, stopping } from "./engine.js";
 import type { Login } from "./login.js";
@@ -24,10 +24,14 @@ export function useSite(): Site {
   return site;
 }
 
-/** Whether the person must sign in again before they type a secret. */
-export function useIsLoginTooOld(): boolean {
+/**
+ * Whether the person must sign in again before they type a secret: the login is too old, or another device has ended it. Custodians that
+ * were down may still take an ended login, but the vault would not open.
+ */
+export function useNeedsNewLogin(): boolean {
   const { login } = useSite();
   const [isTooOld, setIsTooOld] = useState(false);
+  const isEnded = useSyncExternalStore(login.isEndedByOther.subscribe, login.isEndedByOther.get);
   useEffect(() => {
     const check = (): void => void login.isTooOldForSecret().then(setIsTooOld);
     const timer = setInterval(check, 5000);
@@ -38,7 +42,7 @@ export function useIsLoginTooOld(): boolean {
       stop();
     };
   }, [login]);
-  return isTooOld;
+  return isTooOld || isEnded;
 }
 
 /** Signs out in all tabs. */

@@ -3,7 +3,7 @@ import type { Problem, ProblemKind } from "../bridge/problem.js";
 import { useCause } from "../page/causes.js";
 import { useTexts } from "../page/language.js";
 import { FOR_OTHER_TAB } from "../page/login.js";
-import { useIsLoginTooOld, useSite } from "../page/site.js";
+import { useNeedsNewLogin, useSite } from "../page/site.js";
 import type { Query } from "../page/work.js";
 import { Button, LinkButton } from "./button.js";
 import { Notice } from "./notice.js";
@@ -89,7 +89,7 @@ function SignInAgain(): ReactNode {
 export function OldLoginNotice(): ReactNode {
   const [title, nextStep] = useTexts().problems["login.ended"];
   return (
-    useIsLoginTooOld() && (
+    useNeedsNewLogin() && (
       <Notice tone="warning" title={title} actions={<SignInAgain />}>
         {nextStep}
       </Notice>

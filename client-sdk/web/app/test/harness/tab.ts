@@ -37,6 +37,13 @@ export class Tab {
     await givePassword(other);
   }
 
+  /** The same in a tab that has locked. It goes to the provider itself. */
+  async signInAfterLockOut(): Promise<void> {
+    await this.press("Sign in");
+    await givePassword(this.page);
+    await this.page.waitForURL((address) => address.origin === APP);
+  }
+
   /** Goes through both steps of choosing a secret. */
   async chooseSecret(secret: string, lastButton: string): Promise<void> {
     await this.fill("New secret", secret);

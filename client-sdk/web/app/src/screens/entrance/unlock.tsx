@@ -3,7 +3,7 @@ import { type ReactNode, useState } from "react";
 import type { LockedStage } from "../../bridge/stage.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
-import { useIsLoginTooOld, useSite } from "../../page/site.js";
+import { useNeedsNewLogin, useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
 import { EarlierStarts } from "../../parts/secret/earlier-starts.js";
 import { SecretForm } from "../../parts/secret/secret-form.js";
@@ -20,7 +20,7 @@ export function Unlock({ stage }: { stage: LockedStage }): ReactNode {
   const { vault, levels } = useSite().settings;
   const action = useAction();
   const [way, setWay] = useState<"help" | "keyFile">();
-  if (useIsLoginTooOld() && !action.isRunning) {
+  if (useNeedsNewLogin() && !action.isRunning) {
     return <SignIn />;
   }
   if (stage.isExhausted) {

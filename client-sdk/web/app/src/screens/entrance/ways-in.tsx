@@ -3,7 +3,7 @@ import { FileKey } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
-import { useIsLoginTooOld, useSite } from "../../page/site.js";
+import { useNeedsNewLogin, useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
 import { KeyFileChoice } from "../../parts/key-file/key-file-choice.js";
 import { KeyFileInstead } from "../../parts/key-file/key-file-instead.js";
@@ -19,7 +19,7 @@ export function OpenWithService(): ReactNode {
   const t = useTexts().waysIn;
   const { present } = useLevelTexts().service;
   const { run, isRunning, problem } = useAction();
-  if (useIsLoginTooOld() && !isRunning) {
+  if (useNeedsNewLogin() && !isRunning) {
     return <SignIn />;
   }
   return (

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { useTexts } from "../../page/language.js";
-import { useIsLoginTooOld, useSite } from "../../page/site.js";
+import { useNeedsNewLogin, useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
@@ -11,14 +11,14 @@ export function SignInFirst({ why }: { why: string }): ReactNode {
   const t = useTexts().sheetCode;
   const { login, user } = useSite();
   const { run, isRunning, problem } = useAction();
-  const isTooOld = useIsLoginTooOld();
+  const needsNewLogin = useNeedsNewLogin();
   const button = (
     <Button isPending={isRunning} onPress={() => run(() => login.begin())}>
       {t.signIn}
     </Button>
   );
   return (
-    (!user || isTooOld) && (
+    (!user || needsNewLogin) && (
       <>
         <Notice title={t.isItYours} actions={button}>
           {why}
