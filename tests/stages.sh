@@ -62,7 +62,9 @@ tests web-moves "moves to another holder of the key, broken off at each step" Mo
 tests web-large "large and many files, and the site's reproducible build" File_Of250 Transfer_TenTimes Drop_AFolderOfTwoHundred MakeSite_InAnother
 script years "twenty years in which every custodian is replaced twice, also for the clients of the fourth release" years
 earlier[web]+=" --except TwentyYears_"
-tests web-rest "passkeys, the demo, and the other stories in Chromium"
+tests web-entrance "every way into a vault: secret, passkey, and after a theft" Unlock Account_ Passkey ForgottenSecret_ Theft_ FirstUse_
+tests web-demo "the demo, and the shorter stories over several years" Demo_ Years_
+tests web-rest "the other stories in Chromium"
 
 tests packages "the packages for .NET, and the sample bank built on them"
 script quickstarts "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
