@@ -75,7 +75,7 @@ internal sealed class ScriptedNode : IAsyncDisposable
                     https.SslProtocols = CipherSuite is null ? SslProtocols.Tls13 : SslProtocols.Tls12;
                     https.OnAuthenticate = (_, tls) =>
                     {
-                        if (CipherSuite is { } only && !OperatingSystem.IsWindows())
+                        if (CipherSuite is { } only && !OperatingSystem.IsWindows() && !OperatingSystem.IsAndroid())
                         {
                             tls.CipherSuitesPolicy = new CipherSuitesPolicy([only]);
                         }

@@ -98,6 +98,12 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
         return new EndLoginsResponse();
     }
 
+    /// <summary>Answers a call, with the faults that the node's script asks for.</summary>
+    /// <param name="method">The name of the call.</param>
+    /// <param name="set">The set that the request names.</param>
+    /// <param name="context">The call, with its token.</param>
+    /// <param name="byLogin">The answer to a user's login.</param>
+    /// <param name="lie">Changes the honest answer; null for none.</param>
     /// <param name="byToken">The answer to a sheet's token; null if such a token does not allow the call.</param>
     private async Task<T> Answer<T>(
         string method,

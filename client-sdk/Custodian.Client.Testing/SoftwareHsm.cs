@@ -17,6 +17,7 @@ internal sealed class SoftwareHsm
     }
 
     /// <param name="key">A key, or a sealed part.</param>
+    /// <param name="blinded">The x-coordinate of the client's blinded point.</param>
     internal static ByteString Evaluate(ReadOnlyMemory<byte> key, ByteString blinded)
     {
         byte[] result = new byte[P256.WordSize];

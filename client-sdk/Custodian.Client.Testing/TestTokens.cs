@@ -12,6 +12,9 @@ internal static class TestTokens
 
     private static readonly JsonSerializerOptions s_form = new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
+    /// <param name="node">The audience: the name of a node or a vault.</param>
+    /// <param name="subject">The user.</param>
+    /// <param name="issuer">The name of the provider.</param>
     /// <param name="oid">Names the user in place of <c>sub</c>, as with Entra ID; null for a token without it.</param>
     /// <param name="issued">The <c>iat</c>, which EndLogins compares; null for a token without it, which counts as the oldest.</param>
     internal static string For(string node, string subject, string issuer = Issuer, string? oid = null, long? issued = null) =>
