@@ -42,13 +42,13 @@ public sealed class FourthReleaseTests : IAsyncLifetime
     {
         await StartAsync();
 
-        await AssertRecoversAsync("four words make sense");
-        JsonNode list = Json(await _release.CustodyVaultAsync("new", "anna", "back.pem", ["list", "--json"]));
+        await _release.AssertRecoversAsync("anna", "four words make sense", "reference.pem");
+        JsonNode list = Json(await _release.CustodyVaultAsync("new-anna", "anna", "anna.back", ["list", "--json"]));
         JsonNode byDrawer = Json(await ClaimAsync("drawer", "--tokens", _release.WriteTokens("anna")));
 
         Assert.Equal(Layout, LayoutOf(list));
         Assert.Equal((1, true), ((int)byDrawer["number"]!, (bool)byDrawer["may_become_root"]!));
-        Assert.Equal(Sha256Of("reference.pem"), Sha256Of("by-drawer/private.pem"));
+        Assert.Equal(_release.Sha256Of("reference.pem"), _release.Sha256Of("by-drawer/private.pem"));
         await _release.Mail!.UntilAsync(mails => _release.Nodes.All(node => mails.Any(mail => HasWaited(mail, node))));
         await _release.StopAsync();
     }
@@ -66,10 +66,10 @@ public sealed class FourthReleaseTests : IAsyncLifetime
             await Eventually.HoldsAsync(async () => (claimed = await ClaimAsync(sheet)).ExitCode != 4);
 
             Expect.Success(claimed);
-            Assert.Equal(Sha256Of("reference.pem"), Sha256Of($"by-{sheet}/private.pem"));
+            Assert.Equal(_release.Sha256Of("reference.pem"), _release.Sha256Of($"by-{sheet}/private.pem"));
             Assert.Equal(
                 PassportSha256,
-                Sha256Of(Directory.GetFiles(_release[$"by-{sheet}"], "Passport*", SearchOption.AllDirectories)[0])
+                _release.Sha256Of(Directory.GetFiles(_release[$"by-{sheet}"], "Passport*", SearchOption.AllDirectories)[0])
             );
         }
 
@@ -111,7 +111,7 @@ public sealed class FourthReleaseTests : IAsyncLifetime
 
         Expect.Success(await _release.AsSetUpAsync("anna", "anna", change, "five other words make sense"));
 
-        await AssertRecoversAsync("five other words make sense");
+        await _release.AssertRecoversAsync("anna", "five other words make sense", "reference.pem");
         await _release.StopAsync();
     }
 
@@ -127,7 +127,7 @@ public sealed class FourthReleaseTests : IAsyncLifetime
 
         Assert.Equal((5, 0), ((int)imported["stored"]!, imported["skipped"]!.AsArray().Count));
         Assert.Equal(Layout, LayoutOf(Json(await DoraAsync("list", "--json"))));
-        Assert.Equal(PassportSha256, Sha256Of("passport"));
+        Assert.Equal(PassportSha256, _release.Sha256Of("passport"));
         await _release.StopAsync();
     }
 
@@ -188,18 +188,10 @@ public sealed class FourthReleaseTests : IAsyncLifetime
         await _release.UntilReadyAsync();
     }
 
-    private async Task AssertRecoversAsync(string secret)
-    {
-        Expect.Success(await _release.CustodyAsync("new", "anna", ["recover", _release["back.pem"], "--secret-stdin"], secret));
-        Assert.Equal(Sha256Of("reference.pem"), Sha256Of("back.pem"));
-    }
-
     private Task<ProcessOutcome> ClaimAsync(string sheet, params string[] further)
     {
         string[] servers = ["--set", _release["custodians.json"], "--vault", _release["vault.json"]];
         string[] claim = ["sheet", "claim", _release[$"by-{sheet}"], "--code-file", _release[$"sheet-{sheet}.txt"], "--json"];
         return _release.OfflineAsync($"holder-{sheet}", [.. claim, .. servers, .. further]);
     }
-
-    private string Sha256Of(string file) => Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(_release[file])));
 }

@@ -120,6 +120,10 @@ internal sealed partial class Release : IAsyncDisposable
     internal async Task<JsonNode> AtNodeAsync(string node, params string[] command) =>
         Json(await OperateAsync(Programs.Custodian, $"nodes/{node}/node.json", [.. command, "--json"]));
 
+    /// <summary>Runs a command of <c>custodian</c> with a standard input.</summary>
+    internal Task<ProcessOutcome> AtNodeWithInputAsync(string node, string input, string[] command) =>
+        OperateAsync(Programs.Custodian, $"nodes/{node}/node.json", command, input);
+
     /// <summary>Runs a command of <c>custodian-vault</c>.</summary>
     internal Task<ProcessOutcome> AtVaultAsync(params string[] command) => OperateAsync(Programs.Vault, "vault/vault.json", command);
 
@@ -173,6 +177,15 @@ internal sealed partial class Release : IAsyncDisposable
         );
     }
 
+    /// <summary>Recovers a key on the device <c>new-USER</c> into <c>USER.back</c>, and compares it with the stored file.</summary>
+    internal async Task AssertRecoversAsync(string user, string secret, string key)
+    {
+        Expect.Success(await CustodyAsync($"new-{user}", user, ["recover", this[$"{user}.back"], "--secret-stdin"], secret));
+        Assert.Equal(Sha256Of(key), Sha256Of($"{user}.back"));
+    }
+
+    internal string Sha256Of(string file) => Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(this[file])));
+
     /// <summary>The output of a command, which must have succeeded.</summary>
     internal static JsonNode Json(ProcessOutcome outcome) => JsonNode.Parse(Expect.Success(outcome).Output)!;
 
@@ -223,14 +236,14 @@ internal sealed partial class Release : IAsyncDisposable
         return _servers[^1].ServingAsync(ready);
     }
 
-    private async Task<ProcessOutcome> OperateAsync(string program, string configuration, string[] command)
+    private async Task<ProcessOutcome> OperateAsync(string program, string configuration, string[] command, string? input = null)
     {
-        await using ChildProcess process = Operate(program, configuration, command);
+        await using ChildProcess process = Operate(program, configuration, command, input);
         return await process.WaitAsync();
     }
 
-    private ChildProcess Operate(string program, string configuration, string[] command) =>
-        Start([$"SOFTHSM2_CONF={Beside(configuration, "softhsm2.conf")}", program, .. command, "--config", this[configuration]]);
+    private ChildProcess Operate(string program, string configuration, string[] command, string? input = null) =>
+        Start([$"SOFTHSM2_CONF={Beside(configuration, "softhsm2.conf")}", program, .. command, "--config", this[configuration]], input);
 
     private string VaultTokenFor(string user, Action<Dictionary<string, object?>>? change = null) =>
         _issuer.TokenFor(VaultName, user, change + (claims => claims["scope"] = "vault"));

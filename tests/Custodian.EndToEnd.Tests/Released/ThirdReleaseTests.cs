@@ -19,8 +19,8 @@ public sealed class ThirdReleaseTests : IAsyncLifetime
     {
         await _release.StartNodesAsync();
 
-        await AssertRecoversAsync("anna", "four words make sense", "reference.pem");
-        await AssertRecoversAsync("clara", "Clara zählt vier Wörter", "clara-root.key");
+        await _release.AssertRecoversAsync("anna", "four words make sense", "reference.pem");
+        await _release.AssertRecoversAsync("clara", "Clara zählt vier Wörter", "clara-root.key");
 
         await _release.StopAsync();
     }
@@ -67,7 +67,7 @@ public sealed class ThirdReleaseTests : IAsyncLifetime
         byte[] slots = await _release.CallVaultAsync("clara", "GetSlots");
         await _release.StopAsync();
 
-        Assert.Equal([PassportSha256, ScanSha256], new[] { "passport", "scan" }.Select(Sha256Of));
+        Assert.Equal([PassportSha256, ScanSha256], new[] { "passport", "scan" }.Select(_release.Sha256Of));
         Assert.Equal(("1990-04-17", "Anna Example"), (granted, answered));
         Assert.NotEqual(0, refused.ExitCode);
         Assert.Contains("withdr", refused.Error, StringComparison.Ordinal);
@@ -90,18 +90,10 @@ public sealed class ThirdReleaseTests : IAsyncLifetime
     private static string EventsOf(JsonNode history) =>
         string.Join(' ', history["events"]!.AsArray().Select(entry => (string)entry!["event"]!).Reverse());
 
-    private string Sha256Of(string file) => Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(_release[file])));
-
     private Task<ProcessOutcome> AtHomeAsync(params string[] command) => _release.AsSetUpAsync("anna", "anna", command);
 
     private async Task<string> GetAsync(string device, string user, string root, params string[] what) =>
         Expect.Success(await _release.CustodyVaultAsync(device, user, root, ["get", .. what])).Output.TrimEnd();
-
-    private async Task AssertRecoversAsync(string user, string secret, string key)
-    {
-        Expect.Success(await _release.CustodyAsync($"new-{user}", user, ["recover", _release[$"{user}.back"], "--secret-stdin"], secret));
-        Assert.Equal(Sha256Of(key), Sha256Of($"{user}.back"));
-    }
 
     private async Task AssertVerifiesAsync(string receipt, string reference)
     {

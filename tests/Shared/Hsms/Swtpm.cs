@@ -42,9 +42,15 @@ internal sealed class Swtpm : IDisposable
     /// <summary>Gets the code of each command, and may take its time. It returns a response code to fail the command, or 0.</summary>
     internal Func<uint, uint> Before { get; set; } = _ => 0;
 
-    internal static async Task<Swtpm> StartAsync()
+    /// <param name="state">A file in which swtpm has saved a TPM's lasting memory; null for an empty TPM.</param>
+    internal static async Task<Swtpm> StartAsync(string? state = null)
     {
         var tpm = new Swtpm();
+        if (state is not null)
+        {
+            File.Copy(state, tpm._folder[Path.GetFileName(state)]);
+        }
+
         await tpm.SwitchOnAsync();
         File.CreateSymbolicLink(tpm._folder["tap.ctrl"], tpm._folder["tpm.ctrl"]);
         tpm._tap.Bind(new UnixDomainSocketEndPoint(tpm._folder["tap"]));
