@@ -12,7 +12,8 @@ deploy/release.sh FOLDER
 
 Builds a release into the new or empty FOLDER: the packages for NuGet, npm and Debian, the native custody, the web app, the manual's
 site, a CycloneDX list of components for each, the notices of third parties, and SHA256SUMS. Programs are built for this machine's
-processor. It installs the Debian packages that the build lacks, and publishes nothing. See docs/releasing.md.
+processor. It installs the Debian packages that the build lacks, and publishes nothing. It first names the stages of
+tests/long.sh that have not passed on this code. See docs/releasing.md.
 TXT
 }
 
@@ -28,6 +29,7 @@ need_packages "${missing[@]}"
 need_node
 install_npm_packages "$here/components"
 [ -z "$(git -C "$root" status --porcelain 2>/dev/null)" ] || echo "warning: the release will have changes that are not committed" >&2
+"$root/tests/long.sh" --not-passed >&2
 
 umask 022
 mkdir -p "$1"

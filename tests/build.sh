@@ -17,7 +17,7 @@ lint_python() {
 # The same for shell scripts.
 lint_shell() {
   local files=("$root/.ci/audit" "$tests/fresh-machine.sh")
-  files+=("$tests/fuzz.sh" "$root/deploy/manual.sh")
+  files+=("$tests/fuzz.sh" "$root/deploy/manual.sh" "$root/.ci/run" "$tests"/{long,passes,selection,stages}.sh)
   /usr/bin/shfmt --diff --indent 2 --case-indent "${files[@]}"
   /usr/bin/shellcheck --external-sources --source-path SCRIPTDIR "${files[@]}"
 }

@@ -13,19 +13,27 @@ need_root() {
 }
 
 # make_root FOLDER PACKAGE...: makes a root file system in a folder, with these packages added. The variable debian_release names
-# Debian's release; the default is that of this machine.
+# Debian's release; the default is that of this machine. The stages of one run share the base systems in the folder TESTS_DEBIAN_BASES.
 make_root() {
   local folder=$1 log status=0
   shift
   log=$(mktemp)
   {
-    debootstrap --variant=minbase "${debian_release:-$(. /etc/os-release && echo "$VERSION_CODENAME")}" "$folder" &&
+    make_base "${debian_release:-$(. /etc/os-release && echo "$VERSION_CODENAME")}" "$folder" &&
       printf '#!/bin/sh\nexit 101\n' >"$folder/usr/sbin/policy-rc.d" && chmod +x "$folder/usr/sbin/policy-rc.d" &&
       chroot "$folder" apt-get install -y --no-install-recommends "$@" && rm "$folder/usr/sbin/policy-rc.d" && rm -rf "$folder"/var/cache/apt/archives/*.deb
   } >"$log" 2>&1 || status=$?
   [ "$status" -eq 0 ] || tail -n 20 "$log" >&2
   rm -f "$log"
   return "$status"
+}
+
+# make_base RELEASE FOLDER
+make_base() {
+  [ -n "${TESTS_DEBIAN_BASES:-}" ] || { debootstrap --variant=minbase "$1" "$2"; return; }
+  local base="$TESTS_DEBIAN_BASES/$1"
+  [ -d "$base" ] || { rm -rf "$base.new" && mkdir -p "$base.new" && debootstrap --variant=minbase "$1" "$base.new" && mv "$base.new" "$base"; } || return
+  cp --archive --no-target-directory "$base" "$2"
 }
 
 # cache_recommended FOLDER FILE: downloads all that apt installs with this package, so that the system needs no network for it later.

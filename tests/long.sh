@@ -4,21 +4,28 @@ set -euo pipefail
 
 usage() {
   cat <<'TXT'
-tests/long.sh [STAGE...] [--no-build]    runs these stages; without a name, all of them
-tests/long.sh --list                     names the stages, and says what each one tests
-tests/long.sh [PART...] --filter TEXT    runs only these tests, as a stage would; see tests/run.sh --help
+tests/long.sh [STAGE...] [--full] [--no-build]    runs these stages; without a name, all of them
+tests/long.sh --due MINUTES [--full]              runs the stages that are due, as many as their last times fit into these minutes
+tests/long.sh [PART...] [--full] --filter TEXT    runs only these tests, as a stage would; see tests/run.sh --help
+tests/long.sh --list                              names the stages, with their minutes and what each one tests
+tests/long.sh --old                               names the due stages that have no pass in the last 100 commits
+tests/long.sh --not-passed                        names the stages that have not passed on this code, or not with --full
 
-The stages make the complete searches, with a new seed, and run the tests that tests/run.sh leaves out. Each is sized to take less
-than 20 minutes on two processors. After a stage has failed, the next one runs. The run ends with a table, and with the command that
-repeats the stages that have not passed. Exit status 0 only if every stage has passed.
+The stages run the slow tests that the gate leaves out, and the searches at a larger size. After a stage has failed, the next one runs.
+The run ends with a table, and with the command that repeats the stages that have not passed. Exit status 0 only if every stage has passed.
+
+tests/passes.txt gets each pass on committed code. The stages whose inputs have changed since their pass are due first, and among them the
+oldest. The first one runs even if it takes longer than MINUTES. A stage without a seed is never due while its inputs are unchanged.
 
   STAGE              a name from --list. Its first word, such as web, stands for all stages that begin with it
-  --no-build         does not build the solution and the web app first
+  --full             runs every case, and the gate's slow tests too. Without it, the cases of the largest searches take turns
+  --no-build         does not build the solution and the web app first, and notes no pass
   --help             this text
 
-  TESTS_SEED=N       repeats the seed of an earlier run
-  TESTS_SEARCH_S=N   a random search ends after so many seconds, or after its highest number of rounds. Default 15
-                     The stage fuzzing gives each parser so many seconds. Default 60
+  TESTS_SEED=N       the seed. Default: for a stage, one more than that of its last pass; with --filter, a random one
+  TESTS_SEARCH_S=N   a random search ends after so many seconds, or after its highest number of rounds. Default 5; with --full, 15
+                     The stage fuzzing gives each parser so many seconds. Default 20; with --full, 60
+                     A run with this variable notes no pass
 TXT
 }
 
@@ -31,26 +38,52 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
 # shellcheck source=stages.sh
 . "$here/stages.sh"
+# shellcheck source=passes.sh
+. "$here/passes.sh"
+read_passes
 
-export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TESTS_SEED=${TESTS_SEED:-$RANDOM}
-[[ " $* " != *" --filter "* ]] || TESTS_EFFORT=whole exec bash "$here/run.sh" "$@"
+export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TESTS_EFFORT=long
+arguments=()
+for argument in "$@"; do
+  if [ "$argument" = --full ]; then TESTS_EFFORT=full; else arguments+=("$argument"); fi
+done
+set -- "${arguments[@]}"
+[[ " $* " != *" --filter "* ]] || TESTS_SEED=${TESTS_SEED:-$RANDOM} exec bash "$here/run.sh" "$@"
+[[ ${TESTS_SEED:-1} =~ ^[1-9][0-9]{0,8}$ ]] || refuse "TESTS_SEED must be a number from 1 to 999999999"
+
+list_stages() {
+  for stage in "${stages[@]}"; do printf '%-22s %3s min  %s\n' "$stage" "${minutes[$stage]:--}" "${description[$stage]}"; done
+}
+
+case "${1:-}" in
+  --help | -h) answer=usage ;;
+  --list) answer=list_stages ;;
+  --old) answer=say_old_stages ;;
+  --not-passed) answer=say_stages_not_passed ;;
+  *) answer= ;;
+esac
+if [ -n "$answer" ]; then
+  "$answer"
+  exit
+fi
 
 chosen=() builds=yes
-for argument in "$@"; do
-  case "$argument" in
-    --help | -h) usage; exit 0 ;;
-    --list)
-      for stage in "${stages[@]}"; do printf '%-22s %s\n' "$stage" "${description[$stage]}"; done
-      exit 0
-      ;;
+while [ $# -gt 0 ]; do
+  case "$1" in
     --no-build) builds= ;;
-    -*) refuse "there is no option $argument" ;;
+    --due)
+      [[ ${2:-} =~ ^[1-9][0-9]{0,5}$ ]] || refuse "--due needs a number of minutes"
+      mapfile -t -O ${#chosen[@]} chosen < <(due_within "$2")
+      shift
+      ;;
+    -*) refuse "there is no option $1" ;;
     *)
-      mapfile -t named < <(printf '%s\n' "${stages[@]}" | awk -F- -v name="${argument,,}" '$0 == name || $1 == name')
-      [ ${#named[@]} -gt 0 ] || refuse "there is no stage $argument" --list
+      mapfile -t named < <(printf '%s\n' "${stages[@]}" | awk -F- -v name="${1,,}" '$0 == name || $1 == name')
+      [ ${#named[@]} -gt 0 ] || refuse "there is no stage $1" --list
       chosen+=("${named[@]}")
       ;;
   esac
+  shift
 done
 [ ${#chosen[@]} -gt 0 ] || chosen=("${stages[@]}")
 
@@ -61,26 +94,44 @@ done
 # shellcheck source=build.sh
 . "$here/build.sh"
 
-# It has the log of each stage, and the Debian packages.
+# It has the log of each stage. Its folder "built" has the release and the Debian systems that stages share.
 work=$(mktemp -d -t custodian-long.XXXXXX)
-declare -A result seconds
+export TESTS_DEBIAN_BASES="$work/built/debian"
+declare -A result seconds is_committed
+
+# A pass counts for this commit if the stage's inputs were the commit's from before the build until the stage's end. These
+# variables can weaken a stage.
+commit=$(git -C "$root" rev-parse --short=8 HEAD 2>/dev/null || true)
+for stage in "${chosen[@]}"; do
+  [[ -n $builds && -z ${TESTS_SEARCH_S:-}${TESTS_RECORD:-} ]] || continue
+  ! has_inputs_of "$stage" "$commit" || is_committed[$stage]=yes
+done
 
 # Runs a stage, and notes its result. A stage that cannot run here ends with the status 77, and its last line says why.
 run_stage() {
-  local stage=$1 started=$SECONDS log="$work/$1.log" status
-  echo "$stage: ${description[$stage]}"
+  local stage=$1 started=$SECONDS log="$work/$1.log" status seed=- stage_size=-
+  if [ -n "${has_seed[$stage]:-}" ]; then
+    seed=${TESTS_SEED:-$(next_seed "$stage")} stage_size=${TESTS_EFFORT/long/usual}
+  fi
+  echo "$stage${has_seed[$stage]:+, with the seed $seed}: ${description[$stage]}"
   # In a condition, bash would go on after a command of the stage has failed.
   set +e
-  (set -e && ${command[$stage]}) >"$log" 2>&1 </dev/null
+  (set -e && TESTS_SEED=${seed/-/1} ${command[$stage]}) >"$log" 2>&1 </dev/null
   status=$?
   set -e
   seconds[$stage]=$((SECONDS - started))
   case $status in
     0) result[$stage]=passed ;;
     77) result[$stage]=skipped ;;
-    *) result[$stage]=FAILED; tail -n 60 "$log" | sed 's/^/  /' ;;
+    *) result[$stage]=FAILED && tail -n 60 "$log" | sed 's/^/  /' ;;
   esac
   row_of "$stage"
+  [ "$status" -eq 0 ] || return 0
+  if [ -n "${is_committed[$stage]:-}" ] && has_inputs_of "$stage" "$commit"; then
+    note_pass "$stage" "$commit" $(((seconds[$stage] + 59) / 60)) "$seed" "$stage_size"
+  else
+    echo "  tests/passes.txt does not get this pass, because the run did not build a commit, or had its own settings"
+  fi
 }
 
 row_of() {
@@ -92,15 +143,16 @@ row_of() {
 # Also after Ctrl-C.
 end() {
   local stage left=()
-  echo "all stages, with the seed $TESTS_SEED, after $((SECONDS / 60)) min:"
+  echo "all stages, after $((SECONDS / 60)) min:"
   for stage in "${chosen[@]}"; do
     row_of "$stage"
     [ "${result[$stage]:-}" = passed ] || left+=("$stage")
   done
-  rm -rf "$work/packages"
-  [ ${#left[@]} -gt 0 ] || { rm -rf "$work"; exit 0; }
+  rm -rf --one-file-system "$work/built"
+  if [ ${#left[@]} -eq 0 ]; then rm -rf "$work" && exit 0; fi
   echo "the logs are in $work. To go on with the stages that have not passed:"
-  echo "  TESTS_SEED=$TESTS_SEED tests/long.sh ${left[*]}"
+  [ "$TESTS_EFFORT" != full ] || left+=(--full)
+  echo "  ${TESTS_SEED:+TESTS_SEED=$TESTS_SEED }tests/long.sh ${left[*]}"
   exit 1
 }
 
@@ -113,5 +165,5 @@ if [ -n "$builds" ]; then
   TMPDIR=$work build_everything
 fi
 trap end EXIT
-echo "seed $TESTS_SEED; the logs are in $work"
+echo "the logs are in $work"
 for stage in "${chosen[@]}"; do run_stage "$stage"; done

@@ -112,7 +112,7 @@ def run_stryker(stryker: str, target: Target, seed: int, copy: Path) -> Any:
         "mutate": [sample_of(path, seed) if target.is_sampled else f"**/{path.name}" for path in mutated],
         # To note which test reaches which line takes minutes in arithmetic, and every test reaches nearly all of it.
         "coverage-analysis": "off" if target.is_sampled else "perTest",
-        "test-case-filter": "Effort!=All&Effort!=Long",
+        "test-case-filter": f"Stage!={target.test_project.lower()}",
         "ignore-methods": IGNORED_CALLS,
         "concurrency": len(os.sched_getaffinity(0)),
         # A mutant that takes too long counts as noticed. So the limit is several times what a harmless one takes.

@@ -75,8 +75,8 @@ for program in account.md:1 custody.md:1 sharing.md:1 new-key.md:2 sheets.md:1; 
   block "$page" text 1 | diff - "$folder/log" || { echo "failed: the program of $page prints something else"; exit 1; }
 done
 
-# A copy of the sample builds on the packages. The solution builds it from their source, so only tests/long.sh takes the time for this.
-if [ "${TESTS_EFFORT:-whole}" = whole ]; then
+# A copy of the sample builds on the packages. The solution builds it from their source, so only a release takes the time for this.
+if [ $# -gt 0 ]; then
   mkdir "$folder/bank"
   tar -c -C "$root/client-sdk/samples/Bank" --exclude bin --exclude obj . | tar -x -C "$folder/bank"
   cp nuget.config "$folder/bank"

@@ -138,6 +138,5 @@ step "running the manual's programs for .NET on the packages"
 
 step "running the manual's first program for browsers on the package for npm"
 cd "$root/client-sdk/web"
-TESTS_NPM_PACKAGE="$release/custodian-client-$version.tgz" TESTS_EFFORT=whole NO_COLOR=1 \
-  npx vitest run demo/test/developer.whole.served.test.ts
+TESTS_NPM_PACKAGE="$release/custodian-client-$version.tgz" NO_COLOR=1 npx vitest run demo/test/developer.served.test.ts
 echo "the release is whole, and a .NET program, a web project and custody each get a key back with it"

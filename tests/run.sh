@@ -6,15 +6,15 @@ usage() {
   cat <<'TXT'
 tests/run.sh [--all] [PART...] [--filter TEXT]... [--except TEXT]... [--no-build]
 
-Installs what is missing, builds once, and runs the same cases on every run. Ends with the time of each part, and with
-"N passed, N failed, N skipped". Exit status 0 only if none failed. A run that fails keeps its logs and results, and says where.
-tests/long.sh has the complete searches.
+Installs what is missing, builds once, and runs the same cases on every run. Ends with the slowest files, the time of each part, and
+"N passed, N failed, N skipped". Exit status 0 only if none failed. A run that passes keeps each file's time in artifacts/times. A run
+that fails keeps its logs and results, and says where. tests/long.sh runs the slow tests and the large searches.
 
 A test finds only the programs and files that tests/tools.sh installs for its tier, even if this machine has more. So with --all, each
-part runs twice: its tests of the short tier as without --all, and then the slower ones.
+part runs twice: its fast tests as without --all, and then the slow ones.
 
-  --all            adds the slower tests, and those that need PostgreSQL, S3 or third-party programs. If it is the only argument,
-                   the linters and formatters run too
+  --all            the gate: adds the slow tests that tests/gate.txt lists, with PostgreSQL, S3 and third-party programs. If it is the
+                   only argument, the linters and formatters run too
   PART             builds and tests only this: client, vault, node, model, hsm, endtoend, web or packages. The last one needs --all
   --filter TEXT    runs only the tests with one of these texts in their namespace, class or name; in the part web, in their name
   --except TEXT    leaves out the tests that --filter TEXT would choose
@@ -45,13 +45,15 @@ part_named() {
   refuse "there is no part $1"
 }
 
-# The effort is short, all or whole. Only tests/long.sh asks for the last.
-[ "${TESTS_EFFORT:-}" = whole ] || TESTS_EFFORT=short
+# The effort is short, all, long or full. Only tests/long.sh asks for the last two. It may also name a stage, in TESTS_STAGE.
+is_short() { [ "$TESTS_EFFORT" = short ]; }
+is_long() { [[ ${TESTS_EFFORT:-} =~ ^(long|full)$ ]]; }
+is_long || TESTS_EFFORT=short TESTS_STAGE=
 parts=() wanted=() unwanted=() builds=yes
 while [ $# -gt 0 ]; do
   case "$1" in
     --help | -h) usage; exit 0 ;;
-    --all) [ "$TESTS_EFFORT" = whole ] || TESTS_EFFORT=all ;;
+    --all) is_long || TESTS_EFFORT=all ;;
     --no-build) builds= ;;
     --filter | --except)
       [[ "${2:-}" =~ ^[[:alnum:]_.]+$ ]] || refuse "$1 needs a part of a test's name"
@@ -65,8 +67,6 @@ while [ $# -gt 0 ]; do
 done
 
 has() { [[ " ${parts[*]} " == *" $1 "* ]]; }
-is_short() { [ "$TESTS_EFFORT" = short ]; }
-is_whole() { [ "$TESTS_EFFORT" = whole ]; }
 
 texts="${wanted[*]}${unwanted[*]}"
 is_everything=
@@ -78,7 +78,7 @@ is_everything=
 if is_short || [ ${#wanted[@]} -gt 0 ]; then mapfile -t parts < <(printf '%s\n' "${parts[@]}" | grep -vx Packages); fi
 # Each further pass of a project is a part of its own. The long tests have no tiers.
 for part in "${parts[@]}"; do
-  is_short || is_whole || [ "$part" = Packages ] || parts+=("$part.Slower")
+  is_short || is_long || [ "$part" = Packages ] || parts+=("$part.Slow")
 done
 is_short || ! has Node || parts+=(Node.Postgres)
 is_short || ! has Vault || parts+=(Vault.Postgres)
@@ -91,6 +91,8 @@ root=$(dirname "$here")
 . "$here/tools.sh"
 # shellcheck source=build.sh
 . "$here/build.sh"
+# shellcheck source=selection.sh
+. "$here/selection.sh"
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TZ=UTC LC_ALL=C.UTF-8
 export TESTS_SEED=${TESTS_SEED:-1} TESTS_EFFORT
@@ -100,15 +102,7 @@ echo "seed $TESTS_SEED, effort $TESTS_EFFORT"
 # A test counts as hung if no test of its project has begun or ended for this long. This is more than Patience.Limit, because a test that
 # gives up by itself tells more.
 hung_after=5min
-! is_whole || hung_after=30min
-
-# The chosen tests, as a filter of `dotnet test` and as a pattern of Vitest.
-either() { (IFS='|' && echo "$*"); }
-filter=FullyQualifiedName~Custodian
-[ ${#wanted[@]} -eq 0 ] || filter="($(either "${wanted[@]/#/FullyQualifiedName~}"))"
-for text in "${unwanted[@]}"; do filter+="&FullyQualifiedName!~$text"; done
-is_whole || filter+='&Effort!=Long'
-pattern="^${unwanted:+(?!.*($(either "${unwanted[@]}")))}.*($(either "${wanted[@]}"))"
+! is_long || hung_after=30min
 
 results=$(mktemp -d -t custodian-results.XXXXXX)
 # Builds and tests leave folders in TMPDIR.
@@ -140,26 +134,33 @@ trap 'exit 143' TERM
 # Runs the tests of a part with these variables, unless another lane has taken it. Then prints its results in one piece, with the messages
 # of failures.
 run() {
-  local part=$1 started=$SECONDS log="$results/$1.log" project=${1%.*} chosen=$filter tier=("${all_tier[@]}") command running
+  local part=$1 started=$SECONDS log="$results/$1.log" project=${1%.*} tier=("${all_tier[@]}") command running files
   shift
   has "$part" || return 0
   mkdir "$TMPDIR/$part.taken" 2>/dev/null || return 0
   case $part in
-    Packages) ;;
-    *.Postgres) chosen+='&Database=Both&Database!=Sqlite' ;;
-    *.Slower) chosen+='&Effort=All' tier+=(TESTS_EFFORT=slower) ;;
-    *) is_whole || chosen+='&Effort!=All' tier=("${short_tier[@]}") ;;
+    Packages | *.*) ;;
+    *) tier=("${short_tier[@]}") ;;
   esac
-  command=(
-    dotnet test "$(output_of "$project")/Custodian.$project.Tests.dll" --filter "$chosen"
-    --blame-hang-timeout "$hung_after" --blame-hang-dump-type none
-    --logger "console;verbosity=minimal" --logger "trx;LogFileName=$part.trx" --results-directory "$results/$part"
-  )
-  [ "$part" != Packages ] || command=(timeout --verbose 15m "$here/packages.sh")
-  [ "$project" != Web ] || command=(
-    "$root/client-sdk/web/node_modules/.bin/vitest" run --root "$root/client-sdk/web" --testNamePattern "$pattern"
-    --reporter dot --reporter junit --outputFile.junit "$results/$part.xml"
-  )
+  ! needs_listing "$part" || listed "$part" >"$results/$part.listed"
+  case $project in
+    Packages) command=(timeout --verbose 15m "$here/packages.sh") ;;
+    Web)
+      mapfile -t files < <(web_files "$part")
+      web_pattern "$part" >"$results/$part.pattern"
+      command=(
+        "$root/client-sdk/web/node_modules/.bin/vitest" run --root "$root/client-sdk/web" "${files[@]}"
+        --testNamePattern "$(<"$results/$part.pattern")" --reporter dot --reporter junit --outputFile.junit "$results/$part.xml"
+      )
+      ;;
+    *)
+      command=(
+        dotnet test "$(output_of "$project")/Custodian.$project.Tests.dll" --filter "$(dotnet_filter "$part")"
+        --blame-hang-timeout "$hung_after" --blame-hang-dump-type none
+        --logger "console;verbosity=minimal" --logger "trx;LogFileName=$part.trx" --results-directory "$results/$part"
+      )
+      ;;
+  esac
   env "${tier[@]}" TZ="${TESTS_TZ:-$TZ}" LC_ALL="${TESTS_LOCALE:-$LC_ALL}" DOTNET_CLI_UI_LANGUAGE=en "$@" "${command[@]}" >"$log" 2>&1 &
   running=$!
   trap 'kill "$running" 2>/dev/null; wait; exit 143' TERM
@@ -182,7 +183,7 @@ rootless=(SSL_CERT_FILE=/dev/null SSL_CERT_DIR="$TMPDIR/no-roots")
 lane() {
   local usual=("${rootless[@]}" TMPDIR="$memory") pass
   run Packages
-  for pass in .Slower ''; do
+  for pass in .Slow ''; do
     run "Web$pass" "${usual[@]}" NO_COLOR=1
     run "Node$pass" "${usual[@]}"
     # Most devices have no AVX-512, so the SDK's tests run without it. The end-to-end tests use it if the machine has it.
@@ -198,19 +199,19 @@ lane() {
 }
 
 install_tools "$TESTS_EFFORT"
-! is_whole || ! has EndToEnd || install_glewlwyd
-! is_whole || ! has Web || install_other_browsers
-if ! is_short && { has Node || has Vault || has EndToEnd; } || { is_whole && has Web; }; then
+! is_long || ! has EndToEnd || install_glewlwyd
+! is_long || ! has Web || install_other_browsers
+if ! is_short && { has Node || has Vault || has EndToEnd; } || { is_long && has Web; }; then
   # Each test has a schema of its own, and connections of its own.
   start_shared_server postgres "$memory/postgres" 'max_connections = 800' 'max_locks_per_transaction = 256' 'max_wal_size = 128MB'
   if has Vault || has EndToEnd || has Web; then start_shared_server s3 "$memory/s3"; fi
 fi
 # The arguments of `env` for the tests of each tier.
 short_tier=() all_tier=() path_of_build=$PATH
-if ! is_whole; then
+if ! is_long; then
   make_toolbox "$TMPDIR/short-tools" "${short_packages[@]}"
   make_toolbox "$TMPDIR/all-tools" "${short_packages[@]}" "${further_packages[@]}" "${server_files[@]}"
-  short_tier=(-u TESTS_POSTGRES -u TESTS_S3 TESTS_EFFORT=short PATH="$TMPDIR/short-tools" TESTS_FILES="$(files_of "${short_packages[@]}")")
+  short_tier=(-u TESTS_POSTGRES -u TESTS_S3 PATH="$TMPDIR/short-tools" TESTS_FILES="$(files_of "${short_packages[@]}")")
   all_tier=(PATH="$TMPDIR/all-tools" TESTS_FILES="$(files_of "${short_packages[@]}" "${further_packages[@]}")")
   # The build belongs to the short tier.
   path_of_build="$TMPDIR/short-tools"
@@ -240,7 +241,7 @@ done
 wait "${lanes[@]}" || true
 # The tests with real servers keep both processors busy by themselves. They have no long computations, so .NET need not compile any method
 # again.
-for part in EndToEnd EndToEnd.Slower; do
+for part in EndToEnd EndToEnd.Slow; do
   run "$part" "${rootless[@]}" DOTNET_TC_CallCounting=0 &
   lanes=($!)
   wait "${lanes[@]}" || true
@@ -248,5 +249,8 @@ done
 lanes=()
 for server in "${!shared_servers[@]}"; do cp "$server/log" "$results/${server##*/}-server.log"; done
 
-python3 "$here/results.py" "$results" ${texts:+--pattern "$pattern"} \
+# A run of some tests must not replace the times of all.
+times=$TESTS_EFFORT
+[ -n "$is_everything" ] || times=${TESTS_STAGE:-some}
+python3 "$here/results.py" "$results" ${texts:+--filtered} --times "$artifacts/times/$times.txt" \
   --seconds "$installed" "$((built - installed))" "$SECONDS" --parts "${parts[@]}"

@@ -1,137 +1,157 @@
-# Sourced by tests/long.sh: its stages, in their order. If a stage grows past 20 minutes, split it.
+# Sourced by tests/long.sh and tests/selection.sh: the stages, in their order. If a stage grows past 20 minutes, split it.
 # shellcheck shell=bash disable=SC2034,SC2154
 
 stages=()
-declare -A description command earlier
+declare -A description command inputs has_seed tags
 
-# script NAME DESCRIPTION COMMAND: a stage that runs one of the functions at the end of this file.
-script() {
+# fixed NAME INPUTS DESCRIPTION COMMAND: a stage without a seed. Its result depends only on its inputs, which are pathspecs of git.
+fixed() {
   stages+=("$1")
-  description[$1]=$2 command[$1]=$3
+  inputs[$1]=$2 description[$1]=$3 command[$1]=$4
 }
 
-# tests NAME DESCRIPTION [TEXT...]: a stage with tests of one part of tests/run.sh. The first word of its name is the part. It has the
-# tests with one of the texts in their names, unless an earlier stage has them. The last stage of each part has no text, and so has all
-# other tests. That way, each test is in exactly one stage.
-tests() {
-  local part=${1%%-*} texts=("${@:3}")
-  script "$1" "$2" "run_whole $part ${texts[*]/#/--filter } ${earlier[$part]:-}"
-  earlier[$part]+=" ${texts[*]/#/--except }"
+# seeded NAME INPUTS DESCRIPTION COMMAND: a stage whose cases depend on the seed.
+seeded() {
+  fixed "$@"
+  has_seed[$1]=yes
 }
 
-tests client "the SDK and custody, with their parsers under mutated input"
-script fuzzing "our own C# parsers, fuzzed by coverage" fuzzing
-tests node "a node's code, over SQLite and PostgreSQL"
-tests vault "the vault, also killed at each durable step"
-tests hsm-memory "the memory of a node and of its HSM's process, over 200,000 evaluations" HostMemoryTests
-tests hsm-rest "the HSM's code, with every error of every call"
+# tagged PART NAME DESCRIPTION [COMMAND]: a stage with the tests of a part that have its name as their tag. The last stage of a part also
+# runs the tests without a tag, because their searches grow there, and get a new seed.
+tagged() {
+  local read_by_part=$dotnet
+  [ "$1" != web ] || read_by_part=$everything
+  seeded "$2" "$read_by_part" "$3" "${4:-run_tagged $1}"
+  tags[$1]+=" $2"
+}
 
-tests model-changes "every state of two devices that change or delete a key" TwoDevices_EveryFault
-tests model-given "every state of a change, while a second device uses the new secret" ChangeAndOneGivenItsNewRecord
-tests model-browser "every state of the browser's client" BrowserStateTests
-tests model-guesses "the bound on guesses, in every state of a node" GuessModelTests
-tests model-rest "the other states of clients, witnesses, recovery sheets and the store"
+everything=". :!tests/passes.txt"
+dotnet="$everything :!client-sdk/web"
+programs="$dotnet :!*.md"
+cryptography="Directory.* global.json client-sdk/Custodian.Cryptography"
+mutated="$cryptography tests/mutation* tests/Shared"
+client_tests=tests/Custodian.Client.Tests
+node_tests=$(echo tests/Custodian.Node.Tests/{Core,Records,Witnessing})
+mutated_cryptography="$mutated $client_tests/Cryptography $client_tests/vectors"
+mutated_sdk="$mutated :(glob)client-sdk/*.json client-sdk/Custodian.Protocol client-sdk/Custodian.Client $client_tests/vectors"
 
-script proof "z3 proves the compiled field arithmetic of P-256, and finds each carry that is dropped" proof
-script timing "times that depend on a secret; a benchmark, which fails only if it misses its control's leak" "evidence timing"
+tagged client client "the SDK and custody, with their parsers under mutated input"
+seeded fuzzing "$dotnet" "our own C# parsers, fuzzed by coverage" fuzzing
+tagged node node "a node's code, over SQLite and PostgreSQL"
+tagged vault vault "the vault, also killed at each durable step"
+tagged hsm hsm-memory "the memory of a node and of its HSM's process, over 200,000 evaluations"
+tagged hsm hsm-rest "the HSM's code, with every error of every call"
 
-script mutation-formats "small changes to Shamir, OPRF, keys, envelope and header, each of which a test must notice" "mutation formats"
-script mutation-curve "the same for a sample of the curve's lines" "mutation curve"
-script mutation-argon2 "the same for a sample of Argon2id's lines" "mutation argon2"
-script mutation-node "the same for a node's rules" "mutation node"
-script mutation-retirement "the same for RetirementRule" "mutation retirement"
-script mutation-walk "the same for WalkRule" "mutation walk"
+tagged model model-changes "every state of two devices that change or delete a key"
+tagged model model-given "every state of a change, while a second device uses the new secret"
+tagged model model-browser "every state of the browser's client"
+tagged model model-rest "the bound on guesses, and the other states of clients, witnesses, recovery sheets and the store"
 
-tests endtoend-crashes "clients and nodes killed at every call" CrashMatrixTests
-tests endtoend-hostile "floods, slow connections and mutated calls" .Hostile.
-tests endtoend-attacks "lying nodes, thieves and races" .Attacks. .Concurrency.
-tests endtoend-promotions "replicas, while a standby of PostgreSQL is promoted" .Failover.PromotionTests
-tests endtoend-failover "replicas, while they, PostgreSQL and S3 are killed, frozen and put back" .Failover.
-tests endtoend-notices "mails and webhooks, while servers and replicas are killed and the mail server is frozen" Tests.Notices.
-tests endtoend-hsm "an HSM that is killed, stopped and starved under load" HsmWeatherTests IsolationTests
-tests endtoend-keys "a node's keys: rotated, adopted, retired and cloned" KeyLifeTests KeyAdoptionTests CloneTests
-tests endtoend-node "the operators' other commands, overload, and faults of a node's disk" Tests.Node.
-tests endtoend-rest "what users do, broken connections, secrets in memory, and released data"
+fixed proof "$cryptography tests/Custodian.Evidence" "z3 proves the compiled field arithmetic of P-256, and finds each dropped carry" proof
+fixed timing "${inputs[proof]}" "times that depend on a secret; a benchmark, which fails only if it misses its control's leak" evidence
 
-tests web-browsers "the main story in Firefox and WebKit" OtherBrowser_
-tests web-extension "the browser extension in Chromium and Firefox, also after a break-in at the app's host" BreakIn_ Extension_
-script web-release "this version goes on with a release's browser profile, PostgreSQL and walks; the story of recovery sheets" web_release
-earlier[web]+=" --except Release_Filled --except Sheets_ThreeOfAnna"
-tests web-theft "the steps after a theft, broken off at each one" Walk_
-tests web-moves "moves to another holder of the key, broken off at each step" Move_ MoveTo
-tests web-large "large and many files, and the site's reproducible build" File_Of250 Transfer_TenTimes Drop_AFolderOfTwoHundred MakeSite_InAnother
-script years "twenty years in which every custodian is replaced twice, also for the clients of the fourth release" years
-earlier[web]+=" --except TwentyYears_"
-tests web-entrance "every way into a vault: secret, passkey, and after a theft" Unlock Account_ Passkey ForgottenSecret_ Theft_ FirstUse_
-tests web-demo "the demo, and the shorter stories over several years" Demo_ Years_
-tests web-rest "the other stories in Chromium"
+fixed mutation-formats "$mutated_cryptography" "small changes to Shamir, OPRF, keys, envelope and header, which tests must notice" mutation
+fixed mutation-curve "$mutated_cryptography" "the same for a sample of the curve's lines" mutation
+fixed mutation-argon2 "$mutated_cryptography" "the same for a sample of Argon2id's lines" mutation
+fixed mutation-node "$mutated client-sdk/Custodian.Protocol custodian/Custodian.Core $node_tests" "the same for a node's rules" mutation
+fixed mutation-retirement "$mutated_sdk $client_tests/Quorum" "the same for RetirementRule" mutation
+fixed mutation-walk "$mutated_sdk client-sdk/Custodian.Vault.* $client_tests/NewKeys" "the same for WalkRule" mutation
 
-tests packages "the packages for .NET, and the sample bank built on them"
-script quickstarts "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
-script fresh-trials "the quick start and the demo, in a Debian that has only the .NET SDK and Node.js; needs root" "fresh_machine trials"
-script fresh-tests "tests/run.sh in such a Debian; needs root" "fresh_machine tests"
-script manual "the manual as a site, with the API reference of both SDKs, and each of its links" manual
-script github "the linters of the files for GitHub" github
-script upgrade "nodes of the first release, upgraded one at a time and rolled back" upgrade
-script released-custody "the custody of the second release, at today's vault" released_custody
-script released-sheets "the custody of the third release, at a vault that recovery sheets have opened" released_sheets
-script native "custody as a native program" native
-script release "a release, and its files in the hands of their users" release_folder
-script debian "the Debian packages under systemd; needs root" debian
-script organisation "the page on installing, command by command, on six systems; needs root" organisation
-script container "the container images, with the Kubernetes manifests; needs root" container
+tagged endtoend endtoend-crashes "clients and nodes killed at every call"
+tagged endtoend endtoend-hostile "floods, slow connections and mutated calls"
+tagged endtoend endtoend-attacks "lying nodes, thieves and races"
+tagged endtoend endtoend-promotions "replicas, while a standby of PostgreSQL is promoted"
+tagged endtoend endtoend-failover "replicas, while they, PostgreSQL and S3 are killed, frozen and restored"
+tagged endtoend endtoend-notices "mails and webhooks, while servers and replicas are killed and the mail server is frozen"
+tagged endtoend endtoend-hsm "nodes on a TPM and on KMS; an HSM that is killed, stopped and starved under load"
+tagged endtoend endtoend-keys "a node's keys: rotated, adopted, retired and cloned"
+tagged endtoend endtoend-restores "restores, witnesses, and faults of a node's disk"
+tagged endtoend endtoend-node "the operators' other commands, and overload"
+tagged endtoend endtoend-rest "what users do, broken connections, secrets in memory, and released data"
 
-run_whole() { TESTS_EFFORT=whole bash "$here/run.sh" --no-build "$@"; }
+tagged web web-browsers "the main story in Firefox and WebKit"
+tagged web web-extension "the browser extension in Chromium and Firefox, also after a break-in at the app's host"
+tagged web web-release "a release's browser profile, PostgreSQL and walks in this version; the story of recovery sheets" web_release
+tagged web web-theft "the steps after a theft, interrupted at each one"
+tagged web web-moves "moves to another holder of the key, interrupted at each step"
+tagged web web-large "large and many files, and the site's reproducible build"
+tagged web years "twenty years in which every custodian is replaced twice, also for the clients of the fourth release" years
+tagged web web-entrance "every way into a vault: secret, passkey and key file"
+tagged web web-sheets "recovery sheets, for their owners and their holders"
+tagged web web-demo "the demo, and the shorter stories over several years"
+tagged web web-rest "the other stories in Chromium, and the SDK"
 
-evidence() { timeout 15m dotnet "$here/Custodian.Evidence/bin/Release/net10.0/Custodian.Evidence.dll" "$1"; }
+seeded quickstarts "$dotnet" "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
+fixed fresh-trials "$everything" "the quick start and the demo, in a Debian that has only .NET and Node.js; needs root" fresh_machine
+fixed fresh-tests "$everything" "tests/run.sh in such a Debian; needs root" fresh_machine
+fixed github .github "the linters of the files for GitHub" github
+fixed upgrade "$programs" "nodes of the first release, upgraded one at a time and rolled back" upgrade
+fixed released-custody "$everything" "the custody of the second release, at today's vault" released_custody
+fixed released-sheets "$programs" "the custody of the third release, at a vault that recovery sheets have opened" released_sheets
+fixed release "$everything" "a release with its packages and its manual, and these files in the hands of their users" release_folder
+fixed native "$dotnet" "custody as a native program" native
+fixed debian "$programs" "the Debian packages under systemd; needs root" "with_packages debian.sh"
+fixed organisation "$everything" "the page on installing, command by command, on six systems; needs root" organisation
+fixed container "$programs" "the container images, with the Kubernetes manifests; needs root" "with_packages container.sh"
+
+# The commands run with the name of their stage in $stage, and with TESTS_EFFORT and TESTS_SEED.
+
+run_tagged() { TESTS_STAGE=$stage run_tests "$1"; }
+
+run_tests() { bash "$here/run.sh" --no-build "$@"; }
+
+evidence() { timeout 15m dotnet "$here/Custodian.Evidence/bin/Release/net10.0/Custodian.Evidence.dll" "$stage"; }
 
 proof() {
   local missing
   mapfile -t missing < <(lacking z3:z3)
   need_packages "${missing[@]}"
-  evidence proof
+  evidence
 }
 
 mutation() {
   local version=5.1.0 folder
   folder="$artifacts/stryker-$version"
   [ -x "$folder/dotnet-stryker" ] || dotnet tool install dotnet-stryker --version "$version" --tool-path "$folder"
-  timeout 30m /usr/bin/python3 "$here/mutation.py" "$folder/dotnet-stryker" "$1"
+  timeout 30m /usr/bin/python3 "$here/mutation.py" "$folder/dotnet-stryker" "${stage#mutation-}"
 }
 
-fuzzing() { bash "$here/fuzz.sh" --no-build; }
+fuzzing() {
+  [ "$TESTS_EFFORT" = full ] || export TESTS_SEARCH_S=${TESTS_SEARCH_S:-20}
+  bash "$here/fuzz.sh" --no-build
+}
 
 web_release() {
   local old
   old=$("$here/release.sh" 469ac0ce)
-  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_whole web --filter Release_Filled --filter Walk_That --filter Sheets_ThreeOfAnna
+  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tests web --filter Walk_That
+  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tagged web
 }
 
 years() {
   local old
   old=$("$here/release.sh" 94357aa0)
-  TESTS_RELEASE="$old" run_whole web --filter TwentyYears_
+  TESTS_RELEASE="$old" run_tagged web
 }
 
 released_sheets() {
   local old
   old=$("$here/release.sh" 469ac0ce)
-  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_whole endtoend --filter SheetStoryTests
+  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tests endtoend --filter SheetStoryTests
 }
 
+# The variants take turns, two in each pass.
 quickstarts() {
-  local script
-  for script in quickstart.sh vault.sh; do
-    bash "$root/deploy/$script"
-    bash "$root/deploy/$script" --postgres
+  local variants=(quickstart.sh 'quickstart.sh --postgres' 'quickstart.sh --hsm tpm') at words
+  variants+=('vault.sh --postgres' vault.sh 'quickstart.sh --hsm tpm --postgres')
+  for at in "${!variants[@]}"; do
+    [ "$TESTS_EFFORT" = full ] || [ $((at % 3)) -eq $((TESTS_SEED % 3)) ] || continue
+    read -ra words <<<"${variants[$at]}"
+    bash "$root/deploy/${words[0]}" "${words[@]:1}"
   done
-  bash "$root/deploy/quickstart.sh" --hsm tpm
-  bash "$root/deploy/quickstart.sh" --hsm tpm --postgres
 }
 
-fresh_machine() { bash "$here/fresh-machine.sh" "$1"; }
-
-manual() { "$root/deploy/manual.sh" "$work/manual"; }
+fresh_machine() { bash "$here/fresh-machine.sh" "${stage#fresh-}"; }
 
 github() {
   need_conda_program actionlint actionlint "$artifacts/actionlint" https://github.com/rhysd/actionlint/releases
@@ -153,36 +173,33 @@ released_custody() {
   bash "$here/released-custody.sh" "$old/custody/custody" "$third/custody/custody"
 }
 
-# Several stages need the Debian packages of node and vault. The first of them builds both.
-build_packages() {
-  packages="$work/packages"
-  compgen -G "$packages/custodian_*.deb" || "$root/deploy/package.sh" --out "$packages"
-  compgen -G "$packages/custodian-vault_*.deb" || "$root/deploy/package.sh" --vault --out "$packages"
+# Several stages need the files of a release. The first of them builds it. SHA256SUMS is its last file.
+need_release() {
+  release="$work/built/release"
+  [ ! -e "$release/SHA256SUMS" ] || return 0
+  rm -rf "$release"
+  "$root/deploy/release.sh" "$release"
+}
+
+release_folder() {
+  need_release
+  bash "$here/release-folder.sh" "$release"
 }
 
 native() {
-  build_packages
-  dpkg-deb --extract "$packages"/custodian_*.deb "$packages/files"
-  bash "$here/native.sh" "$packages/files/usr/bin/custody"
+  need_release
+  bash "$here/native.sh" "$release/custody"
 }
-
-release_folder() { bash "$here/release-folder.sh"; }
 
 # with_packages SCRIPT: without root, the script says that it is skipped, and needs no package.
 with_packages() {
   [ "$(id -u)" -eq 0 ] || exec bash "$here/$1"
-  build_packages
-  bash "$here/$1" "$packages"/custodian_*.deb "$packages"/custodian-vault_*.deb
+  need_release
+  bash "$here/$1" "$release"/custodian_*.deb "$release"/custodian-vault_*.deb
 }
-
-debian() { with_packages debian.sh; }
 
 organisation() {
   [ "$(id -u)" -eq 0 ] || exec bash "$here/one-organisation.sh"
-  build_packages
-  "$root/deploy/package.sh" --client --out "$packages"
-  "$root/deploy/package.sh" --app --out "$packages"
-  bash "$here/one-organisation.sh" "$packages"
+  need_release
+  bash "$here/one-organisation.sh" "$release"
 }
-
-container() { with_packages container.sh; }

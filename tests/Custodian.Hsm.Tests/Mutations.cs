@@ -13,7 +13,7 @@ internal static class Mutations
     public static IEnumerable<byte[]> PartOf(byte[] blob)
     {
         var draws = new Draws("bits that are flipped");
-        return Effort.IsWhole ? Of(blob) : Of(blob, () => [draws.Next(Bits)]);
+        return Effort.IsLong ? Of(blob) : Of(blob, () => [draws.Next(Bits)]);
     }
 
     private static IEnumerable<byte[]> Of(byte[] blob, Func<IEnumerable<int>> bits)

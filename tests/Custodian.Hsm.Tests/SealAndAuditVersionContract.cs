@@ -189,7 +189,7 @@ public abstract class SealAndAuditVersionContract
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "hsm-rest")]
     public async Task Everything_WhileVersionsCome_AllRight()
     {
         var records = await Task.WhenAll(Enumerable.Range(0, Effort.Times(3, 8)).Select(_ => NewRecordAsync()));

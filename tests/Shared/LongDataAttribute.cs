@@ -10,5 +10,5 @@ namespace Custodian.Testing;
 [AttributeUsage(AttributeTargets.Method, AllowMultiple = true)]
 internal sealed class LongDataAttribute(params object[] values) : DataAttribute
 {
-    public override IEnumerable<object[]> GetData(MethodInfo testMethod) => Effort.IsWhole ? [values] : [];
+    public override IEnumerable<object[]> GetData(MethodInfo testMethod) => Effort.IsLong ? [values] : [];
 }

@@ -37,7 +37,7 @@ public sealed class AppKeyTests : DeviceWithVaultTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task ChangeRoot_InTheMiddleOfAMove_TakesNoFurtherRootAndFinishReplacesTheKeys(bool isSettled)
@@ -60,7 +60,7 @@ public sealed class AppKeyTests : DeviceWithVaultTests
 
     /// <summary>The new key names no former keys. So no keyring under it may ever have them.</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [LongData(false)]
     [InlineData(true)]
     public async Task Stolen_InTheMiddleOfAMove_ReplacesTheKeysBeforeItAddsARoot(bool isSettled)
@@ -82,7 +82,7 @@ public sealed class AppKeyTests : DeviceWithVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task StolenAndChangeRoot_WithAKeyThatAServiceKnows_LeaveItToTheApp()
     {
         using VaultClient app = await BeginAsync(AppRoots.OfService);

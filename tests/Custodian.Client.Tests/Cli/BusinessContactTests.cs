@@ -63,7 +63,7 @@ public sealed class BusinessContactTests : IAsyncLifetime, IDisposable
     public static TheoryData<string> Reasons => [.. BadWebsites.Keys];
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [MemberData(nameof(Reasons))]
     public async Task Add_OfADomainWithoutAnInvitation_AddsNobody(string why)
     {

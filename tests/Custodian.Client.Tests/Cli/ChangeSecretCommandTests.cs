@@ -5,7 +5,7 @@ public sealed class ChangeSecretCommandTests : CustodyTests
 {
     /// <summary>The change begins only after every custodian has confirmed the old secret.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ChangeSecret_ACustodianConfirmsLate_SaysWhatIsAwaited()
     {
         await EnrolAsync();
@@ -26,7 +26,7 @@ public sealed class ChangeSecretCommandTests : CustodyTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ChangeSecret_ForgottenSecret_IsReplacedUnderTheOwnerKey()
     {
         await RunAsync("secret\n", "enroll", "--key", Folder["key.pem"], "--owner-key", Folder["owner.key"]);
@@ -43,6 +43,9 @@ public sealed class ChangeSecretCommandTests : CustodyTests
         );
 
         Assert.Equal((ExitCode.Done, 2), (changed.Status, changed.Result.GetProperty("generation").GetInt32()));
+        Assert.True(
+            OperatingSystem.IsWindows() || File.GetUnixFileMode(Folder["owner.key"]) == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
+        );
         Assert.Equal(ExitCode.WrongSecret, (await RunAsync("secret\n", "check")).Status);
         Assert.Equal(ExitCode.Done, (await RunAsync("another\n", "check")).Status);
         Assert.Equal(ExitCode.Conflict, (await RunAsync("", "delete", "--yes", "--owner-key", Folder["owner.key"])).Status);
@@ -63,7 +66,7 @@ public sealed class ChangeSecretCommandTests : CustodyTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ChangeSecret_NothingElseNamed_KeepsFewerAttemptsAndLabelAndStretchesByTheDefault()
     {
         Custody.IsAtFullCost = true;
@@ -91,7 +94,7 @@ public sealed class ChangeSecretCommandTests : CustodyTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("your key file is kept unchanged, but a label or content type that was kept with it is gone")]
     [InlineData("your key file is kept unchanged, but a content type that was kept with it is gone", "--label", "my key")]
     public async Task ChangeSecret_OwnerKey_WarnsOfWhatItCannotRead(string warning, params string[] label)

@@ -6,7 +6,7 @@ namespace Custodian.Client.Tests.Cli;
 public sealed class EnrollCommandsTests : CustodyTests
 {
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task StartOver_SecretForgotten_IsFoundAgainWithTheHintOfAWrongSecret()
     {
         await EnrolAsync();
@@ -53,7 +53,7 @@ public sealed class EnrollCommandsTests : CustodyTests
     /// name the node and explain what to do.
     /// </summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("status")]
     [InlineData("check")]
     [InlineData("delete", "--yes")]

@@ -3,7 +3,7 @@ using Custodian.Vault;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary><c>custody change-secret --forgotten</c> with the owner key in the vault.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class ForgottenSecretCommandTests : DeviceWithVaultTests
 {
     private string KeyFile => Device.Folder["private.pem"];

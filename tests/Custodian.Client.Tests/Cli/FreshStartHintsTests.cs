@@ -47,7 +47,7 @@ public sealed class FreshStartHintsTests : IAsyncLifetime, IDisposable
 
     /// <summary>The command of the hint must be about the key whose secret was wrong.</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("private.pem --tokens PATTERN")]
     [InlineData("private.pem --started-over 0 --tokens PATTERN", "--started-over", "0")]
     public async Task Check_WrongSecret_NamesACommandForTheSameKey(string end, params string[] options)

@@ -4,7 +4,7 @@ using static Custodian.Protocol.Wire.RecordState;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>A change of the secret from "old" to "new" was interrupted. Tests the messages of <c>custody</c> after that.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class InterruptedChangeCommandsTests : CustodyTests
 {
     [Fact]

@@ -59,7 +59,7 @@ public sealed class KeyFileTests
 
     /// <summary>Any bytes can be a key. The first one is that of each format in turn.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public void Recognise_RawKeys_AreTakenForNothingElse()
     {
         Draws draws = new("raw keys");
@@ -147,7 +147,7 @@ public sealed class KeyFileTests
 
     /// <summary>There is no terminal here, so a person is only warned before the secret would be asked for.</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("Locked/openssh", "", "a passphrase of its own")]
     [InlineData("Locked/openssh", "secret\n", null)]
     [InlineData("Sealed/age", "", "encrypted to another key")]

@@ -51,7 +51,7 @@ public sealed class KeyMacTests : DeviceWithVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task KeyMac_AfterEachCommandThatHasTheKey_IsTheMacUnderTheOnlyOwnerKey()
     {
         string key = Device.Key("private");

@@ -152,7 +152,7 @@ public sealed class KitTests : IDisposable
 
     /// <summary>An independent program reads the picture of each code.</summary>
     [ZbarFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Kit_CodesReadFromThePage_GiveTheSameCustodiansAndLogin()
     {
         File.WriteAllText(

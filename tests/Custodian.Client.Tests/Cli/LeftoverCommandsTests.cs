@@ -3,7 +3,7 @@ using static Custodian.Protocol.Wire.RecordState;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>A change of the key, and of the secret from "secret" to "new", was cut off. The former record stays.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class LeftoverCommandsTests : DeviceWithVaultTests
 {
     private const string Danger = "can replace or delete your key";

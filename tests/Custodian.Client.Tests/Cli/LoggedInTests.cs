@@ -16,7 +16,7 @@ public sealed class LoggedInTests : IAsyncLifetime
     public async Task DisposeAsync() => await _device.DisposeAsync();
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task StartOver_ThenAnyCommand_MeansTheNewKey()
     {
         await _device.DoAsync("secret\n", "enroll", Key);
@@ -37,7 +37,7 @@ public sealed class LoggedInTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Delete_OfTheNewKey_LetsCommandsMeanTheFirstOneAgain()
     {
         await _device.DoAsync("secret\n", "enroll", Key);
@@ -50,7 +50,7 @@ public sealed class LoggedInTests : IAsyncLifetime
 
     /// <summary>There is no terminal here, so a command that asks for a secret first fails for another reason.</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("check")]
     [InlineData("change-secret")]
     [InlineData("renew")]

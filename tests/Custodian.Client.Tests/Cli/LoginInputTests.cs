@@ -3,12 +3,12 @@ using System.Text.Json;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>The <c>login.json</c> next to the set file is invalid, or belongs to another program.</summary>
+[Trait("Stage", "client")]
 public sealed class LoginInputTests : CustodyTests
 {
     private const string Broken = """{"client_id":"custody"}""";
 
     [Theory]
-    [Trait("Effort", "All")]
     [InlineData("")]
     [InlineData("not JSON")]
     [InlineData("[1]")]
@@ -25,7 +25,6 @@ public sealed class LoginInputTests : CustodyTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task Command_BrokenLoginFile_StopsOnlyWhatChangesTheRecord()
     {
         await RunEnrollAsync();

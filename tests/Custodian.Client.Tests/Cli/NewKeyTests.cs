@@ -29,7 +29,7 @@ public sealed class NewKeyTests : DeviceWithVaultTests
 
     /// <summary>Every device has a vault after its setup, also that of a person who never uses it.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Enroll_WhileTheVaultIsNeverUsed_LeadsToNoWarningAndNoRefusal()
     {
         await Device.DoAsync("", "vault", "setup", Device.VaultFile);

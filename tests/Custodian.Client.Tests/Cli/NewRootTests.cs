@@ -8,7 +8,7 @@ public sealed class NewRootTests : DeviceWithVaultTests
     private const string Sentence = "my dog is called rex and is seven\n";
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("other", "\n")]
     [InlineData("private", "\r\n")]
     public async Task Setup_NotExactlyTheCustodiansKey_StopsAPersonAndWarnsAScript(string key, string lineEnd)
@@ -81,7 +81,7 @@ public sealed class NewRootTests : DeviceWithVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Open_RootWasChangedByAnEditor_OpensTheSameVault()
     {
         string key = await Device.BeginVaultAsync();

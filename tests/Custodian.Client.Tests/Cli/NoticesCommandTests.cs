@@ -122,7 +122,7 @@ public sealed class NoticesCommandTests : DeviceWithVaultTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData(true, false)]
     [InlineData(true, true)]
     [InlineData(false, false)]
@@ -163,7 +163,7 @@ public sealed class NoticesCommandTests : DeviceWithVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Stolen_InBothForms_PointsToTheAddresses()
     {
         await Device.DoAsync("secret\n", "enroll", Device.Key("private"));

@@ -22,7 +22,7 @@ public sealed class OneSetupTests : IDisposable
     public void Dispose() => _home.Dispose();
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Setup_FingerprintOfAllFiles_VaultAndHistoryNeedNoOptions()
     {
         await using DeviceWithVault device = await DeviceWithVault.StartAsync();
@@ -92,7 +92,7 @@ public sealed class OneSetupTests : IDisposable
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [MemberData(nameof(Files))]
     public async Task Setup_AgainAfterAFileChanged_TakesItOnlyUnderItsFingerprint(string name)
     {

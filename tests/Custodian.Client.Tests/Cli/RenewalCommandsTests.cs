@@ -4,7 +4,7 @@ using Grpc.Core;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Custodians have left the set, or fail, after the key was enrolled.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class RenewalCommandsTests : DeviceWithVaultTests
 {
     private const string Question = "renew it now? press Enter for yes, or type no: ";

@@ -3,7 +3,7 @@ using Custodian.Cli.Files;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Tests the owner keys that <c>custody</c> saves in its state folder after <c>custody setup</c>.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class SavedOwnerKeysTests : IAsyncLifetime, IDisposable
 {
     private readonly CustodyAtHome _home = new();

@@ -8,7 +8,7 @@ public sealed class SecretFileTests : CustodyTests
     private const string Typed = "four words make sense";
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("\uFEFFfour words make sense\r\n")]
     [InlineData("four words make sense\r\n\r\n")]
     public async Task Enroll_FileOfAnEditor_IsEnrolledAsTyped(string file)

@@ -32,7 +32,7 @@ public sealed class SheetClaimTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Claim_TheVaultFails_KeepsTheKeyAndGoesOnWithTheSameFolder()
     {
         await BeginAsync();
@@ -50,7 +50,7 @@ public sealed class SheetClaimTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Claim_OwnDrawerOnANewDevice_OpensAtOnceAndLeadsToANewSecret()
     {
         await BeginAsync();
@@ -88,7 +88,7 @@ public sealed class SheetClaimTests : DeviceWithSheetsTests
 
     /// <summary>A thief of the login makes the first sheet, and a stranger the second.</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("anna")]
     [InlineData("mallory")]
     public async Task Claim_SheetWithAForeignKey_NeverBecomesTheRoot(string maker)

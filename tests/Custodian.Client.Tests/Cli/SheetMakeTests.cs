@@ -35,7 +35,7 @@ public sealed class SheetMakeTests : DeviceWithSheetsTests
 
     /// <summary>An independent program reads the picture.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Make_ForAnApp_PrintsTheCodeAsALinkInAQrCode()
     {
         await BeginAsync();
@@ -90,7 +90,7 @@ public sealed class SheetMakeTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Make_ACustodianRefusesTheSheet_DeletesItElsewhereAndRemovesTheFile()
     {
         await BeginAsync();
@@ -133,7 +133,7 @@ public sealed class SheetMakeTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Kit_WithASheet_IsNotReplacedUnaskedAndLosesTheCodeOncePrinted()
     {
         await BeginAsync();

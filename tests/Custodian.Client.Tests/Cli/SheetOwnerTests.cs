@@ -6,7 +6,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     private const string Claimed = "somebody has claimed your recovery sheet 1";
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Status_ASheetIsClaimed_SaysSoFirstAndExitsWithTenUntilItIsStopped()
     {
         await BeginAsync();
@@ -39,7 +39,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Stop_ACustodianFails_NamesItAndCanBeRepeated()
     {
         await BeginAsync();
@@ -57,7 +57,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task MakeLike_ARetiredCustodianIsDead_KeepsKindAndWaitAndTheFormerSheetUntilItIsDeleted()
     {
         await BeginAsync();
@@ -81,7 +81,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Resume_OnADeviceWithoutTheKey_OpensTheVaultAgainAfterACheck()
     {
         await BeginAsync();
@@ -104,7 +104,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Check_ThePassCannotBeAdded_WarnsAndSucceeds()
     {
         await BeginAsync();
@@ -119,7 +119,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Delete_ASheet_NeedsItsKeyAndMakesThePageVoid()
     {
         await BeginAsync();
@@ -137,7 +137,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Stolen_WithASheet_SaysFirstThatItGoesAndDeletesIt()
     {
         await BeginAsync();
@@ -150,7 +150,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task DeleteKey_WithTheSecret_DeletesItsSheetsOnlyWithTheLastCopy()
     {
         await BeginAsync();
@@ -168,7 +168,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task CommandsThatLeaveAKeyBehind_WithASheet_NameItBeforeTheyChangeAnything()
     {
         await BeginAsync();

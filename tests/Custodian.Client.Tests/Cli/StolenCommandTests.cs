@@ -27,7 +27,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     public static TheoryData<string> EveryPoint => [.. Points];
 
     /// <summary>The new root is lost, or the new record is at only three nodes. The long run has every point.</summary>
-    public static TheoryData<string> SomePoints => Effort.IsWhole ? EveryPoint : ["Change 2", "Deposit 3"];
+    public static TheoryData<string> SomePoints => Effort.IsLong ? EveryPoint : ["Change 2", "Deposit 3"];
 
     [Fact]
     public async Task Stolen_AtATerminal_AsksForTwoSecretsAndLeavesTheThiefNothing()
@@ -49,7 +49,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "client")]
     public async Task Stolen_OnADeviceWithARootFileWhileACustodianIsDown_LetsThisAndOtherDevicesGoOn()
     {
         using Theft theft = await Theft.CommitAsync(Device);
@@ -118,16 +118,16 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
 
     [Theory]
     [MemberData(nameof(SomePoints))]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public Task Stolen_BrokenOff_GoesOnOnAnotherDevice(string point) => BreakOffAndGoOnAsync(point, isFresh: true);
 
     [Theory]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "client")]
     [MemberData(nameof(EveryPoint))]
     public Task Stolen_BrokenOffAtEveryStep_GoesOnOnTheSameDevice(string point) => BreakOffAndGoOnAsync(point, isFresh: false);
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Stolen_GoesOnWithoutACopyOfThePersonsOwnKey_SavesThatKeyFirst()
     {
         using Theft theft = await Theft.CommitAsync(Device, isOwnKey: true);
@@ -147,7 +147,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "client")]
     public async Task Stolen_GoesOnWhereThePersonsOwnKeyIsSaved_AsksOnlyForTheNewSecret()
     {
         using Theft theft = await Theft.CommitAsync(Device, isOwnKey: true);
@@ -167,7 +167,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     [Theory]
     [InlineData("yes")]
     [InlineData("no")]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Stolen_GoesOnWithoutACopyOfAKeyThatCustodyMade_OffersToSaveIt(string answer)
     {
         using Theft theft = await Theft.CommitAsync(Device);
@@ -187,7 +187,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Stolen_TheNewSecretOfABrokenRunIsForgotten_BeginsAgainOnlyIfThatRecordMayGo()
     {
         using Theft theft = await Theft.CommitAsync(Device);
@@ -206,7 +206,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Stolen_TwiceWithoutAVault_ReplacesTheKeyEachTimeAndKeepsEveryFile()
     {
         (string first, string second) = (Device.Key("first"), Device.Key("second"));
@@ -227,7 +227,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "client")]
     public async Task Stolen_AfterANewKeyAndAFactUnderABoundLogin_NeedsNoFurtherLogin()
     {
         await using BoundDevice device = await BoundDevice.StartAsync();

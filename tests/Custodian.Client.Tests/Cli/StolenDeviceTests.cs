@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Runs the commands with which docs/custody.md changes the root, line by line, as after a theft.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
 {
     private readonly CustodyAtHome _home = new();

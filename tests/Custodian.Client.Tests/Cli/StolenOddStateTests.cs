@@ -3,7 +3,7 @@ using Custodian.Vault.NewKeys;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Tests <c>custody stolen</c> with its options, and with records and devices that it has not prepared itself.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class StolenOddStateTests : DeviceWithVaultTests
 {
     private string NewFile => Device.Folder["new.pem"];
@@ -65,7 +65,6 @@ public sealed class StolenOddStateTests : DeviceWithVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Stolen_WithItsFilesOnTheCommandLine_RemovesTheRecordOfAForgottenRun()
     {
         using Theft theft = await Theft.CommitAsync(Device);

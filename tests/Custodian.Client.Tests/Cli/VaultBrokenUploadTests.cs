@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Commands whose connection breaks at a bad moment.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class VaultBrokenUploadTests : CustodyVaultTests
 {
     [Theory]

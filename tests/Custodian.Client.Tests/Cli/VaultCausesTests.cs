@@ -26,7 +26,7 @@ public sealed class VaultCausesTests : CustodyVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Put_FolderForUploadsCannotBeMade_NamesIt()
     {
         await _anna.DoAsync("list");

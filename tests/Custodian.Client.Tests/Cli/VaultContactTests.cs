@@ -4,7 +4,7 @@ using Custodian.Vault;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Invitations, the names of contacts, and contacts after a theft.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class VaultContactTests : CustodyVaultTests
 {
     private const int Conflict = Custodian.Cli.Reporting.ExitCode.Conflict;

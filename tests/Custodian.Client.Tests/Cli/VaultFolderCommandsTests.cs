@@ -34,7 +34,7 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Trash_OfASharedItem_EndsItsGrant_AndCanBeUndoneUntilItIsEmptied()
     {
         await _anna.MeetAsync(_bank);
@@ -97,7 +97,7 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Commands_WithoutAnIndexThatCanBeRead_StillShowEveryItem()
     {
         await PutAsync("Note", "a", "A");

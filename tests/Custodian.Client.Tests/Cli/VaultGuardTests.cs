@@ -3,7 +3,7 @@ using Custodian.Vault;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>The key that the custodians keep and the root of the vault never part in silence.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class VaultGuardTests : DeviceWithVaultTests
 {
     private const string Kept = "\"test-vault\":\"kept\"";

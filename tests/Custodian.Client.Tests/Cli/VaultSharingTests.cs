@@ -9,7 +9,7 @@ public sealed class VaultSharingTests : CustodyVaultTests
     private static readonly string[] Share = ["share", "Date of birth", "--ask", "1", "--until", Days.NextMonth];
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Share_AfterAnAsk_IsReadLoggedAndWithdrawn()
     {
         await AskForBirthAsync();
@@ -35,7 +35,7 @@ public sealed class VaultSharingTests : CustodyVaultTests
 
     /// <summary>A number may be in a script, or in a person's head, while other asks are answered.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Asks_AfterOneWasAnswered_KeepTheirNumbers()
     {
         await AskForBirthAsync();
@@ -46,7 +46,7 @@ public sealed class VaultSharingTests : CustodyVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task AsksDecline_OfOneAsk_EndsItOnEveryDevice()
     {
         await AskForBirthAsync();
@@ -63,7 +63,7 @@ public sealed class VaultSharingTests : CustodyVaultTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("yes\n", 1)]
     [InlineData("\n", 1)]
     [InlineData("share\n", 0)]

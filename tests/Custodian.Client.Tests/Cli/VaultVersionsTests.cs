@@ -28,7 +28,7 @@ public sealed class VaultVersionsTests : CustodyVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Remove_OfOldVersions_LeavesTheOthersWithTheirNumbers()
     {
         foreach (string birth in (string[])["first", "second", "third", Birth])
@@ -48,7 +48,7 @@ public sealed class VaultVersionsTests : CustodyVaultTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData(2, "--version", "2", "--yes")]
     [InlineData(7, "--version", "3", "--yes")]
     [InlineData(2, "--version", "1")]

@@ -7,7 +7,7 @@ using Wire = Custodian.Protocol.Wire;
 namespace Custodian.Client.Tests;
 
 /// <summary>A newer record whose shares are right and whose envelope cannot be read, as another client may make one.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class DamagedRecordTests
 {
     private static readonly int[] All = [0, 1, 2, 3, 4];

@@ -4,7 +4,7 @@ namespace Custodian.Client.Tests;
 /// A change of the secret, and perhaps of the key, was cut off. Somebody types the former secret, which must neither lose the newer key nor
 /// undo the change.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class FormerSecretTests
 {
     private static readonly EnrollOptions Naming = new() { RemoveOtherRecords = true };

@@ -33,7 +33,7 @@ public sealed class HostileBytesTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("Describe")]
     [InlineData("Evaluate")]
     [InlineData("Confirm")]

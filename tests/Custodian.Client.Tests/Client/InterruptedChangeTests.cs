@@ -12,14 +12,14 @@ public sealed class InterruptedChangeTests
     /// <param name="step">The step in which it dies.</param>
     /// <param name="sample">The values of k for a short run.</param>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("Prepare", 4)]
     [InlineData("Deposit", 2, 3)]
     [InlineData("Activate", 2)]
     [InlineData("Retire", 2)]
     public async Task ChangeSecret_DeviceDiesInAStep_OldOrNewSecretRecoversAndChangingAgainWorks(string step, params int[] sample)
     {
-        foreach (int calls in Effort.IsWhole ? All : sample)
+        foreach (int calls in Effort.IsLong ? All : sample)
         {
             await using ScriptedSet set = await ScriptedSet.StartAsync();
             set.ExpectedWarnings.Add("Attempts at record");
@@ -129,7 +129,7 @@ public sealed class InterruptedChangeTests
     /// that.
     /// </summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ChangeSecret_ToOtherNodesAndCutOffBeforeTheDeletes_TheNewRecordCounts()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 6, threshold: 2);

@@ -7,7 +7,7 @@ public sealed class LeftoverTests
 
     /// <summary>Each check tries the new secret at the former record, until half of its attempts are used.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Check_AgainAndAgain_LeavesTheFormerKeyHalfOfItsAttempts()
     {
         await using ScriptedSet set = await CutOffAsync("Activate", 1);
@@ -60,7 +60,7 @@ public sealed class LeftoverTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Change_FormerKeyHasAnotherSecret_IsRefusedUntilTheKeyIsNamed()
     {
         await using ScriptedSet set = await CutOffAsync("Retire", 0);

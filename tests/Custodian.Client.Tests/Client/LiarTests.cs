@@ -95,7 +95,7 @@ public sealed class LiarTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [MemberData(nameof(DescribeLieNames))]
     public async Task Recover_OneNodeLiesInDescribe_NamesIt(string lie)
     {
@@ -122,7 +122,7 @@ public sealed class LiarTests
 
     /// <summary>In the most similar existing system, one lying node could make a client report a locked record.</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [MemberData(nameof(LockoutNames))]
     public async Task Prepare_OneNodeAnnouncesALockout_IsNotBelieved(string lie)
     {

@@ -1,10 +1,10 @@
 namespace Custodian.Client.Tests;
 
 /// <summary>Runs the example from the documentation of <see cref="CustodianClient"/>.</summary>
+[Trait("Stage", "client")]
 public sealed class ManualTests
 {
     [Fact]
-    [Trait("Effort", "All")]
     public async Task Manual_AsWritten_EnrolsAndRecovers()
     {
         await using ScriptedSet nodes = await ScriptedSet.StartAsync();

@@ -17,7 +17,7 @@ public sealed class ParserMutationTests
     private static IEnumerable<int> Rounds => Effort.Rounds(2_000, 20_000);
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public void Describe_MutatedAnswer_IsReadOrFaulty()
     {
         var set = CustodianSet.Parse(SampleSet.Json(set => set["set_id"] = ScriptedSet.Id.Value).ToJsonString());

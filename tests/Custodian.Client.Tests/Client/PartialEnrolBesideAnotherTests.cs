@@ -8,7 +8,7 @@ public sealed class PartialEnrolBesideAnotherTests
 {
     /// <summary>Threshold + 1 nodes hold the earlier record. Some of them are down now, and others deny that they have it.</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData(7, 4, new[] { 3, 4 }, new int[0])]
     [InlineData(5, 3, new[] { 3 }, new[] { 2 })]
     public async Task Enrol_PartialAndEarlierOneMayBeHeldByNodesThatAreDown_IsRefusedAndTheEarlierOneRecovers(

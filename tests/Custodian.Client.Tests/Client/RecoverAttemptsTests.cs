@@ -6,7 +6,7 @@ namespace Custodian.Client.Tests;
 public sealed class RecoverAttemptsTests
 {
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData(RefusalReason.HsmUnavailable)]
     [InlineData(RefusalReason.Overloaded)]
     [InlineData(RefusalReason.Delayed)]

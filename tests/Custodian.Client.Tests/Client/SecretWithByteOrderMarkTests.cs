@@ -5,7 +5,7 @@ using Custodian.Client.Operations;
 namespace Custodian.Client.Tests;
 
 /// <summary>Tests secrets from files that begin with a text editor's byte-order mark.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class SecretWithByteOrderMarkTests : IAsyncLifetime
 {
     private const string Typed = "four words make sense";

@@ -11,7 +11,7 @@ public sealed class SeveralKeysTests
     private static readonly int[] All = [0, 1, 2, 3, 4];
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData("Deposit", 3)]
     [LongData("Deposit", 4)]
     [LongData("Activate", 0)]
@@ -45,7 +45,7 @@ public sealed class SeveralKeysTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Change_SecretOpensTwoKeys_IsRefusedUnlessTheKeyIsOneOfThem()
     {
         await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Retire", 0);
@@ -156,7 +156,7 @@ public sealed class SeveralKeysTests
     /// </summary>
     /// <param name="areSlow">Whether these two have not even shown their records when the secret is tried.</param>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Recover_OtherRecordWasTriedAtTooFewHonestNodes_KeepsItsKey(bool areSlow)

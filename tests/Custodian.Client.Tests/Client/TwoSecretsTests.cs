@@ -5,6 +5,7 @@ namespace Custodian.Client.Tests;
 /// record can be open, delayed after three wrong secrets, or out of attempts. For every combination, the tables have the state before the
 /// secret is typed, and the results of a recovery with the new, the old and another secret.
 /// </summary>
+[Trait("Stage", "client")]
 public sealed class TwoSecretsTests
 {
     private static readonly string[] Locks = ["open", "30 s", "none"];
@@ -12,7 +13,6 @@ public sealed class TwoSecretsTests
 
     /// <summary>The new record is ACTIVE and the old one SUPERSEDED. Only the Retires are missing.</summary>
     [Fact]
-    [Trait("Effort", "All")]
     public Task Recover_NewRecordIsInEffect_FollowsTheTable() =>
         AssertTableAsync(
             "Retire",
@@ -32,7 +32,6 @@ public sealed class TwoSecretsTests
 
     /// <summary>The new record is PENDING and the old one ACTIVE, because the Activates were lost.</summary>
     [Fact]
-    [Trait("Effort", "All")]
     public Task Recover_NewRecordIsPending_FollowsTheTable() =>
         AssertTableAsync(
             "Activate",
@@ -54,7 +53,6 @@ public sealed class TwoSecretsTests
     /// A change of the key was interrupted. The secret did not change, so it opens both records, and each has its own key.
     /// </summary>
     [Theory]
-    [Trait("Effort", "All")]
     [InlineData("Retire")]
     [InlineData("Activate")]
     public async Task Recover_BothRecordsHaveOneSecret_FollowsTheTable(string step)

@@ -38,7 +38,7 @@ public sealed class Argon2idTests
     [InlineData(1003, 4, 4, 100)]
     [InlineData(4096, 3, 4, 32)]
     [InlineData(19456, 2, 1, 32)]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public void Derive_AsTheArgon2Command_GivesTheSame(int memoryKib, int iterations, int parallelism, int length)
     {
         string expected = Answer("a password", "somesalt16bytes!", memoryKib, iterations, parallelism, length);

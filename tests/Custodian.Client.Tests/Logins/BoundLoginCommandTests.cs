@@ -6,7 +6,7 @@ using static Custodian.Client.Tests.Logins.BoundDevice;
 namespace Custodian.Client.Tests.Logins;
 
 /// <summary><c>custody</c> with a bound login.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed partial class BoundLoginCommandTests : IAsyncLifetime
 {
     private const string Paste = "paste it here: ";

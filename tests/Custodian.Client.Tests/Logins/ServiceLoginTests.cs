@@ -5,10 +5,10 @@ using Custodian.Vault;
 namespace Custodian.Client.Tests.Logins;
 
 /// <summary>The bound login of a device also serves the nodes of a service, which its setup does not know.</summary>
+[Trait("Stage", "client")]
 public sealed class ServiceLoginTests
 {
     [Fact]
-    [Trait("Effort", "All")]
     public async Task List_AtAServiceWithTheLoginOfTheDevice_NeedsNothingElseAndLeavesTheSetup()
     {
         await using BoundDevice device = await BoundDevice.StartAsync();

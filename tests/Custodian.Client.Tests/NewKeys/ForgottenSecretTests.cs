@@ -3,12 +3,12 @@ using Custodian.Vault;
 namespace Custodian.Client.Tests.NewKeys;
 
 /// <summary>Tests the owner key in the vault.</summary>
+[Trait("Stage", "client")]
 public sealed class ForgottenSecretTests
 {
     private const string Third = "a third secret";
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task ChangeForgottenSecret_AfterAWalk_EndsTheFormerSecretAndWorksAgain()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
@@ -23,7 +23,6 @@ public sealed class ForgottenSecretTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task ChangeForgottenSecret_AThiefHasLockedTheRecord_CuresIt()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
@@ -42,7 +41,6 @@ public sealed class ForgottenSecretTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task ChangeForgottenSecret_ANodeIsDownOrTheSlotIsStaleOrAnotherRecordIsHeld_IsRefused()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
@@ -68,7 +66,6 @@ public sealed class ForgottenSecretTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
     [InlineData(RootHolder.Service, true)]
     [InlineData(RootHolder.Custodians, false)]
     public async Task KeepOwnerKey_ARootThatNoClientMadeForCustodians_StoresNothing(RootHolder level, bool isMade)
@@ -83,7 +80,6 @@ public sealed class ForgottenSecretTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task KeepOwnerKey_WhileTheFormerRecordIsHeld_StoresNothing()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);

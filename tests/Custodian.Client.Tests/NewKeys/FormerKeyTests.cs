@@ -9,7 +9,7 @@ namespace Custodian.Client.Tests.NewKeys;
 public sealed class FormerKeyTests
 {
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ReplaceKey_OfAKeyThatWasMadeForTheVault_OffersNoFile()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
@@ -32,7 +32,7 @@ public sealed class FormerKeyTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Destroy_AKeyThatOpensAVaultThatWasSetAside_NeedsItSaved(bool isInWalk)
@@ -94,7 +94,7 @@ public sealed class FormerKeyTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task MayBeginVault_InTheMiddleOfAWalk_IsFalseForBothKeys()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);

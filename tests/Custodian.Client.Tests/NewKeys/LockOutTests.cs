@@ -83,7 +83,7 @@ public sealed class LockOutTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task LockOut_TheThiefHasLeftTwoRoots_EndsTheSharingAndDropsNeither()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
@@ -99,7 +99,7 @@ public sealed class LockOutTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ReplaceKey_AtServersThatLackTheNewCalls_SaysSoAndGoesOn()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);

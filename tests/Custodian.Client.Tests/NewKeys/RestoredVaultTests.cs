@@ -10,7 +10,7 @@ namespace Custodian.Client.Tests.NewKeys;
 public sealed class RestoredVaultTests
 {
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData(Custodians, Custodians, Finish)]
     [InlineData(Service, Service, Finish)]
     [InlineData(Service, Service, Theft)]
@@ -41,7 +41,7 @@ public sealed class RestoredVaultTests
 
     /// <summary>The operator could show such a state to a new device later, and the thief would read what that device stores.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Finish_BrokenOffBeforeTheKeysAreReplaced_HasPutNothingUnderTheNewKey()
     {
         await using Walker anna = await Walker.StartAsync(Service);
@@ -59,7 +59,7 @@ public sealed class RestoredVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Open_OnADeviceThatSawTheNewKey_RefusesUntilToldAndThenNamesTheLoss()
     {
         await using Walker anna = await Walker.StartAsync(Service);
@@ -78,7 +78,7 @@ public sealed class RestoredVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Open_AfterNineWalks_GoesBackEightRoots()
     {
         await using Walker anna = await Walker.StartAsync(Own);
@@ -96,7 +96,7 @@ public sealed class RestoredVaultTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task ReplaceKey_WithAnAppsKey_OffersTheFormerOneAndAddsLinesOnlyIfAllowed(bool mayExtend)

@@ -32,7 +32,7 @@ public sealed class WalkTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [MemberData(nameof(Levels))]
     public async Task ReplaceKey_WithEachLevel_LeavesTheFormerRootNothing(RootHolder level, RootHolder next)
     {
@@ -50,7 +50,7 @@ public sealed class WalkTests
 
     [Theory]
     [MemberData(nameof(Breaks))]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ReplaceKey_BrokenOffBeforeEachStep_GoesOnOnAnotherDevice(RootHolder level, RootHolder next, NewKeyStep step)
     {
         await using Walker anna = await Walker.StartAsync(level);
@@ -72,7 +72,7 @@ public sealed class WalkTests
 
     /// <summary>A thief has put a key beside the one that opens the vault. The older record must stay until the end.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ReplaceKey_TheServicesNewestKeyDoesNotOpenTheVault_KeepsTheOneThatDoes()
     {
         await using Walker anna = await Walker.StartAsync(Service);
@@ -93,7 +93,7 @@ public sealed class WalkTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ReplaceKey_WithoutAVault_NeedsTheFormerKeySavedAndReplacesOnlyTheKey()
     {
         await using Walker anna = await Walker.StartAsync(Custodians);
@@ -106,7 +106,7 @@ public sealed class WalkTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Undo_AMoveThatAddedARoot_LeavesTheFormerRootAlone()
     {
         await using Walker anna = await Walker.StartAsync(Custodians);
@@ -122,7 +122,7 @@ public sealed class WalkTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Move_BeforeItAddsARoot_EndsNoGrantAndNoLogin()
     {
         await using Walker anna = await Walker.StartAsync(Service);
@@ -134,7 +134,7 @@ public sealed class WalkTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ReplaceKey_AThiefHasLockedTheServicesRecord_GoesToAnotherLevelWithTheSpareKey()
     {
         await using Walker anna = await Walker.StartAsync(Service);
@@ -154,7 +154,7 @@ public sealed class WalkTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ReplaceKey_TheFormerRecordStays_OffersTheNewKey()
     {
         await using Walker anna = await Walker.StartAsync(Custodians);
@@ -170,7 +170,7 @@ public sealed class WalkTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task ReplaceKey_TheNewSecretIsThePresentOne_ChangesNoRoot()
     {
         await using Walker anna = await Walker.StartAsync(Custodians);

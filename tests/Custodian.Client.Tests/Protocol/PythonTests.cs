@@ -3,7 +3,7 @@ namespace Custodian.Protocol.Tests;
 /// <summary>
 /// The Python implementation was written from docs/spec/protocol.md alone. It gives the values of the vectors, so the page is complete.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class PythonTests
 {
     [PythonFact]

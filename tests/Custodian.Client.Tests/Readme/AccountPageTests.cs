@@ -10,7 +10,7 @@ public sealed class AccountPageTests
     private static string Page => Repository.Read("docs/apps/account.md");
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Program_OnTheAccountPage_IsThisOneAndPrintsWhatThePageShows()
     {
         using StringWriter printed = new() { NewLine = "\n" };

@@ -21,7 +21,7 @@ public sealed class TaskPagesTests
         );
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Examples_OnOneAccount_StoreAnItemChangeTheSecretAndSetAnAddress()
     {
         await using TestCustodians custodians = await TestCustodians.StartAsync(nodes: 3, threshold: 2);

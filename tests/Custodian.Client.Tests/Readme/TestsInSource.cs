@@ -7,7 +7,7 @@ namespace Custodian.Client.Tests.Readme;
 /// </summary>
 internal sealed partial class TestsInSource
 {
-    private readonly List<(string Class, string Method, bool IsLong)> _tests = [];
+    private readonly List<(string Class, string Method, bool IsTagged)> _tests = [];
 
     internal TestsInSource(IReadOnlyCollection<string> sources)
     {
@@ -15,7 +15,8 @@ internal sealed partial class TestsInSource
         foreach (string source in sources)
         {
             Read(source, attributes);
-            _tests.AddRange(TypeScriptTest().Matches(source).Select(test => ("", test.Groups[1].Value, false)));
+            bool isTagged = source.StartsWith("// Stage: ", StringComparison.Ordinal);
+            _tests.AddRange(TypeScriptTest().Matches(source).Select(test => ("", test.Groups[1].Value, isTagged)));
         }
     }
 
@@ -36,13 +37,13 @@ internal sealed partial class TestsInSource
         };
     }
 
-    /// <summary>
-    /// Whether <c>tests/run.sh --all</c> runs a test that the citation names. Tests with the trait Effort=Long run only in long.sh.
-    /// </summary>
-    internal bool RunsInCi(string citation)
+    /// <summary>Whether the citation names a test that has no tag of a stage, or that the gate lists.</summary>
+    internal bool RunsInCi(string citation, IReadOnlyCollection<string> gate)
     {
         string[] parts = citation.Split('.');
-        return _tests.Any(t => !t.IsLong && (t.Class == citation || (t.Method == parts[^1] && (parts.Length == 1 || t.Class == parts[0]))));
+        return _tests
+            .Where(t => t.Class == citation || (t.Method == parts[^1] && (parts.Length == 1 || t.Class == parts[0])))
+            .Any(t => !t.IsTagged || gate.Contains(t.Class) || gate.Contains(t.Method));
     }
 
     /// <summary>The attributes Fact and Theory, and all that derive from them.</summary>
@@ -60,13 +61,13 @@ internal sealed partial class TestsInSource
 
     private void Read(string source, HashSet<string> attributes)
     {
-        (string? name, bool isClassLong, bool isTest, bool isLong) = (null, false, false, false);
+        (string? name, bool isClassTagged, bool isTest, bool isTagged) = (null, false, false, false);
         foreach (string line in source.Split('\n'))
         {
-            isLong |= line.Contains("Trait(\"Effort\", \"Long\")", StringComparison.Ordinal);
+            isTagged |= line.Contains("[Trait(\"Stage\"", StringComparison.Ordinal);
             if (Class().Match(line) is { Success: true } declared)
             {
-                (name, isClassLong, isLong) = (declared.Groups[1].Value, isLong, false);
+                (name, isClassTagged, isTagged) = (declared.Groups[1].Value, isTagged, false);
             }
             else if (Attribute().Match(line) is { Success: true } attribute)
             {
@@ -76,16 +77,16 @@ internal sealed partial class TestsInSource
             {
                 if (isTest && name is not null)
                 {
-                    _tests.Add((name, method.Groups[1].Value, isLong || isClassLong));
+                    _tests.Add((name, method.Groups[1].Value, isTagged || isClassTagged));
                 }
 
-                (isTest, isLong) = (false, false);
+                (isTest, isTagged) = (false, false);
             }
         }
     }
 
     /// <summary>A test of Vitest, alone or with a table. A colon and the case may follow its name.</summary>
-    [GeneratedRegex(@"(?:\btest|\))\(\s*""([A-Za-z0-9]+_[A-Za-z0-9]+_[A-Za-z0-9]+)(?::[^""]*)?"",\s*(?:async )?\(")]
+    [GeneratedRegex(@"(?:\btest|\))\(\s*""([A-Za-z0-9]+(?:_[A-Za-z0-9]+){2,})(?::[^""]*)?"",\s*(?:async )?\(")]
     private static partial Regex TypeScriptTest();
 
     [GeneratedRegex(@"\bclass (\w+)Attribute\b[^{]*?: (\w+)Attribute\b")]

@@ -34,6 +34,16 @@ public sealed partial class ThreatModelTests
             .Select(File.ReadAllText),
     ]);
 
+    /// <summary>Each line of the gate's list has a part and a name.</summary>
+    private static readonly string[][] s_gate =
+    [
+        .. File.ReadLines(Repository.PathOf("tests/gate.txt"))
+            .Where(line => line.Length > 0 && line[0] != '#')
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
+    ];
+
+    private static readonly string[] s_listed = [.. s_gate.Select(line => line[1])];
+
     [Fact]
     public void Citations_AllOfThem_AreOfTests()
     {
@@ -52,7 +62,20 @@ public sealed partial class ThreatModelTests
 
     [Fact]
     public void Passages_ThatCiteTests_CiteOneThatCiRuns() =>
-        Assert.Empty(s_appendix.Where(p => p.Citations.Any() && !p.Citations.Any(s_tests.RunsInCi)).Select(p => $"{p.Section}: {p.Text}"));
+        Assert.Empty(
+            s_appendix.Where(p => p.Citations.Any() && !p.Citations.Any(test => s_tests.RunsInCi(test, s_listed))).Select(p => p.Text)
+        );
+
+    /// <summary>A new story enters only in place of another, so that CI does not grow. A class would let stories in uncounted.</summary>
+    [Fact]
+    public void Gate_Stories_AreListedOneByOneAndAreNoMore()
+    {
+        string[] stories = [.. s_gate.Where(line => line[0] is "endtoend" or "web").Select(line => line[1])];
+
+        Assert.All(s_gate, line => Assert.Matches(@"^(client|hsm|model|endtoend|web|(node|vault)(\.postgres)?)$", line[0]));
+        Assert.All(stories, story => Assert.Matches("_.+_", story));
+        Assert.InRange(stories.Length, 1, 74);
+    }
 
     [Fact]
     public void Passages_OfAnAttackThatWorks_NameItsResidualRisk()
@@ -97,7 +120,7 @@ public sealed partial class ThreatModelTests
         const string derived = "internal sealed class OddAttribute : FactAttribute\n{\n}\n";
         const string some =
             "public sealed class SomeTests\n{\n    [Fact]\n    public void A_Fact_Passes()\n\n    public void A_Helper_Passes()\n\n"
-            + "    [Theory]\n    [InlineData(1)]\n    public async Task A_Theory_Passes(int i)\n\n    [Trait(\"Effort\", \"Long\")]\n    [Odd(\"x\")]\n"
+            + "    [Theory]\n    [InlineData(1)]\n    public async Task A_Theory_Passes(int i)\n\n    [Trait(\"Stage\", \"node\")]\n    [Odd(\"x\")]\n"
             + "    public void A_DerivedFact_Passes()\n\n    [Fact(Skip = \"later\")]\n    public void A_SkippedFact_Passes()\n\n"
             + "    [Fact]\n    public void A_Twin_Passes()\n";
         const string other = "public sealed class OtherTests\n{\n    [Fact]\n    public void A_Twin_Passes()\n";
@@ -108,14 +131,15 @@ public sealed partial class ThreatModelTests
     }
 
     [Theory]
-    [InlineData("", "", true)]
-    [InlineData("[Trait(\"Effort\", \"Long\")]", "", false)]
-    [InlineData("", "[Trait(\"Effort\", \"Long\")]", false)]
-    public void RunsInCi_ClassOrMethodIsLong_IsFalse(string ofClass, string ofMethod, bool expected)
+    [InlineData("", "", "", true)]
+    [InlineData("[Trait(\"Stage\", \"node\")]", "", "", false)]
+    [InlineData("", "[Trait(\"Stage\", \"node\")]", "", false)]
+    [InlineData("", "[Trait(\"Stage\", \"node\")]", "SomeTests", true)]
+    public void RunsInCi_ClassOrMethodIsTagged_NeedsALineOfTheGate(string ofClass, string ofMethod, string listed, bool expected)
     {
         string source = $"{ofClass}\npublic sealed class SomeTests\n{{\n    [Fact]\n    {ofMethod}\n    public void A_Fact_Passes()\n";
 
-        Assert.Equal(expected, new TestsInSource([source]).RunsInCi("A_Fact_Passes"));
+        Assert.Equal(expected, new TestsInSource([source]).RunsInCi("A_Fact_Passes", [listed]));
     }
 
     [Theory]

@@ -215,7 +215,7 @@ public sealed class CustodianSetTests
     public void Parse_NoJsonObject_IsRefused(string json) => Assert.Throws<CustodianSetException>(() => CustodianSet.Parse(json));
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public void Parse_Mutated_IsASetUnderTheRulesOrNamesItsMistakes()
     {
         string good = Json(set => set["nodes"]![0]!["spki_sha256"] = new JsonArray(Pin));

@@ -89,7 +89,7 @@ public sealed class SheetMakingTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Begin_NineSheets_IsRefusedUntilOneIsDeleted()
     {
         await using ScriptedSet set = await ThreeNodesAsync();

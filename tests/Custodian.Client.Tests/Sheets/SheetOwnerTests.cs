@@ -26,7 +26,7 @@ public sealed class SheetOwnerTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task Stop_NodeFails_IsNotDoneUntilThatNodeHasStoppedToo()
     {
         await using ScriptedSet set = await ThreeNodesAsync();

@@ -1,7 +1,7 @@
 namespace Custodian.Client.Tests.Sheets;
 
 /// <summary>Tests a sheet at 3 of 5 nodes, of which the last two have left and answer no call.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class SheetWearTests : IAsyncLifetime
 {
     private ScriptedSet _set = null!;

@@ -20,7 +20,7 @@ public sealed class UserSecretTests
     public static TheoryData<string> Cases => Vectors.Names;
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     [MemberData(nameof(Cases))]
     public void Stretch_ProtocolVector_GivesItsStretchedSecret(string name)
     {

@@ -39,7 +39,7 @@ public sealed class AccountFilesTests : IDisposable
         );
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task FromFiles_SameStateFolder_RemembersNumberAttemptsAndVault()
     {
         await using TestCustodians custodians = await TestCustodians.StartAsync();
@@ -65,7 +65,7 @@ public sealed class AccountFilesTests : IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task FromFiles_StateFolderHasSeenAHigherLevel_DoesNotBelieveTheService()
     {
         await using TestCustodians custodians = await TestCustodians.StartAsync();
@@ -92,7 +92,7 @@ public sealed class AccountFilesTests : IDisposable
     [InlineData("""{ "start": 1""")]
     [InlineData("""{ "start": 12 }""")]
     [InlineData("""{ "level": "highest", "start": 1 }""")]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public async Task FromFiles_NotesAreDamaged_AsksForTheNumberAndRepairsThem(string notes)
     {
         await using TestCustodians custodians = await TestCustodians.StartAsync();

@@ -19,7 +19,7 @@ public sealed class AccountScenarioTests
 
     [Theory]
     [MemberData(nameof(FurtherNames))]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "client")]
     public Task Account_FurtherScenario_GivesWhatEachStepExpects(string name) =>
         PlayAsync(s_scenarios.Single(scenario => (string?)scenario["name"] == name));
 

@@ -3,7 +3,7 @@ using Custodian.Vault;
 namespace Custodian.Client.Tests.Unlocking;
 
 /// <summary>What the scenarios cannot say: who zeroes a key and when, and states that only the lower level makes.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "client")]
 public sealed class AccountTests : IAsyncLifetime
 {
     private const string Secret = "four words make sense";

@@ -39,7 +39,7 @@ public sealed class GuessBudgetTests(AttackedNodes nodes, ITestOutputHelper outp
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-attacks")]
     public async Task Guess_TokensForThreeNodesOfWhichTwoRecover_AreFifteenAndEachEvaluationIsInTheAuditLogs()
     {
         CustodianSet all = CustodianSet.Load(Realm.SetFile);

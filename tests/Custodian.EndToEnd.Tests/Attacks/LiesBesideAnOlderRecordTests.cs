@@ -9,6 +9,7 @@ namespace Custodian.EndToEnd.Tests.Attacks;
 /// replace_signature proves that the newer record may replace the older one. One node of five lies about that.
 /// </summary>
 [Collection(AttackedNodes.Collection)]
+[Trait("Stage", "endtoend-attacks")]
 public sealed class LiesBesideAnOlderRecordTests(AttackedNodes nodes)
 {
     private const int Liar = 1;
@@ -17,7 +18,6 @@ public sealed class LiesBesideAnOlderRecordTests(AttackedNodes nodes)
     private Realm Realm => nodes.Realm;
 
     [Theory]
-    [Trait("Effort", "All")]
     [InlineData("records.replace_signature")]
     [LongData("records.replaces_record_id")]
     public async Task Recover_OneNodeLiesInWhoLetTheNewerRecordReplace_TheNewerIsChosenAnyway(string field)

@@ -70,7 +70,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     [InlineData(CustodyMethod.Describe)]
     [InlineData(CustodyMethod.Evaluate)]
     [InlineData(CustodyMethod.Confirm)]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-attacks")]
     public async Task Recover_AnyFieldIsALie_GivesTheKeyAndNamesTheLiar(CustodyMethod method)
     {
         await using LyingNode front = await LyingNode.StartAsync(Realm, Realm.Nodes[Liar]);
@@ -83,7 +83,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-attacks")]
     [InlineData(CustodyMethod.Prepare)]
     [InlineData(CustodyMethod.Deposit)]
     [InlineData(CustodyMethod.Activate)]
@@ -96,7 +96,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     }
 
     [Theory]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-attacks")]
     [InlineData(CustodyMethod.Describe)]
     [InlineData(CustodyMethod.Evaluate)]
     [InlineData(CustodyMethod.Confirm)]
@@ -109,7 +109,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     }
 
     [Theory]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-attacks")]
     [InlineData(CustodyMethod.Prepare)]
     [InlineData(CustodyMethod.Deposit)]
     [InlineData(CustodyMethod.Activate)]
@@ -121,7 +121,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     }
 
     [Theory]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-attacks")]
     [InlineData(CustodyMethod.Retire)]
     [InlineData(CustodyMethod.Delete)]
     public async Task RetireOrDelete_TheAnswerIsNoMessage_NamesTheLiar(CustodyMethod method)
@@ -172,7 +172,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
         AllAsync(front, Effort.Sample(3, $"fields of {method}", Lie.ByField(method)), async field =>
         {
             int told = 0;
-            foreach (Lie lie in field.Lies.TakeWhile(_ => told == 0 || Effort.IsWhole))
+            foreach (Lie lie in field.Lies.TakeWhile(_ => told == 0 || Effort.IsLong))
             {
                 try
                 {

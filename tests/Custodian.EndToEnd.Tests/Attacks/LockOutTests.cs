@@ -4,12 +4,12 @@ using Custodian.Vault;
 namespace Custodian.EndToEnd.Tests.Attacks;
 
 /// <summary>A thief has a device with an open vault, and the owner begins to replace the key.</summary>
+[Trait("Stage", "endtoend-attacks")]
 public sealed class LockOutTests
 {
     private const string Secret = "four words make sense";
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task ReplaceKey_TwoCustodiansAreDown_LeavesTheThiefsOpenVaultNothingToReadAndTheOwnerTheirWayIn()
     {
         await using Realm realm = await Realm.StartAsync(5, threshold: 3);

@@ -7,7 +7,7 @@ namespace Custodian.EndToEnd.Tests.Attacks;
 /// Sends the same attempt many times at once while the HSM is full. Some calls are answered and some are refused. No call may be answered
 /// without a charge, or charged without an answer.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-attacks")]
 public sealed class OverloadedAttemptTests(ITestOutputHelper output)
 {
     private const int Max = 100;

@@ -11,6 +11,7 @@ namespace Custodian.EndToEnd.Tests.Attacks;
 /// must still work, and one secret must always recover.
 /// </summary>
 [Collection(AttackedNodes.Collection)]
+[Trait("Stage", "endtoend-attacks")]
 public sealed class RacingChangesTests(AttackedNodes nodes, ITestOutputHelper output)
 {
     private const int Liar = 2;
@@ -27,7 +28,6 @@ public sealed class RacingChangesTests(AttackedNodes nodes, ITestOutputHelper ou
     private Realm Realm => nodes.Realm;
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task ChangeSecret_TwoDevicesAtOnceAndOneLiarBetween_ASecretThatWasPromisedRecovers()
     {
         foreach (int round in Effort.Rounds(2, 60))

@@ -9,7 +9,7 @@ namespace Custodian.EndToEnd.Tests.Attacks;
 /// whichever other nodes answer.
 /// </summary>
 [Collection(AttackedNodes.Collection)]
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-attacks")]
 public sealed class SingleGuessTests(AttackedNodes nodes)
 {
     private const int Liar = 1;
@@ -19,7 +19,7 @@ public sealed class SingleGuessTests(AttackedNodes nodes)
     public static IEnumerable<object[]> Cases =>
         from test in Enum.GetValues<GuessTest>()
         from honestOthers in new[] { 2, 3, 4 }
-        where Effort.IsWhole || test == GuessTest.OtherKeyAndMaskedShare || honestOthers == 2
+        where Effort.IsLong || test == GuessTest.OtherKeyAndMaskedShare || honestOthers == 2
         select new object[] { test, honestOthers };
 
     /// <summary>The way in which the node tests its guess.</summary>

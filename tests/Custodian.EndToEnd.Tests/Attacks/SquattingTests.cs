@@ -4,7 +4,7 @@ namespace Custodian.EndToEnd.Tests.Attacks;
 
 /// <summary>An attacker has the user's token for a node at which the user has no record, and stores a record there.</summary>
 [Collection(AttackedNodes.Collection)]
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-attacks")]
 public sealed class SquattingTests(AttackedNodes nodes)
 {
     private const int Empty = 4;

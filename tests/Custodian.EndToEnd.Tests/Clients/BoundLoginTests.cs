@@ -13,7 +13,7 @@ public sealed class BoundLoginTests(LoginServer server)
     private const string NewSecret = "five words make more sense";
 
     [OidcProviderFact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Custody_DeviceStolen_OneLoginOnEachDeviceServesNodesAndVault()
     {
         await using OidcProvider provider = await OidcProvider.StartPlainAsync();
@@ -22,7 +22,7 @@ public sealed class BoundLoginTests(LoginServer server)
 
     /// <summary>Glewlwyd compares the whole redirect address, so it needs a fixed port.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Custody_DeviceStolenAtGlewlwydInChromium_OneLoginOnEachDeviceServesNodesAndVault()
     {
         int port = FreePort();

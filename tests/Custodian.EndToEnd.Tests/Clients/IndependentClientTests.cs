@@ -5,7 +5,7 @@ namespace Custodian.EndToEnd.Tests.Clients;
 /// follows the gRPC standard. A client with the same library as the node could share its mistakes.
 /// </summary>
 [Collection(SingleNode.Collection)]
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-rest")]
 public sealed class IndependentClientTests(SingleNode one)
 {
     [PythonFact]

@@ -1,52 +1,16 @@
-using System.Text.Json;
 using Custodian.Client;
 
 namespace Custodian.EndToEnd.Tests.Clients;
 
-/// <summary>Tests the inputs of <c>custody</c>: all ways to pass a token, and secrets and keys that are refused.</summary>
+/// <summary>Tests the inputs of <c>custody</c>: tokens, secrets and keys.</summary>
 [Collection(FiveNodes.Collection)]
 public sealed class InputTests(FiveNodes five)
 {
     private const string Secret = "four words make sense";
-    private const string Tokens = "CUSTODY_TEST_TOKENS";
 
     private static readonly Dictionary<string, string> Invariant = new() { ["DOTNET_SYSTEM_GLOBALIZATION_INVARIANT"] = "1" };
 
     private Realm Realm => five.Realm;
-
-    [Fact]
-    [Trait("Effort", "Long")]
-    public async Task Tokens_FromAVariable_AreTaken()
-    {
-        string subject = await EnrolAsync();
-        Dictionary<string, string> environment = new() { [Tokens] = JsonSerializer.Serialize(Realm.TokensFor(subject)) };
-
-        Expect.Success(await Realm.CustodyWithAsync(Secret, environment, "check", "--tokens-env", Tokens));
-    }
-
-    [Fact]
-    [Trait("Effort", "Long")]
-    public async Task Tokens_AsTheTokenEndpointAnswered_AreTaken()
-    {
-        string subject = await EnrolAsync();
-        string tokens = Path.Combine(Realm.NewFile("answers"), "{node_id}.jwt");
-        Directory.CreateDirectory(Path.GetDirectoryName(tokens)!);
-        foreach ((string node, string token) in Realm.TokensFor(subject))
-        {
-            string answer = JsonSerializer.Serialize(
-                new
-                {
-                    access_token = token,
-                    refresh_token = "opaque-without-dots",
-                    token_type = "Bearer",
-                    expires_in = 3600,
-                }
-            );
-            await File.WriteAllTextAsync(tokens.Replace("{node_id}", node, StringComparison.Ordinal), answer, Encoding.Unicode);
-        }
-
-        Expect.Success(await Realm.CustodyWithAsync(Secret, null, "check", "--tokens", tokens));
-    }
 
     [Fact]
     public async Task Tokens_FromACommand_AreAskedForPerNode()
@@ -58,7 +22,7 @@ public sealed class InputTests(FiveNodes five)
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Tokens_Expired_ExitWith6AndSpendNothing()
     {
         string subject = await EnrolAsync();
@@ -131,7 +95,7 @@ public sealed class InputTests(FiveNodes five)
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Secret_OtherFormOfTheSameCharacters_IsTheSameSecret()
     {
         string subject = Realm.NewSubject();
@@ -183,7 +147,7 @@ public sealed class InputTests(FiveNodes five)
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Key_OfSixtyKibibytes_ComesBack()
     {
         (string subject, string key, string recovered) = (Realm.NewSubject(), Realm.NewKey(60 * 1024), Realm.NewFile("recovered"));

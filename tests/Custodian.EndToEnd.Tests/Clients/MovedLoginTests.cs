@@ -12,7 +12,7 @@ public sealed partial class MovedLoginTests
 
     /// <summary>The first move keeps access tokens. The second goes to a real provider, and to the bound login.</summary>
     [OidcProviderFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Custody_LoginMovesTwice_KeyVaultSharesSheetAndAddressStay()
     {
         await using Realm realm = await Realm.CreateAsync(nodes: 2, threshold: 2);

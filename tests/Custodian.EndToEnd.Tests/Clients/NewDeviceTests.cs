@@ -9,7 +9,7 @@ namespace Custodian.EndToEnd.Tests.Clients;
 /// A person at a terminal, with five real nodes and a real login server. The person types only the commands that docs/custody.md shows.
 /// </summary>
 [Collection(LoginServer.Collection)]
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-rest")]
 public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
 {
     private const string Secret = "four words make sense";

@@ -6,6 +6,7 @@ using Custodian.Client;
 namespace Custodian.EndToEnd.Tests.Clients;
 
 /// <summary>Tests <c>custody notices</c> with real servers, and with the receiver of docs/apps/notices.md.</summary>
+[Trait("Stage", "endtoend-rest")]
 public sealed class NoticesCommandTests
 {
     private const string Subject = "anna";
@@ -13,7 +14,6 @@ public sealed class NoticesCommandTests
 
     /// <summary>The first node has mail and a webhook, the second has neither, and the vault has mail. The mail server never answers.</summary>
     [ProgramFact("node")]
-    [Trait("Effort", "All")]
     public async Task Notices_AddedAndRemoved_AreKeptByTheServersThatSendMailAndReachTheApp()
     {
         using TcpListener mailServer = new(IPAddress.Loopback, 0);

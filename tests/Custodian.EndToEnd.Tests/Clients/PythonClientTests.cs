@@ -7,7 +7,7 @@ namespace Custodian.EndToEnd.Tests.Clients;
 /// shows that the document is complete and that both clients follow it.
 /// </summary>
 [Collection(FiveNodes.Collection)]
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-rest")]
 public sealed class PythonClientTests(FiveNodes five)
 {
     private const string Secret = "Ökonomie №4 ﬁne";
@@ -16,7 +16,6 @@ public sealed class PythonClientTests(FiveNodes five)
     private Realm Realm => five.Realm;
 
     [PythonFact]
-    [Trait("Effort", "Long")]
     public async Task Recover_ByPython_GivesWhatTheSdkEnrolled()
     {
         (string subject, string key, string recovered) = (Realm.NewSubject(), Realm.NewKey(), Realm.NewFile("by-python"));
@@ -39,7 +38,6 @@ public sealed class PythonClientTests(FiveNodes five)
     }
 
     [PythonFact]
-    [Trait("Effort", "Long")]
     public async Task Recover_BySdk_GivesWhatPythonEnrolledAndPutUnderAnotherSecret()
     {
         (string subject, string key, string recovered) = (Realm.NewSubject(), Realm.NewKey(), Realm.NewFile("by-sdk"));
@@ -67,7 +65,6 @@ public sealed class PythonClientTests(FiveNodes five)
     }
 
     [PythonFact]
-    [Trait("Effort", "Long")]
     public async Task Change_ByPythonBesideAFormerKey_IsRefusedUntilTheKeyIsNamed()
     {
         (string subject, string key) = await KeepTwoKeysAsync();
@@ -83,7 +80,6 @@ public sealed class PythonClientTests(FiveNodes five)
 
     /// <summary>Both records hold the same key. Python learns that from same_key, or by trying the new secret of its change.</summary>
     [PythonFact]
-    [Trait("Effort", "Long")]
     public async Task RecoverAndChange_ByPythonAfterAnUnfinishedChangeOfTheSecret_LeaveOneRecord()
     {
         (string recovering, _) = await KeepTwoKeysAsync(areTheSame: true);

@@ -3,7 +3,7 @@ using Custodian.Client;
 namespace Custodian.EndToEnd.Tests.Clients;
 
 /// <summary>The Python client was written from sheets.md alone. It claims and opens a sheet that the SDK has made.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-rest")]
 public sealed class PythonSheetTests
 {
     [PythonFact]

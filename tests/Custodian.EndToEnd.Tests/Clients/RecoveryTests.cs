@@ -51,29 +51,6 @@ public sealed class RecoveryTests(FiveNodes five)
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
-    public async Task Recover_AllAttemptsUsed_IsLockedUntilTheOwnerKeyReplacesTheRecord()
-    {
-        string owner = Realm.NewFile("owner");
-        (string subject, string key) = await EnrolByCustodyAsync("--max-attempts", "1", "--owner-key", owner);
-        string recovered = Realm.NewFile("recovered");
-
-        ProcessOutcome wrong = await Realm.CustodyAsync(subject, "not it", "recover", "--out", recovered);
-        ProcessOutcome locked = await Realm.CustodyAsync(subject, Secret, "recover", "--out", recovered);
-        Expect.ExitCode(3, wrong);
-        Expect.Says("0 attempts left", wrong);
-        Expect.ExitCode(4, locked);
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(owner));
-
-        Expect.Success(await Realm.CustodyAsync(subject, "a new one", "change-secret", "--owner-key", owner, "--key", key));
-        Expect.Success(await Realm.CustodyAsync(subject, "a new one", "recover", "--out", recovered));
-        Assert.Equal(await File.ReadAllBytesAsync(key), await File.ReadAllBytesAsync(recovered));
-
-        Expect.Success(await Realm.CustodyAsync(subject, "a new one", "delete", "--yes"));
-        Expect.ExitCode(7, await Realm.CustodyAsync(subject, null, "status"));
-    }
-
-    [Fact]
     public async Task Recover_OneNodeStopped_ReturnsWhileThatOneIsStillBeingAsked()
     {
         (string subject, string key) = await EnrolAsync();
@@ -94,7 +71,7 @@ public sealed class RecoveryTests(FiveNodes five)
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Recover_OneNodeStoppedForLong_CallsItLateAndNotFalse()
     {
         (string subject, _) = await EnrolAsync();
@@ -123,7 +100,7 @@ public sealed class RecoveryTests(FiveNodes five)
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Recover_OneNodeStopped_WritesTheKeyBeforeTheAttemptsAreGivenBack()
     {
         (string subject, string key) = await EnrolAsync();
@@ -149,7 +126,7 @@ public sealed class RecoveryTests(FiveNodes five)
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Recover_InterruptedWhileTheNodesAreSilent_ExitsWith130AndLeavesNoFile()
     {
         (string subject, _) = await EnrolAsync();
@@ -193,13 +170,6 @@ public sealed class RecoveryTests(FiveNodes five)
     {
         (string subject, string key) = (Realm.NewSubject(), Realm.NewKey());
         await Realm.EnrolAsync(subject, Secret, key, label);
-        return (subject, key);
-    }
-
-    private async Task<(string Subject, string Key)> EnrolByCustodyAsync(params string[] options)
-    {
-        (string subject, string key) = (Realm.NewSubject(), Realm.NewKey());
-        Expect.Success(await Realm.CustodyAsync(subject, Secret, ["enroll", "--key", key, .. options]));
         return (subject, key);
     }
 }

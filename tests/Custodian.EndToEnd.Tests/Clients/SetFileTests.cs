@@ -4,7 +4,7 @@ namespace Custodian.EndToEnd.Tests.Clients;
 
 /// <summary>Operators create a set file for their nodes as docs/operators/appendix/sets.md describes.</summary>
 [Collection(FiveNodes.Collection)]
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-rest")]
 public sealed class SetFileTests(FiveNodes five)
 {
     private Realm Realm => five.Realm;

@@ -10,7 +10,7 @@ public sealed partial class SheetStoryTests
 
     /// <summary>With <c>TESTS_RELEASED_CUSTODY</c>, that program opens the vault in the end.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Sheets_ForgottenSecretStoppedClaimAndAnHeir_EachEndsAsThePageSays()
     {
         await using Realm realm = await Realm.CreateAsync(nodes: 5);

@@ -7,6 +7,7 @@ namespace Custodian.EndToEnd.Tests.Clients;
 /// key.
 /// </summary>
 [Collection(FiveNodes.Collection)]
+[Trait("Stage", "endtoend-rest")]
 public sealed class TrustTests(FiveNodes five)
 {
     private const string Secret = "four words make sense";
@@ -14,7 +15,6 @@ public sealed class TrustTests(FiveNodes five)
     private Realm Realm => five.Realm;
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Recover_OneNodesCertificateIsBad_LeavesItOutAndSaysWhy()
     {
         (string subject, string key) = (Realm.NewSubject(), Realm.NewKey());

@@ -8,7 +8,7 @@ namespace Custodian.EndToEnd.Tests.Concurrency;
 /// Sixty-four callers use one record. Each sends its own attempt until it is answered or finally refused, while the node is killed.
 /// Without a Confirm, exactly max_attempts of them may get an evaluation.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-attacks")]
 public sealed class ManyCallersTests(ITestOutputHelper output)
 {
     private const int Callers = 64;
@@ -49,7 +49,7 @@ public sealed class ManyCallersTests(ITestOutputHelper output)
         Assert.Empty(crowd.Answered);
         await node.StartAsync();
         crowd.NodeIsBack();
-        if (Effort.IsWhole)
+        if (Effort.IsLong)
         {
             // This kill falls wherever the calls happen to be.
             await Eventually.HoldsAsync(() => !crowd.Answered.IsEmpty);

@@ -24,7 +24,7 @@ public sealed class ManyUsersTests(AttackedNodes nodes, ITestOutputHelper output
     private Realm Realm => nodes.Realm;
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-attacks")]
     public async Task Recover_ManyAccountsAtOnce_AllSucceed()
     {
         string[] subjects = [.. Enumerable.Range(0, Effort.Times(12, 200)).Select(_ => Realm.NewSubject())];

@@ -6,7 +6,7 @@ namespace Custodian.EndToEnd.Tests.Failover;
 
 /// <summary>A replica that freezes inside a write transaction keeps its connection, and so its lock.</summary>
 [Collection(RegionFactAttribute.Collection)]
-[Trait("Effort", "Long")]
+[Trait("Stage", "endtoend-failover")]
 public sealed class FrozenReplicaTests(ITestOutputHelper output)
 {
     [RegionFact]

@@ -6,7 +6,7 @@ namespace Custodian.EndToEnd.Tests.Failover;
 
 /// <summary>A write that no standby has is never answered with success: not when it is made, and not when it is sent again.</summary>
 [Collection(RegionFactAttribute.Collection)]
-[Trait("Effort", "Long")]
+[Trait("Stage", "endtoend-failover")]
 public sealed class MissingStandbyTests(ITestOutputHelper output)
 {
     [RegionFact]

@@ -6,9 +6,11 @@ namespace Custodian.EndToEnd.Tests.Failover;
 
 /// <summary>A promotion by the rule loses nothing, and the replicas go on by themselves.</summary>
 [Collection(RegionFactAttribute.Collection)]
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-promotions")]
 public sealed class PromotionTests(ITestOutputHelper output)
 {
+    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(10);
+
     [RegionFact]
     public async Task Promotion_OfTheOnlyStandbyUnderLoad_LosesNothingAndNeedsNoOperator()
     {
@@ -29,12 +31,11 @@ public sealed class PromotionTests(ITestOutputHelper output)
     /// three.
     /// </summary>
     [RegionFact]
-    [Trait("Effort", "Long")]
     public async Task Promotion_AfterThePrimaryWasKilled_LetsCallsGoOnWithinTenSeconds()
     {
-        List<TimeSpan> times = await PromoteThriceAsync(primary => primary.KillAsync());
+        List<TimeSpan> times = await PromoteAsync(primary => primary.KillAsync(), isEnough: time => time <= Bound);
 
-        Assert.InRange(times.Min(), TimeSpan.Zero, TimeSpan.FromSeconds(10));
+        Assert.InRange(times.Min(), TimeSpan.Zero, Bound);
     }
 
     /// <summary>
@@ -42,17 +43,18 @@ public sealed class PromotionTests(ITestOutputHelper output)
     /// reconnects. That leaves too little room for a bound, so the times are only in the output.
     /// </summary>
     [RegionFact]
-    [Trait("Effort", "Long")]
     public Task Promotion_WhileTheOldPrimaryStaysSilent_LetsCallsGoOnAndLosesNothing() =>
-        PromoteThriceAsync(primary =>
-        {
-            primary.Freeze();
-            return Task.Delay(TimeSpan.FromSeconds(10), TimeProvider.System);
-        });
+        PromoteAsync(
+            isEnough: _ => true,
+            stopAsync: primary =>
+            {
+                primary.Freeze();
+                return Task.Delay(TimeSpan.FromSeconds(10), TimeProvider.System);
+            }
+        );
 
     /// <summary>The standby that has the most was restarted, so it reports less than the other one has received.</summary>
     [RegionFact]
-    [Trait("Effort", "Long")]
     public async Task Promotion_OneStandbyBehindAndTheOtherRestarted_LosesNothing()
     {
         await using Region region = await Region.StartAsync(output);
@@ -75,7 +77,6 @@ public sealed class PromotionTests(ITestOutputHelper output)
 
     /// <summary>This shows why the rule compares all standbys, and that each check of the ledger can fail.</summary>
     [RegionFact]
-    [Trait("Effort", "Long")]
     public async Task Promotion_OfTheStandbyThatIsBehind_BreaksEveryPromiseAndIsNoticed()
     {
         await using Region region = await Region.StartAsync(output);
@@ -108,15 +109,18 @@ public sealed class PromotionTests(ITestOutputHelper output)
         Assert.Equal(Enum.GetValues<Breach>(), findings.Select(finding => finding.Breach).Distinct().Order());
     }
 
-    /// <summary>Asserts that three promotions under load keep every promise. Returns how soon calls went on after each.</summary>
-    private async Task<List<TimeSpan>> PromoteThriceAsync(Func<PostgresServer, Task> stopAsync)
+    /// <summary>
+    /// Asserts that promotions under load keep every promise. Returns how soon calls went on after each. It ends after the third, and
+    /// without <c>--full</c> after one whose time is enough.
+    /// </summary>
+    private async Task<List<TimeSpan>> PromoteAsync(Func<PostgresServer, Task> stopAsync, Func<TimeSpan, bool> isEnough)
     {
         await using Region region = await Region.StartAsync(output);
         await using var ledger = new Ledger(region);
         using var load = new SteadyLoad(region, ledger);
         Promotion promotion = await Promotion.PrepareAsync(region, ledger);
         List<TimeSpan> times = [];
-        while (times.Count < 3)
+        while (times.Count < 3 && (Effort.IsFull || !times.Any(isEnough)))
         {
             await load.GoesOnAsync();
             await stopAsync(region.Database.Primary);

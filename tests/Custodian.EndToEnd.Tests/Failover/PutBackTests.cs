@@ -6,7 +6,7 @@ namespace Custodian.EndToEnd.Tests.Failover;
 
 /// <summary>A base backup has no mark that says that it is a copy. The replicas must notice it themselves.</summary>
 [Collection(RegionFactAttribute.Collection)]
-[Trait("Effort", "Long")]
+[Trait("Stage", "endtoend-failover")]
 public sealed class PutBackTests(ITestOutputHelper output)
 {
     /// <summary>The witnesses are away, so only the replicas' own memory can show the loss.</summary>

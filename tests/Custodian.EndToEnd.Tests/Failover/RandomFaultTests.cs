@@ -6,7 +6,7 @@ namespace Custodian.EndToEnd.Tests.Failover;
 
 /// <summary>Under load, servers are killed and frozen in the order that the seed gives. The moments depend on the machine, too.</summary>
 [Collection(RegionFactAttribute.Collection)]
-[Trait("Effort", "Long")]
+[Trait("Stage", "endtoend-failover")]
 public sealed class RandomFaultTests(ITestOutputHelper output)
 {
     /// <summary>Longer than the leader's lease, and than the wait for a commit.</summary>

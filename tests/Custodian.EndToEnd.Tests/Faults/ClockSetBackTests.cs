@@ -3,13 +3,13 @@ using Custodian.Protocol.Wire;
 namespace Custodian.EndToEnd.Tests.Faults;
 
 /// <summary>The clock of a real node is set back while it serves. An operator or a false time server can do that.</summary>
+[Trait("Stage", "endtoend-rest")]
 public sealed class ClockSetBackTests
 {
     /// <summary>So long that it ends only when the test steps the clock.</summary>
     private static readonly TimeSpan FirstDelay = TimeSpan.FromMinutes(10);
 
     [FakeClockFact]
-    [Trait("Effort", "Long")]
     public async Task Evaluate_ClockSetBackAfterThreeAttempts_KeepsThemAndWaitsTheDelayFromNow()
     {
         List<FakeClock> clocks = [];

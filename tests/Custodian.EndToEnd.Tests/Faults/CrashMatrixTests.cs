@@ -11,24 +11,21 @@ namespace Custodian.EndToEnd.Tests.Faults;
 /// interrupted; see <see cref="ChangeSecret_InterruptedAtEveryPoint_TheOldOrTheNewSecretRecovers"/>.
 /// </summary>
 [Collection(ThreeNodesThatCrash.Collection)]
+[Trait("Stage", "endtoend-crashes")]
 public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelper output)
 {
     private CrashBench Bench => three.Bench;
 
     [FakeClockFact]
-    [Trait("Effort", "Long")]
     public Task Enrol_ClientKilledAtEveryPoint_RecoversOrIsReplacedByTheNext() => KillClientAsync(Bench, CrashOperation.Enrol);
 
     [FakeClockFact]
-    [Trait("Effort", "All")]
     public Task ChangeSecret_InterruptedAtEveryPoint_TheOldOrTheNewSecretRecovers() => KillClientAsync(Bench, CrashOperation.ChangeSecret);
 
     [FakeClockFact]
-    [Trait("Effort", "Long")]
     public Task Recover_ClientKilledAtEveryPoint_RecoversAgainAndAllAttemptsComeBack() => KillClientAsync(Bench, CrashOperation.Recover);
 
     [FakeClockFact]
-    [Trait("Effort", "Long")]
     public async Task Delete_ClientKilledAtEveryPoint_IsFinishedByTheNext()
     {
         await KillClientAsync(Bench, CrashOperation.DeleteBySecret);
@@ -36,7 +33,6 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     }
 
     [FakeClockFact]
-    [Trait("Effort", "All")]
     public async Task AnyOperation_NodeKilledAtEveryPoint_LosesNothingThatWasPromised()
     {
         var failures = new ConcurrentQueue<string>();
@@ -54,7 +50,6 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     }
 
     [FakeClockFact]
-    [Trait("Effort", "All")]
     public async Task AnyCommand_KilledBySigkillAtAPoint_LosesNothingThatWasPromised()
     {
         var failures = new ConcurrentQueue<string>();
@@ -70,7 +65,6 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     }
 
     [FakeClockFact]
-    [Trait("Effort", "Long")]
     public async Task AnyOperation_OfFiveNodesClientKilledAtEveryPoint_LosesNothingThatWasPromised()
     {
         await using CrashBench five = await CrashBench.StartAsync(5, 3);
@@ -100,9 +94,9 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     private static int Compare(CrashStep one, CrashStep other) =>
         (one.Method, one.Number, one.Node).CompareTo((other.Method, other.Number, other.Node));
 
-    /// <summary>A random sample of the points; in the long run, all of them.</summary>
+    /// <summary>A random sample of the points; in the long run, those whose turn it is.</summary>
     private static IEnumerable<CrashPoint> Sample(string purpose, IReadOnlyList<CrashPoint> points, int part) =>
-        Shuffled(purpose, points).Take(Effort.Times(part, int.MaxValue));
+        Effort.IsLong ? Shuffled(purpose, Effort.Turn(points)) : Shuffled(purpose, points).Take(part);
 
     /// <summary>Every other case runs the same command again first, before any recovery.</summary>
     private static bool IsRunAgain(int index) => index % 2 == 0;
@@ -112,7 +106,7 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     /// enrolment. In the long run, all operations.
     /// </summary>
     private static IEnumerable<CrashOperation> SomeOf(IEnumerable<CrashOperation> operations) =>
-        operations.Where(operation => Effort.IsWhole || operation == CrashOperation.ChangeSecret);
+        operations.Where(operation => Effort.IsLong || operation == CrashOperation.ChangeSecret);
 
     private static IEnumerable<T> Shuffled<T>(string purpose, IEnumerable<T> all)
     {

@@ -33,7 +33,7 @@ public sealed class LostConfirmTests(FiveNodes five)
     }
 
     [FakeClockFact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Recover_FiveTimesWhileConfirmFailsWithTheDefaultDelays_WaitsThemOutAndTheNextSettlesThem()
     {
         List<FakeClock> clocks = [];

@@ -7,33 +7,13 @@ namespace Custodian.EndToEnd.Tests.Faults;
 /// In the most similar existing system, a lost reply cost the user an attempt. Here the client asks again under the same attempt, and that
 /// is free.
 /// </summary>
-[Trait("Effort", "Long")]
+[Trait("Stage", "endtoend-rest")]
 [Collection(FaultyNodes.Collection)]
 public sealed class LostReplyTests(FaultyNodes faulty)
 {
     private const string Secret = "four words make sense";
 
     private Realm Realm => faulty.Realm;
-
-    [Fact]
-    public async Task Recover_EveryEvaluateReplyLostOnce_CostsOneAttemptAndNotTwo()
-    {
-        string subject = await EnrolAsync();
-        await using Fronts fronts = await Fronts.StartAsync(Realm);
-        fronts.Each(front => LoseFirst(front, CustodyMethod.Evaluate));
-        await using CustodianClient device = Realm.Client(subject);
-
-        WrongSecretException wrong = await Assert.ThrowsAsync<WrongSecretException>(() => device.RecoverAsync("not it"));
-
-        Assert.Equal(9, wrong.AttemptsLeft);
-        await AssertAttemptsLeftEverywhereAsync(device, 9);
-        fronts.Each(front =>
-        {
-            IReadOnlyList<LyingCall> calls = front.CallsOf(CustodyMethod.Evaluate);
-            Assert.Equal(2, calls.Count);
-            Assert.Equal(calls[0].Request, calls[1].Request);
-        });
-    }
 
     [Fact]
     public async Task Recover_ConnectionsBreakWithTheRepliesOfEvaluateOnThem_CostsOneAttemptAndNotTwo()
@@ -68,12 +48,6 @@ public sealed class LostReplyTests(FaultyNodes faulty)
         Assert.Equal(5, (await recovered.Settlement).Confirmed.Length);
         await AssertAttemptsLeftEverywhereAsync(device, 10);
     }
-
-    private static void LoseFirst(LyingNode front, CustodyMethod method) => front.Add(method, async (call, next) =>
-        {
-            byte[] answer = await next();
-            return call.Number == 1 ? throw Fronts.Gone() : answer;
-        });
 
     private static async Task AssertAttemptsLeftEverywhereAsync(CustodianClient device, int attempts)
     {

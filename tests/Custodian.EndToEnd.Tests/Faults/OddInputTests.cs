@@ -126,7 +126,7 @@ public sealed class OddInputTests(FiveNodes five)
     ];
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task AnyCall_OddSecrets_ThrowsOnlyWhatIsDocumented()
     {
         var draws = new Draws("odd/secrets");
@@ -221,7 +221,7 @@ public sealed class OddInputTests(FiveNodes five)
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Client_OddOptions_IsRefusedAtOnceOrWorks()
     {
         string subject = Realm.NewSubject();

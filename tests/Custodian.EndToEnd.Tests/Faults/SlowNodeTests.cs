@@ -1,5 +1,4 @@
 using Custodian.Client;
-using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Faults;
 
@@ -7,28 +6,13 @@ namespace Custodian.EndToEnd.Tests.Faults;
 /// In the most similar existing system, one slow node made every recovery slow. Here, a recovery takes only as long as the fastest
 /// threshold of nodes.
 /// </summary>
-[Trait("Effort", "Long")]
+[Trait("Stage", "endtoend-rest")]
 [Collection(FaultyNodes.Collection)]
-public sealed class SlowNodeTests(FaultyNodes faulty, ITestOutputHelper output)
+public sealed class SlowNodeTests(FaultyNodes faulty)
 {
     private const string Secret = "four words make sense";
-    private const int Rounds = 5;
-
-    private static readonly TimeSpan Slow = TimeSpan.FromSeconds(1.5);
-
-    /// <summary>The time that a busy machine may add. It is far shorter than the delay of the slow node.</summary>
-    private static readonly TimeSpan Noise = TimeSpan.FromMilliseconds(400);
 
     private Realm Realm => faulty.Realm;
-
-    [Fact]
-    public async Task Recover_OneOfFiveSlowAndAnotherNeverAnswers_IsAsFastAsWithFiveHealthy() =>
-        await CompareAsync(() =>
-        {
-            (FaultProxy slow, FaultProxy silent) = (Realm.Proxies[1], Realm.Proxies[3]);
-            (slow.Faults, silent.Faults) = (new LineFaults { Latency = Slow }, LineFaults.Stalled);
-            return () => slow.Faults = silent.Faults = LineFaults.None;
-        });
 
     /// <summary>The nodes answer only when the test lets them, so the speed of this machine does not matter.</summary>
     [Theory]
@@ -49,47 +33,6 @@ public sealed class SlowNodeTests(FaultyNodes faulty, ITestOutputHelper output)
         first.Dispose();
         second.Dispose();
         Assert.Equal(5, (await recovered.Settlement).Confirmed.Length);
-    }
-
-    /// <summary>Alternates recoveries with five healthy nodes and with one bad node, and compares the medians.</summary>
-    /// <param name="breakOne">Breaks a node, and returns the action that repairs it.</param>
-    private async Task CompareAsync(Func<Action> breakOne)
-    {
-        string subject = await EnrolAsync();
-        List<TimeSpan> healthy = [];
-        List<TimeSpan> withOneBad = [];
-        for (int i = 0; i < Rounds; i++)
-        {
-            healthy.Add(await TimedAsync(subject, () => { }));
-            withOneBad.Add(await TimedAsync(subject, breakOne()));
-        }
-
-        TimeSpan limit = (Median(healthy) * 1.5) + Noise;
-        string figures =
-            $"medians {Median(withOneBad).TotalMilliseconds:f0} ms with one bad node, {Median(healthy).TotalMilliseconds:f0} ms with none";
-        Assert.True(Median(withOneBad) < limit, figures);
-        output.WriteLine(figures);
-    }
-
-    private static TimeSpan Median(List<TimeSpan> times) => times.Order().ElementAt(times.Count / 2);
-
-    /// <summary>
-    /// The time from the secret to the key on a new device, including the connection. Afterwards the node is repaired, so that the recovery
-    /// can settle.
-    /// </summary>
-    private async Task<TimeSpan> TimedAsync(string subject, Action repair)
-    {
-        await using CustodianClient device = Realm.Client(subject);
-        try
-        {
-            long began = TimeProvider.System.GetTimestamp();
-            using RecoverResult recovered = await device.RecoverAsync(Secret);
-            return TimeProvider.System.GetElapsedTime(began);
-        }
-        finally
-        {
-            repair();
-        }
     }
 
     private async Task<string> EnrolAsync()

@@ -5,6 +5,7 @@ namespace Custodian.EndToEnd.Tests.Hostile;
 /// <summary>
 /// No flood may block one of the node's connections for good. When the attackers are gone, others can use all places again.
 /// </summary>
+[Trait("Stage", "endtoend-hostile")]
 public sealed class ConnectionsLeftTests : IAsyncLifetime
 {
     private const int Attackers = 4;
@@ -23,7 +24,6 @@ public sealed class ConnectionsLeftTests : IAsyncLifetime
 
     public async Task DisposeAsync() => await _attacked.DisposeAsync();
 
-    [Trait("Effort", "Long")]
     [Theory]
     [MemberData(nameof(Names))]
     public async Task Flood_AgainAndAgain_LeavesEveryPlaceFree(string name)

@@ -8,7 +8,7 @@ namespace Custodian.EndToEnd.Tests.Hostile;
 /// user must be able to recover at the same time.
 /// </summary>
 [Collection(AttackedNode.Collection)]
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-hostile")]
 public sealed class Http2AbuseTests(AttackedNode attacked, ITestOutputHelper output)
 {
     private const int Attackers = 4;

@@ -5,13 +5,13 @@ namespace Custodian.EndToEnd.Tests.Hostile;
 
 /// <summary>Sends changed versions of valid messages to every call of a real node.</summary>
 [Collection(AttackedNode.Collection)]
+[Trait("Stage", "endtoend-hostile")]
 public sealed class MutatedCallsTests(AttackedNode attacked, ITestOutputHelper output)
 {
     public static TheoryData<string> Names => [.. ValidCall.Names];
 
     [Theory]
     [MemberData(nameof(Names))]
-    [Trait("Effort", "Long")]
     public async Task Call_MutatedMessage_IsAnsweredOrRefusedAsDocumented(string name)
     {
         using RawCaller caller = attacked.CallerFor($"a mutant of {name}");

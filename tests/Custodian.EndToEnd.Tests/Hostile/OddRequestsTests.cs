@@ -102,7 +102,7 @@ public sealed class OddRequestsTests : IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-hostile")]
     public async Task Request_RandomFramesAndMessagesOfEveryCall_AreRefusedOrAnsweredAndTheUserStillRecovers()
     {
         using RawCaller caller = _attacked.CallerFor("an odd one's neighbour");

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 namespace Custodian.EndToEnd.Tests.Hostile;
 
 /// <summary>The node must close connections that make no progress. Otherwise an attacker could use up all of its connections.</summary>
-[Trait("Effort", "Long")]
+[Trait("Stage", "endtoend-hostile")]
 public sealed class SlowConnectionsTests : IAsyncLifetime
 {
     /// <summary>

@@ -9,7 +9,7 @@ public sealed partial class AlertsTests
     private static readonly string s_tests = Path.Combine(Programs.Root, "tests/alerts.yml");
 
     [ProgramFact("promtool")]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-node")]
     public async Task Alerts_OfWellAndFailingNodes_AreRaisedForTheFailingOnesAlone() =>
         Expect.Success(await ChildProcess.RunAsync("promtool", ["test", "rules", s_tests]));
 

@@ -44,7 +44,7 @@ public sealed class AuditTests(SingleNode one)
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-node")]
     public async Task Operator_ShowsAndDestroysAnAccount_LeavesAnEntryOfEach()
     {
         (SoloRecord record, RawCaller caller) = await one.EnrolAsync();

@@ -4,7 +4,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// Tests what a clone of a node's token is worth, and what its lack costs. <c>custodian doctor</c> recognises a clone; no key leaves a
 /// token for that.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-keys")]
 public sealed class CloneTests
 {
     [Fact]
@@ -34,7 +34,6 @@ public sealed class CloneTests
 
     /// <summary>A clone from before the rotation cannot open records under the new version.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Clone_MadeBeforeAKeyWasRotated_IsNoCloneAndNamesTheVersionThatItLacks()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -51,7 +50,6 @@ public sealed class CloneTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Clone_TokenWithOtherKeysOrNone_IsNoCloneAndAnAlteredProofTellsNothing()
     {
         await using Realm realm = await Realm.StartAsync(2);
@@ -82,7 +80,6 @@ public sealed class CloneTests
 
     /// <summary>An HSM is lost and there is no clone. The node loses its records, but no user loses a key.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Hsm_LostWithoutAClone_TheOtherNodesGiveTheKeyAndTheClientEnrolsAgainWithAll()
     {
         await using Realm realm = await Realm.StartAsync(3);
@@ -115,7 +112,6 @@ public sealed class CloneTests
 
     /// <summary>The peers hold a checkpoint that only the lost key has signed, so the new one cannot recognise it.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Hsm_LostWithoutACloneAndPeersWitnessTheLog_AnswersEvaluateAfterOneStartWithTheOverride()
     {
         await using Realm realm = await Realm.CreateAsync(3);

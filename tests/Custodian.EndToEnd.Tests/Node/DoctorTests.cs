@@ -2,10 +2,10 @@ namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Tests the reports of <c>custodian doctor</c> about the token of a node.</summary>
 [Collection(SingleNode.Collection)]
+[Trait("Stage", "endtoend-node")]
 public sealed class DoctorTests(SingleNode one)
 {
     [Fact]
-    [Trait("Effort", "All")]
     public async Task Doctor_BeforeInitAndAfterBesideAServingNode_SaysThatTheModuleServes()
     {
         await one.Node.MakeTokenAsync("fresh");
@@ -24,7 +24,6 @@ public sealed class DoctorTests(SingleNode one)
     }
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task Doctor_NoTokenOrAnUnfitOne_ExitsWith5AndSaysWhatFollows()
     {
         string wrong = one.Realm.NewFile("pin");
@@ -43,7 +42,6 @@ public sealed class DoctorTests(SingleNode one)
     }
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task CheckProof_FileThatIsNone_IsRefusedWithHowToMakeOne()
     {
         foreach (string text in (string[])["{", "null", "{\"format\":1}"])

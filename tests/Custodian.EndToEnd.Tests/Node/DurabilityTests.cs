@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Everything that a node has answered must be on its disk. One fsync must serve many callers.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-restores")]
 public sealed partial class DurabilityTests(DurabilityTests.OpenNode open, ITestOutputHelper output)
     : IClassFixture<DurabilityTests.OpenNode>
 {
@@ -32,7 +32,6 @@ public sealed partial class DurabilityTests(DurabilityTests.OpenNode open, ITest
     }
 
     [ProgramFact("strace")]
-    [Trait("Effort", "Long")]
     public async Task Evaluate_SixtyFourAtOnce_SharesFsyncs()
     {
         const int callers = 64;

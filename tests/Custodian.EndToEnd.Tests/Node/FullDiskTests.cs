@@ -9,14 +9,13 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// A node with a full disk must report that, lose nothing that it has confirmed, and still answer calls that only read. It must recover
 /// when there is room again.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-restores")]
 public sealed class FullDiskTests
 {
     private const int RoomInPages = 40;
     private const int MostSubjects = 200;
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Deposit_DatabaseFull_IsStorageUnavailableAndNothingAcknowledgedIsLost()
     {
         await using Realm realm = await Realm.StartAsync(1);

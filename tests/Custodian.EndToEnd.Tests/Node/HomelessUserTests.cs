@@ -1,7 +1,7 @@
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>The programs under a user id that /etc/passwd lacks, and without HOME, as in many containers.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-node")]
 public sealed class HomelessUserTests
 {
     private const string User = "54321";

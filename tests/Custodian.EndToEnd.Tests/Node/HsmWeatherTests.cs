@@ -8,6 +8,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// killed, stopped, and starved of processor time and memory. The token disappears for a while, and keys are rotated. Other callers check
 /// at each node that they are charged correctly.
 /// </summary>
+[Trait("Stage", "endtoend-hsm")]
 public sealed class HsmWeatherTests(ITestOutputHelper output)
 {
     private static readonly IReadOnlyList<string> Events =
@@ -21,7 +22,6 @@ public sealed class HsmWeatherTests(ITestOutputHelper output)
     ];
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Traffic_HsmsKilledStoppedStarvedWithoutTokensAndWithNewKeys_LosesNothingAndChargesWhatWasEvaluated()
     {
         await using Realm realm = await StartAsync();

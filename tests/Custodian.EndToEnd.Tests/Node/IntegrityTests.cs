@@ -15,7 +15,7 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
     [InlineData("UPDATE records SET charges = x'' WHERE account = $id")]
     [InlineData("DELETE FROM bodies WHERE id IN (SELECT id FROM records WHERE account = $id); DELETE FROM records WHERE account = $id")]
     [InlineData("DELETE FROM accounts WHERE id = $id")]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-restores")]
     public async Task Evaluate_OneAccountEdited_IsRefusedAndVerifyNamesIt(string edit)
     {
         using Enrolled victim = await EnrolAsync();
@@ -29,7 +29,7 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-restores")]
     public async Task Evaluate_SealedPartsOfTwoAccountsExchanged_BothAreRefused()
     {
         using Enrolled one = await EnrolAsync();
@@ -46,7 +46,7 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-restores")]
     public async Task Destroy_OfATamperedAccount_IsAuditedAndItsUserCanEnrolAgain()
     {
         using Enrolled victim = await EnrolAsync();

@@ -6,7 +6,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// The HSM's process dies, hangs or loses its token while the node goes on. The node must give no wrong answer and need no restart. It must
 /// charge only evaluated attempts.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-hsm")]
 public sealed class IsolationTests
 {
     private const int Callers = 8;
@@ -44,7 +44,6 @@ public sealed class IsolationTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Evaluate_HostStopped_IsRefusedAtTheDeadlineAndRefunded()
     {
         await using Realm realm = await StartAsync(ShortDeadline);
@@ -70,7 +69,6 @@ public sealed class IsolationTests
     /// Only one call into the module hangs, while a stopped process hangs completely. Other calls are served until the deadline.
     /// </summary>
     [ProgramFact("cc")]
-    [Trait("Effort", "Long")]
     public async Task Evaluate_CallOfTheModuleHangsOrTakesTooMuchMemory_IsRefusedAndRefunded()
     {
         using SlowHsm hsm = await SlowHsm.MakeAsync(TimeSpan.Zero);
@@ -97,7 +95,6 @@ public sealed class IsolationTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Evaluate_HostsRecycledUnderLoad_RefusesNothing()
     {
         await using Realm realm = await Realm.StartAsync(1, settings: ["hsm:recycle_after=40"]);
@@ -121,7 +118,6 @@ public sealed class IsolationTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Token_AwayAndBack_IsUnreadyMeanwhileAndServesAgainWithoutARestart()
     {
         await using Realm realm = await StartAsync();
@@ -164,7 +160,6 @@ public sealed class IsolationTests
 
     /// <summary>The seal key works all the time. The canary notices the fault because it tests everything that a call needs.</summary>
     [ProgramFact("cc")]
-    [Trait("Effort", "Long")]
     public async Task Readiness_ModuleDerivesNoMore_FollowsTheCanaryAndComesBackWithoutARestart()
     {
         using SlowHsm hsm = await SlowHsm.MakeAsync(TimeSpan.Zero);

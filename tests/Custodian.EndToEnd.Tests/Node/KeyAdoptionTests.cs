@@ -7,10 +7,10 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// The token has newer keys than the database lists, or somebody has edited the list. Nothing may be lost, and only the operator can accept
 /// keys.
 /// </summary>
+[Trait("Stage", "endtoend-keys")]
 public sealed class KeyAdoptionTests
 {
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Restore_BackupFromBeforeItsAuditKeyWasRetired_OpensAndServesOnceTheNewKeyIsAdopted()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -46,7 +46,6 @@ public sealed class KeyAdoptionTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Restore_BackupFromBeforeARotation_UsesTheNewerKeyOnlyOnceAdopted()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -89,7 +88,6 @@ public sealed class KeyAdoptionTests
     public static TheoryData<string> Edits => [.. Effort.Some("UPDATE key_list SET mac = zeroblob(32)", "DELETE FROM key_list")];
 
     [Theory]
-    [Trait("Effort", "Long")]
     [MemberData(nameof(Edits))]
     public async Task KeyList_EditedWhileTheNodeWasStopped_NodeRefusesToStartAndCommandsSayWhy(string sql)
     {
@@ -114,7 +112,6 @@ public sealed class KeyAdoptionTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task KeyLock_HeldByAnotherCommand_RestoreRotateAndBackupAreRefused()
     {
         await using Realm realm = await Realm.CreateAsync(1);
@@ -135,7 +132,6 @@ public sealed class KeyAdoptionTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Init_ReuseKeysOfWhichFirstVersionsWereRetired_ListsThoseThereAre()
     {
         await using Realm realm = await Realm.StartAsync(1);

@@ -4,12 +4,12 @@ using Xunit.Abstractions;
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Rotates, reseals and retires the keys of real nodes while people use them.</summary>
+[Trait("Stage", "endtoend-keys")]
 public sealed class KeyLifeTests(ITestOutputHelper output)
 {
     private static readonly string[] Purposes = ["seal", "wrap", "audit"];
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Rotate_EveryKeyOfEveryNodeUnderTraffic_LosesRefusesAndChargesNothingForIt()
     {
         await using Realm realm = await Realm.StartAsync(3, prepare: node => Pace(node, 200));
@@ -56,7 +56,6 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Reseal_NodeAndHsmHostAreKilled_ContinuesAndLosesNothing()
     {
         const int count = 40;
@@ -102,7 +101,6 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
 
     /// <summary>The PIN comes from an environment variable, and a command can read that only once.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Retire_OlderKeys_NodeServesOnAndOldBackupsNeverOpen()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -152,7 +150,6 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
 
     /// <summary>The program <c>script</c> gives the command a terminal. The answer comes through a pipe.</summary>
     [Fact]
-    [Trait("Effort", "All")]
     public async Task Retire_OperatorIsAsked_OnlyTheLabelConfirmsAndABackupRunsMeanwhile()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -181,7 +178,6 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Retire_RowsEditedToNameAnotherKey_IsRefusedAndTheKeyStays()
     {
         await using Realm realm = await Realm.StartAsync(1);

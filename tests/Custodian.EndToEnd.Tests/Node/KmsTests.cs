@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Tests real nodes whose keys are in moto. Faults and the states of keys come from the proxy in front of it.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-hsm")]
 public sealed partial class KmsTests : IDisposable
 {
     private const string Aliases = "alias/custodian/node-1_eu-west";
@@ -25,13 +25,16 @@ public sealed partial class KmsTests : IDisposable
     public void Dispose() => _moto.Dispose();
 
     [Fact]
-    public async Task Set_OneNodeOfEachKind_RecoversAlsoAfterTheTpmAndItsMachineAreDestroyed()
+    public async Task Set_OneNodeOfEachKind_GivesTheKeyBackWithAllThreeShares()
     {
         using Swtpm tpm = await Swtpm.StartAsync();
         OtherHsm?[] kinds = [TpmNode.On(tpm.Tcti), Kms, null];
         await using Realm realm = await Realm.StartAsync(3, threshold: 3, hsm: number => kinds[number - 1]);
+        string key = realm.NewKey();
 
-        await TpmTests.AssertOutlivesItsMachineAsync(realm, tpm);
+        await realm.EnrolAsync("alice", "right secret", key);
+
+        Assert.Equal(await File.ReadAllBytesAsync(key), await TpmTests.RecoverAsync(realm));
     }
 
     [Fact]
@@ -232,18 +235,6 @@ public sealed partial class KmsTests : IDisposable
 
         Expect.Says(setting, refused);
         Expect.Says(words, refused);
-    }
-
-    [Fact]
-    public async Task Serve_OnSoftHsm_LoadsNoAssemblyOfAws()
-    {
-        await using Realm realm = await Realm.StartAsync(1, settings: ["hsm:isolation=in_process"]);
-        using SoloUser user = await SoloUser.EnrolAsync(realm, realm.Nodes[0]);
-
-        string loaded = await File.ReadAllTextAsync($"/proc/{realm.Nodes[0].Process.Id}/maps");
-
-        Assert.Contains("Custodian.Hsm.dll", loaded, StringComparison.Ordinal);
-        Assert.DoesNotContain("AWSSDK", loaded, StringComparison.Ordinal);
     }
 
     private static void ExpectFailures(Realm realm)

@@ -6,11 +6,10 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// <summary>
 /// A node loses something that it depends on: the token's files, pages of the database, the file system, or its newest state.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-restores")]
 public sealed class LostGroundTests
 {
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Token_MovedAwayWhileServingInProcess_IsHsmUnavailableAndTheNodeStopsForItsSupervisor()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -60,7 +59,6 @@ public sealed class LostGroundTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Start_DatabaseWithADamagedPage_ServesRightOrRefusesWithWhatToDo()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -76,7 +74,7 @@ public sealed class LostGroundTests
         byte[] whole = await File.ReadAllBytesAsync(node.DatabaseFile);
         int[] pages = [.. Enumerable.Range(0, whole.Length / 4096)];
         var draws = new Draws("damaged pages of a node");
-        int[] chosen = Effort.IsWhole ? pages : [0, 1, draws.Pick(pages)];
+        int[] chosen = Effort.IsLong ? pages : [0, 1, draws.Pick(pages)];
         foreach (int page in chosen)
         {
             byte[] damaged = [.. whole];
@@ -97,7 +95,6 @@ public sealed class LostGroundTests
     }
 
     [SmallDiskFact]
-    [Trait("Effort", "Long")]
     public async Task Disk_ReadOnlyAtTheStart_IsRefusedWithWhatToDoAndServedOnceItIsWritable()
     {
         await using SmallDisk disk = await SmallDisk.MountAsync(2048);

@@ -1,11 +1,11 @@
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Four nodes witness one another. Some of them lie in every field of their answers.</summary>
+[Trait("Stage", "endtoend-restores")]
 public sealed class LyingPeersTests
 {
     /// <summary>Any other complaint of a node would be a false alarm, and fails the test.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task TwoOfThreePeers_LieInEveryField_StopNoRunningNodeAndOneOfThemNoRestart()
     {
         await using Realm realm = await Realm.CreateAsync(4);

@@ -3,7 +3,7 @@ using System.Net;
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Tests the metrics that a node gives to Prometheus and to a collector.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-node")]
 public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFixture<MetricsTests.MeasuredNode>
 {
     private const string AllDeposits = "method=\"Deposit\",le=\"+Inf\"";

@@ -1,10 +1,10 @@
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>One node evaluates in memory, the others in the HSM. Clients notice no difference, but the operator is told.</summary>
+[Trait("Stage", "endtoend-node")]
 public sealed class ModeTests
 {
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Node_ThatEvaluatesInMemory_EnrolsAndRecoversAmongOthersAndSaysSo()
     {
         await using Realm realm = await Realm.StartAsync(3, init: number => number == 1 ? ["--evaluate-in-memory"] : []);
@@ -29,7 +29,6 @@ public sealed class ModeTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Doctor_OfANodeThatEvaluatesInMemory_LooksAtThatAndTellsItsClone()
     {
         await using Realm realm = await Realm.StartAsync(1, init: _ => ["--evaluate-in-memory"]);
@@ -51,7 +50,6 @@ public sealed class ModeTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Restore_OfANodeThatEvaluatesInMemory_EvaluatesInMemoryAgain()
     {
         await using Realm realm = await Realm.StartAsync(1, threshold: 1, init: _ => ["--evaluate-in-memory"]);

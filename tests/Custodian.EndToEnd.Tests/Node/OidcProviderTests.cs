@@ -19,7 +19,7 @@ public sealed class OidcProviderTests(LoginServer server)
         Assert.Contains($"```js\n{OidcProvider.Shown}```", Page, StringComparison.Ordinal);
 
     [OidcProviderFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-node")]
     public async Task Doctor_ClientIdsAtACertifiedProvider_ConfirmsOnlyTheOneThatItHas()
     {
         var issuer = new JsonObject { ["issuer"] = server.Provider.Issuer, ["client_ids"] = new JsonArray("custody", "misspelt") };
@@ -32,7 +32,7 @@ public sealed class OidcProviderTests(LoginServer server)
     }
 
     [OidcProviderFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-node")]
     public async Task Tokens_OfACertifiedProviderByDiscovery_AreTakenForThisNodeAndScopeOnly()
     {
         OidcProvider provider = server.Provider;

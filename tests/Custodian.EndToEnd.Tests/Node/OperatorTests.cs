@@ -47,7 +47,7 @@ public sealed class OperatorTests(SingleNode one)
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-node")]
     public async Task Serve_WhereAnotherProcessListens_SaysSoWithoutAStack()
     {
         string copy = await one.Node.CopyDataAsync();

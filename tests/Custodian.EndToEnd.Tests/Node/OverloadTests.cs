@@ -8,7 +8,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// A real node gets more calls than it can serve. It must refuse the excess at once and serve the others. One user's flood must not lock
 /// other users out. The HSM is slow on purpose, so that it is the bottleneck and not this machine. The benchmark "overload" has the times.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-node")]
 public sealed class OverloadTests(ITestOutputHelper output)
 {
     /// <summary>How long a call may wait for a place at the HSM, in milliseconds.</summary>
@@ -58,7 +58,6 @@ public sealed class OverloadTests(ITestOutputHelper output)
     }
 
     [ProgramFact("cc")]
-    [Trait("Effort", "Long")]
     public async Task Load_OneAccountFloods_OthersRecoverMeanwhile()
     {
         using SlowHsm hsm = await SlowHsm.MakeAsync(Delay);
@@ -90,7 +89,6 @@ public sealed class OverloadTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Recover_RateOfOneCallASecond_FinishesBecauseItComesAgainWhenTold()
     {
         await using Realm realm = await Realm.StartAsync(1);

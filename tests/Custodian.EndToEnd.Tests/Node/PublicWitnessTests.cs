@@ -19,7 +19,7 @@ public sealed partial class PublicWitnessTests : IAsyncLifetime
     public async Task DisposeAsync() => await _realm.DisposeAsync();
 
     [PythonFact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-restores")]
     public async Task PublicWitness_OfANode_CosignsItsCheckpointsAndGetsProofsFromItsSize()
     {
         using SoloUser user = await SoloUser.EnrolAsync(_realm, Node);

@@ -4,12 +4,12 @@ using Microsoft.Data.Sqlite;
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>A node is lost and continues from its backup on a new machine with the same HSM keys.</summary>
+[Trait("Stage", "endtoend-restores")]
 public sealed class RestoreTests
 {
     private const int Accounts = 6;
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Restore_BackupTakenUnderLoadOntoANewMachine_EveryAccountRecoversWithOneAttemptUntilItsConfirm()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -56,7 +56,6 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Restore_OverTheDatabaseThatIsThere_KeepsItAndRevivesNothingThatItKnowsToBeDestroyed()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -84,7 +83,6 @@ public sealed class RestoreTests
 
     /// <summary>The steps of docs/operators/backup.md#damaged-audit-log.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Restore_OwnNewestDataWithADamagedLog_ServesAndIsWitnessedAgain()
     {
         await using Realm realm = await Realm.CreateAsync(2);
@@ -126,7 +124,6 @@ public sealed class RestoreTests
     /// entry is lost.
     /// </summary>
     [Theory]
-    [Trait("Effort", "Long")]
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(-1)]
@@ -155,7 +152,6 @@ public sealed class RestoreTests
 
     /// <summary>The hashes of the log's blocks follow from its entries.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Restore_HashesOfTheLogLost_SignsTheLogAgainAndServes()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -175,7 +171,6 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Restore_WhatIsNoFitBackup_IsRefusedByNameAndPlacesNothing()
     {
         await using Realm realm = await Realm.StartAsync(2, threshold: 1);
@@ -204,7 +199,6 @@ public sealed class RestoreTests
 
     /// <summary>A supervisor may start the node at any moment, even while its database is being replaced.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Restore_AtWork_NoNodeStartsAndNoOtherCommandMakesADatabase()
     {
         await using Realm realm = await Realm.StartAsync(1);

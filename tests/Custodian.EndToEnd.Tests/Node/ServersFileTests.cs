@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Servers that only the flags of <c>init</c> and one <c>servers.json</c> have set up, and their check from outside.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-node")]
 public sealed class ServersFileTests : IAsyncLifetime, IDisposable
 {
     private const string Origin = "https://app.example";

@@ -4,7 +4,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Tests the errors that keep a node from starting, and their messages.</summary>
 [Collection(SingleNode.Collection)]
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-node")]
 public sealed class StartTests(SingleNode one)
 {
     [Fact]
@@ -94,7 +94,6 @@ public sealed class StartTests(SingleNode one)
 
     /// <summary>A database of version 1.0 does not list the issuers of its accounts. All of its accounts are named by <c>sub</c>.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Serve_OlderDatabaseWithAccountsAndAnotherClaim_IsRefusedUntilItWasServedAsBefore()
     {
         await using Realm realm = await Realm.StartAsync(1);

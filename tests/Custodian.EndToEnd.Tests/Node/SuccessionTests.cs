@@ -3,7 +3,7 @@ using Custodian.Client;
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>A custodian hands its node to a successor, by the steps of docs/operators/custodians-leave.md#hand-over.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-node")]
 public sealed class SuccessionTests
 {
     private const string Secret = "four words make sense";

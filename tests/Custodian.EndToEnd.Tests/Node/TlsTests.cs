@@ -36,7 +36,7 @@ public sealed class TlsTests(SingleNode one)
     /// The node takes a renewed certificate without a restart.
     /// </summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-node")]
     public async Task Hello_Tls12BeforeAndAfterTheCertificateIsRenewed_IsTakenWithStrongSuitesOnly()
     {
         await using Realm realm = await Realm.CreateAsync(1);

@@ -1,10 +1,10 @@
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Two tokens have the same label, as some HSMs are delivered. The setting <c>hsm:serial</c> chooses one.</summary>
+[Trait("Stage", "endtoend-node")]
 public sealed class TokenSerialTests
 {
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Serial_TwoTokensOfOneLabel_ChoosesForEveryCommand()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -26,7 +26,6 @@ public sealed class TokenSerialTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Init_SerialOfOneOfTwoTokens_MakesTheKeysThere()
     {
         await using Realm realm = await Realm.StartAsync(1);

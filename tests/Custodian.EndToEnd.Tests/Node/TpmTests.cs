@@ -12,12 +12,31 @@ public sealed class TpmTests
     {
         using Swtpm tpm = await Swtpm.StartAsync();
         await using Realm realm = await Realm.StartAsync(2, hsm: number => number == 1 ? TpmNode.On(tpm.Tcti) : null);
+        NodeProcess lost = realm.Nodes[0];
+        (string key, string backup, string clone) = (realm.NewKey(), realm.NewFile("backup.db"), lost.TakeClone(realm));
+        await realm.EnrolAsync("alice", "right secret", key);
+        Assert.Equal(await File.ReadAllBytesAsync(key), await RecoverAsync(realm));
+        Expect.Success(await lost.RunAsync("backup", "--to", backup));
 
-        await AssertOutlivesItsMachineAsync(realm, tpm);
+        await lost.KillAsync();
+        tpm.Dispose();
+        Directory.Delete(Path.Combine(lost.Folder, "data"), recursive: true);
+        File.Delete(Path.Combine(lost.Folder, "pin"));
+        await Assert.ThrowsAnyAsync<Client.CustodyException>(() => RecoverAsync(realm));
+
+        using Swtpm next = await Swtpm.StartAsync();
+        await using NodeProcess restored = OnNewMachine(realm, lost, next);
+        Expect.Says("run 'custodian keys import'", Expect.ExitCode(1, await restored.RunAsync("restore", "--from", backup)));
+        Expect.Success(await restored.KeysAsync(clone, "import"));
+        Expect.Success(await restored.RestoreAsync(backup));
+        await restored.StartAsync();
+        realm.Route(lost, restored.Address);
+
+        Assert.Equal(await File.ReadAllBytesAsync(key), await RecoverAsync(realm));
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-hsm")]
     public async Task Keys_RotatedResealedAndRetired_KeepRecordsAndTheLastCloneFileHasThem()
     {
         using Swtpm tpm = await Swtpm.StartAsync();
@@ -56,7 +75,7 @@ public sealed class TpmTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-hsm")]
     public async Task Evaluate_TpmFailsAndThenIsCleared_IsRefundedAndServesAgainAfterAnImport()
     {
         using Swtpm tpm = await Swtpm.StartAsync();
@@ -83,7 +102,7 @@ public sealed class TpmTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-hsm")]
     public async Task Commands_WrongPinDeviceKindOrPassphrase_NameTheCauseAndLoseNothing()
     {
         using Swtpm tpm = await Swtpm.StartAsync();
@@ -116,7 +135,7 @@ public sealed class TpmTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-hsm")]
     public async Task Init_AtATerminal_AsksTwiceShowsNothingAndCanBeRepeated()
     {
         using Swtpm tpm = await Swtpm.StartAsync();
@@ -153,7 +172,7 @@ public sealed class TpmTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-hsm")]
     public async Task Replicas_EachOnItsOwnTpm_ShareRecordsAndUseANewKeyOnceAllHaveIt()
     {
         using Swtpm tpm = await Swtpm.StartAsync();
@@ -184,7 +203,7 @@ public sealed class TpmTests
 
     /// <summary>With the driver in its own process, the node's map of memory shows every library that it needs.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-hsm")]
     public async Task Serve_OnAToken_LoadsNoLibraryOfAnotherKind()
     {
         await using Realm realm = await Realm.StartAsync(1, settings: ["hsm:isolation=in_process"]);
@@ -193,33 +212,7 @@ public sealed class TpmTests
         string loaded = await File.ReadAllTextAsync($"/proc/{realm.Nodes[0].Process.Id}/maps");
 
         Assert.Contains("libsofthsm2", loaded, StringComparison.Ordinal);
-        Assert.DoesNotMatch("libtss2|AWSSDK.Key", loaded);
-    }
-
-    /// <summary>Destroys the first node with its TPM, and restores it. The realm's threshold must be all of its nodes.</summary>
-    internal static async Task AssertOutlivesItsMachineAsync(Realm realm, Swtpm tpm)
-    {
-        NodeProcess lost = realm.Nodes[0];
-        (string key, string backup, string clone) = (realm.NewKey(), realm.NewFile("backup.db"), lost.TakeClone(realm));
-        await realm.EnrolAsync("alice", "right secret", key);
-        Assert.Equal(await File.ReadAllBytesAsync(key), await RecoverAsync(realm));
-        Expect.Success(await lost.RunAsync("backup", "--to", backup));
-
-        await lost.KillAsync();
-        tpm.Dispose();
-        Directory.Delete(Path.Combine(lost.Folder, "data"), recursive: true);
-        File.Delete(Path.Combine(lost.Folder, "pin"));
-        await Assert.ThrowsAnyAsync<Client.CustodyException>(() => RecoverAsync(realm));
-
-        using Swtpm next = await Swtpm.StartAsync();
-        await using NodeProcess restored = OnNewMachine(realm, lost, next);
-        Expect.Says("run 'custodian keys import'", Expect.ExitCode(1, await restored.RunAsync("restore", "--from", backup)));
-        Expect.Success(await restored.KeysAsync(clone, "import"));
-        Expect.Success(await restored.RestoreAsync(backup));
-        await restored.StartAsync();
-        realm.Route(lost, restored.Address);
-
-        Assert.Equal(await File.ReadAllBytesAsync(key), await RecoverAsync(realm));
+        Assert.DoesNotMatch("libtss2|AWSSDK", loaded);
     }
 
     private static Task<Realm> StartAsync(Swtpm tpm) => Realm.StartAsync(1, hsm: _ => TpmNode.On(tpm.Tcti));
@@ -249,7 +242,7 @@ public sealed class TpmTests
         );
     }
 
-    private static async Task<byte[]> RecoverAsync(Realm realm)
+    internal static async Task<byte[]> RecoverAsync(Realm realm)
     {
         await using Client.CustodianClient device = realm.Client("alice");
         using Client.RecoverResult recovered = await device.RecoverAsync("right secret");

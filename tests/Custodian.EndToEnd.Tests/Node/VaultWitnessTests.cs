@@ -4,7 +4,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>A vault whose log nodes witness notices that its database was put back.</summary>
 [Collection(WitnessedNodes.Collection)]
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-restores")]
 public sealed class VaultWitnessTests(WitnessedNodes nodes)
 {
     [Fact]

@@ -10,7 +10,7 @@ public sealed class WitnessTests(WitnessedNodes nodes, ITestOutputHelper output)
 
     /// <summary>ResidualRisk_WholeOlderDatabasePutBackAsFiles_GivesItsAttemptsBackUnnoticed shows the same without witnesses.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-restores")]
     public Task Database_PutBackUnderAStoppedNode_IsNoticedBeforeItEvaluates() => AssertNoticedAsync(Realm.Nodes[0], async (node, older) =>
         {
             Expect.Success(await node.StopAsync());
@@ -26,7 +26,7 @@ public sealed class WitnessTests(WitnessedNodes nodes, ITestOutputHelper output)
         });
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-restores")]
     public async Task History_OfALogThatItsPeersDidNotSign_NamesTheNode()
     {
         (string subject, NodeProcess alone) = (Realm.NewSubject(), Realm.Nodes[2]);
@@ -53,7 +53,7 @@ public sealed class WitnessTests(WitnessedNodes nodes, ITestOutputHelper output)
     /// The older audit key must keep signing until the peers' operators have the new one. So it cannot be destroyed before.
     /// </summary>
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-restores")]
     public async Task Retire_AuditKeyOfAWitnessedNode_WaitsUntilMostPeersKnowTheNextOne()
     {
         NodeProcess node = Realm.Nodes[2];

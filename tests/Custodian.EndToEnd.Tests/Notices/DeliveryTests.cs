@@ -51,7 +51,7 @@ public sealed class DeliveryTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-notices")]
     public async Task Command_ThatDestroysAnAccountWhileTheNodeIsDown_IsToldOfAfterTheStart()
     {
         await using Realm realm = await Realm.CreateAsync(1);
@@ -73,7 +73,7 @@ public sealed class DeliveryTests(ITestOutputHelper output)
 
     /// <summary>The record needs two of three nodes. One of them retires, and one is among twenty that are gone.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-notices")]
     public async Task Node_WhoseSetHasRetiredAndGoneNodes_MailsTheOwnerOnceAndCountsTheRecord()
     {
         const string Stored = "all reminders to renew are stored";
@@ -110,7 +110,7 @@ public sealed class DeliveryTests(ITestOutputHelper output)
 
     /// <summary>The sender waits longer than the test does. So a call that waited for it would never end.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-notices")]
     public async Task Calls_WhileTheMailServerIsFrozen_AreAnswered_AndTheMetricsShowWhatWaits()
     {
         await using Realm realm = await Realm.CreateAsync(1);
@@ -134,7 +134,7 @@ public sealed class DeliveryTests(ITestOutputHelper output)
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-notices")]
     public async Task Notices_OfANodeKilledAgainAndAgainWhileItSends_AllArrive()
     {
         const int Users = 60;
@@ -168,7 +168,7 @@ public sealed class DeliveryTests(ITestOutputHelper output)
     }
 
     [RegionFact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-notices")]
     public async Task Notices_OfReplicasThatAreKilledInTurn_AreSentByTheOneThatIsLeft()
     {
         await using Region region = await Region.StartSmallAsync(output);

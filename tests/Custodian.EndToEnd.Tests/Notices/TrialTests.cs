@@ -1,7 +1,7 @@
 namespace Custodian.EndToEnd.Tests.Notices;
 
 /// <summary>What <c>doctor</c> says of real mail servers and receivers.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "endtoend-notices")]
 public sealed class TrialTests
 {
     private const string Mail = "--trial-mail=Anna@Example.com";

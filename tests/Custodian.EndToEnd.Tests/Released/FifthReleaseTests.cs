@@ -22,6 +22,7 @@ public sealed class FifthReleaseTests : IAsyncLifetime
 
     /// <summary>Without nodes 1 and 5, Ben's key needs the TPM and the retired node. The sheet needs the TPM and node 4.</summary>
     [FakeClockFact]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Servers_OfTheFifthReleaseWithTheSavedTpm_GiveBackAKeyThatWasNeverRenewedAndOpenTheSheet()
     {
         using Swtpm tpm = await StartTpmAsync(_release[$"nodes/{OnTpm}/swtpm/tpm2-00.permall"]);
@@ -43,6 +44,7 @@ public sealed class FifthReleaseTests : IAsyncLifetime
 
     /// <summary>Only nodes 3 and 4 run, so Anna's key needs the restored node. The vault's backup is older than that key.</summary>
     [FakeClockFact]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Backups_OfTheFifthReleaseOnAnEmptyTpm_GiveBackTheNewKeyWhichOnlyReadsTheOlderVault()
     {
         using Swtpm tpm = await StartTpmAsync(state: null);

@@ -54,7 +54,7 @@ public sealed class FourthReleaseTests : IAsyncLifetime
     }
 
     [FakeClockFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Sheets_OfTheFourthReleaseForSomebodyElse_WaitAndThenGiveKeyAndVault()
     {
         await StartAsync();
@@ -78,7 +78,7 @@ public sealed class FourthReleaseTests : IAsyncLifetime
 
     /// <summary>No command of Anna's names custodians, vault or key. So each needs what her device has stored.</summary>
     [FakeClockFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Accounts_OfTheFourthRelease_KeepAddressEndedLoginsAndSuspension()
     {
         await StartAsync();
@@ -101,7 +101,7 @@ public sealed class FourthReleaseTests : IAsyncLifetime
     }
 
     [FakeClockFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task OwnerSlot_OfTheFourthRelease_ReplacesAForgottenSecret()
     {
         await StartAsync();
@@ -116,7 +116,7 @@ public sealed class FourthReleaseTests : IAsyncLifetime
     }
 
     [FakeClockFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Export_OfTheFourthRelease_ImportsWithItsFoldersAndTrash()
     {
         await StartAsync();

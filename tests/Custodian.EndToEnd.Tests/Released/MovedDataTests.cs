@@ -6,7 +6,7 @@ namespace Custodian.EndToEnd.Tests.Released;
 /// The data of commit ff55629 moves to PostgreSQL and S3, and back. The clocks show the real time, because those servers do. So this test
 /// leaves out the grant, which expires.
 /// </summary>
-[Trait("Effort", "Long")]
+[Trait("Stage", "endtoend-rest")]
 public sealed class MovedDataTests : IAsyncLifetime
 {
     private static readonly int PatienceMs = (int)Patience.Limit.TotalMilliseconds;

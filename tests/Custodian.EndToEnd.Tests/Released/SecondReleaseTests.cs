@@ -54,7 +54,7 @@ public sealed class SecondReleaseTests : IAsyncLifetime
 
     /// <summary>A device that cannot read its state begins again without a word. It would then trust an empty vault.</summary>
     [FakeClockFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Device_OfTheSecondRelease_NoticesThatTheVaultLostItsAccount()
     {
         Directory.Delete(_release["vault/data"], recursive: true);

@@ -27,7 +27,7 @@ public sealed class ThirdReleaseTests : IAsyncLifetime
 
     /// <summary>No command names custodians, vault or key. So each needs what <c>custody setup</c> and <c>enroll</c> have stored.</summary>
     [FakeClockFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Device_OfTheThirdRelease_KnowsItsServersAndItsKeyAndChecksBothHistories()
     {
         await Task.WhenAll(_release.StartNodesAsync(), _release.StartVaultAsync());

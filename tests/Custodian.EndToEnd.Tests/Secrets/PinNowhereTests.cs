@@ -58,7 +58,7 @@ public sealed class PinNowhereTests(SingleNode one)
     }
 
     [ProgramFact("gcore")]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Core_OfANodeOrItsHsmProcess_HoldsNoPin()
     {
         await using Realm realm = await Realm.StartAsync(1);

@@ -9,7 +9,7 @@ namespace Custodian.EndToEnd.Tests.Secrets;
 public sealed class SecretsNowhereTests(MarkedRealm marked, ITestOutputHelper output) : IClassFixture<MarkedRealm>
 {
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Device_AfterDispose_HoldsNothingOfKeySecretOrShares()
     {
         MarkSearch before = InMemoryOf(marked.Device.Process, [marked.Key, marked.Secret[0], Owner]);
@@ -25,7 +25,7 @@ public sealed class SecretsNowhereTests(MarkedRealm marked, ITestOutputHelper ou
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public void NodesMemory_AfterEnrolmentAndRecovery_HoldsNothingOfKeySecretOrShares()
     {
         foreach (NodeProcess node in marked.Realm.Nodes)
@@ -101,7 +101,7 @@ public sealed class SecretsNowhereTests(MarkedRealm marked, ITestOutputHelper ou
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Custody_TheKeyIsWrittenAndANodeIsSilent_HoldsKeyAndSecretNoLonger()
     {
         string recovered = marked.Realm.NewFile("recovered");
@@ -133,7 +133,7 @@ public sealed class SecretsNowhereTests(MarkedRealm marked, ITestOutputHelper ou
         File.Delete(recovered);
     }
 
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "endtoend-rest")]
     [ProgramFact("gcore")]
     public async Task Core_OfANode_HoldsNothingOfKeySecretOrShares()
     {

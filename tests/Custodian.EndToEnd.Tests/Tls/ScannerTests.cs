@@ -22,7 +22,7 @@ public sealed class ScannerTests(SingleNode one)
     ];
 
     [ProgramFact("sslscan")]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "endtoend-rest")]
     public async Task Scan_OfANode_FindsStrongTlsAloneAndNoRenegotiation()
     {
         int seconds = (int)Patience.Limit.TotalSeconds;

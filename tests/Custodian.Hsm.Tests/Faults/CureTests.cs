@@ -4,7 +4,7 @@ namespace Custodian.Hsm.Tests.Faults;
 public sealed class CureTests(SoftHsmWithKeys token) : FaultTests(token)
 {
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "hsm-rest")]
     public async Task Operation_AnyCallOfTheCureFailsInAnyWay_SaysNoBlobIsBadAndTheNextOneIsCured()
     {
         var cure = await CureAsync();
@@ -14,7 +14,7 @@ public sealed class CureTests(SoftHsmWithKeys token) : FaultTests(token)
         foreach (var call in cure.Index().Where(c => c.Item is not (Function.CloseSession or Function.Decrypt or Function.UnwrapKey)))
         {
             ulong[] codes = [.. ErrorCodes.Sample(draws).Where(c => ErrorCodes.ClassOf(c) != HsmErrorClass.Pin)];
-            foreach (var code in Effort.IsWhole ? codes : [draws.Pick(codes)])
+            foreach (var code in Effort.IsLong ? codes : [draws.Pick(codes)])
             {
                 await CureFailsAsync(call.Index + 1, call.Item, code);
             }
@@ -46,7 +46,7 @@ public sealed class CureTests(SoftHsmWithKeys token) : FaultTests(token)
     /// up.
     /// </summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "hsm-rest")]
     public async Task Refresh_AnyCallFailsBesideANewKey_MakesNothingUnderAKeyThatWasNotTried()
     {
         IReadOnlyList<TokenKey> former = [.. Token.Rotated.SkipLast(1)];
@@ -61,7 +61,7 @@ public sealed class CureTests(SoftHsmWithKeys token) : FaultTests(token)
 
         foreach (var (call, function) in calls.Index().Where(c => c.Item != Function.CloseSession))
         {
-            foreach (var code in Effort.IsWhole ? codes : [draws.Pick(codes)])
+            foreach (var code in Effort.IsLong ? codes : [draws.Pick(codes)])
             {
                 var what = $"seed {Effort.Seed}: {function} (call {call + 1}), {ErrorCodes.Describe(code)}";
                 await Hsm.RefreshKeysAsync(former);

@@ -29,7 +29,7 @@ public sealed class ErrorClassTests(SoftHsmWithKeys token) : FaultTests(token)
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "hsm-rest")]
     [MemberData(nameof(NamesInBothModes))]
     public async Task Operation_AnyCallFailsInAnyWay_IsCuredOrFailsAsItsClassSays(string name, EvaluationMode mode)
     {
@@ -162,7 +162,7 @@ public sealed class ErrorClassTests(SoftHsmWithKeys token) : FaultTests(token)
         bool[] ways = function is Function.OpenSession or Function.CloseSession ? [false] : [false, true];
         return ErrorCodes
             .Sample(draws)
-            .SelectMany(code => (Effort.IsWhole ? ways : [draws.Pick(ways)]).Select(isAfterwards => new ModuleFault(code, isAfterwards)));
+            .SelectMany(code => (Effort.IsLong ? ways : [draws.Pick(ways)]).Select(isAfterwards => new ModuleFault(code, isAfterwards)));
     }
 
     private static HsmErrorClass ClassAt(KnownOperation operation, Function function, ulong code) =>

@@ -27,7 +27,7 @@ internal static class ErrorCodes
     internal static IEnumerable<ulong> All => ByClass.Values.SelectMany(codes => codes);
 
     /// <summary>One return value of each class; in the long run, all of them.</summary>
-    internal static IEnumerable<ulong> Sample(Draws draws) => Effort.IsWhole ? All : ByClass.Values.Select(codes => draws.Pick(codes));
+    internal static IEnumerable<ulong> Sample(Draws draws) => Effort.IsLong ? All : ByClass.Values.Select(codes => draws.Pick(codes));
 
     internal static HsmErrorClass ClassOf(ulong code) => ByClass.Single(pair => pair.Value.Contains(code)).Key;
 

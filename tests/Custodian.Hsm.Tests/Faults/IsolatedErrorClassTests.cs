@@ -5,7 +5,7 @@ using Custodian.Hsm.Tests.Isolation;
 namespace Custodian.Hsm.Tests.Faults;
 
 /// <summary>Tests which error classes make the supervisor replace the process that holds the module, and what a caller sees then.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "hsm-rest")]
 public sealed class IsolatedErrorClassTests : HostTests
 {
     private static readonly (Function At, string Name)[] EveryCall =
@@ -33,7 +33,7 @@ public sealed class IsolatedErrorClassTests : HostTests
         get
         {
             var draws = new Draws("calls that never return");
-            var calls = Effort.IsWhole ? EveryCall : [draws.Pick(EveryCall[..6]), draws.Pick(EveryCall[6..])];
+            var calls = Effort.IsLong ? EveryCall : [draws.Pick(EveryCall[..6]), draws.Pick(EveryCall[6..])];
             var data = new TheoryData<string, string>();
             Array.ForEach(calls, call => data.Add(call.At.ToString(), call.Name));
             return data;

@@ -4,7 +4,7 @@ namespace Custodian.Hsm.Tests.Isolation;
 /// Tests a process that fails in the middle of many calls. It is killed and reported once. Each of its calls gets a correct answer or
 /// fails, and the next process serves.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "hsm-rest")]
 public sealed class HostFaultTests : HostTests
 {
     private const int Callers = 16;

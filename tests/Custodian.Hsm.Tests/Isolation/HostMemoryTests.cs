@@ -5,6 +5,7 @@ namespace Custodian.Hsm.Tests.Isolation;
 /// <summary>
 /// SoftHSM leaks half a kilobyte for every key that it unwraps, until it is finalised. Recycling the process frees that memory.
 /// </summary>
+[Trait("Stage", "hsm-memory")]
 public sealed class HostMemoryTests(ITestOutputHelper output) : HostTests
 {
     private const int Callers = 8;
@@ -12,7 +13,6 @@ public sealed class HostMemoryTests(ITestOutputHelper output) : HostTests
     private long evaluated;
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task Evaluate_TwoHundredThousandTimesWithRecycling_MemoryOfNodeAndHostStaysFlat()
     {
         const int generations = 10;

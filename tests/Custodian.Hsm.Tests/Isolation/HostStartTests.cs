@@ -4,7 +4,7 @@ using static Net.Pkcs11Interop.Common.CKA;
 namespace Custodian.Hsm.Tests.Isolation;
 
 /// <summary>Tests failures that keep a process from becoming ready, at the first start and at later ones.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "hsm-rest")]
 public sealed class HostStartTests : HostTests
 {
     [Fact]

@@ -37,7 +37,7 @@ public sealed class IsolatedHsmTests : HostTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "hsm-rest")]
     public async Task Host_Stopped_IsKilledAtTheDeadlineBeforeItsCallsFail()
     {
         var deadline = new HangDeadline(events);
@@ -90,7 +90,7 @@ public sealed class IsolatedHsmTests : HostTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "hsm-rest")]
     public async Task Host_RecycledAgainAndAgainUnderLoad_FailsNoRequest()
     {
         const int recycleAfter = 100;
@@ -115,7 +115,7 @@ public sealed class IsolatedHsmTests : HostTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "hsm-rest")]
     public async Task Host_Retired_IsGone()
     {
         var hsm = await OpenAsync(recycleAfter: 1);
@@ -177,7 +177,7 @@ public sealed class IsolatedHsmTests : HostTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "hsm-rest")]
     public async Task Token_AwayAndBack_IsServedAgainWithoutReopening()
     {
         await using var hsm = await OpenAsync();

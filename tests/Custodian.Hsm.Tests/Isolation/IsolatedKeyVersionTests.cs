@@ -38,7 +38,7 @@ public sealed class IsolatedKeyVersionTests(OpenIsolatedHsm fixture) : KeyVersio
 
     /// <summary>The successor of a recycled process must know the keys that its predecessor was given.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "hsm-rest")]
     public async Task Host_RecycledWhileAVersionIsTakenUp_TheSuccessorMakesNewBlobsUnderIt()
     {
         var events = new SeenEvents();

@@ -1,18 +1,18 @@
 namespace Custodian.Hsm.Tests.Kms;
 
-[Trait("Effort", "All")]
+[Trait("Stage", "hsm-rest")]
 public sealed class KmsContractTests(OpenKms fixture) : HsmContract(fixture.Hsm), IClassFixture<OpenKms>
 {
     protected override int LongestSecret => 4095;
 }
 
-[Trait("Effort", "All")]
+[Trait("Stage", "hsm-rest")]
 public sealed class IsolatedKmsContractTests(OpenIsolatedKms fixture) : HsmContract(fixture.Hsm), IClassFixture<OpenIsolatedKms>
 {
     protected override int LongestSecret => 4095;
 }
 
-[Trait("Effort", "All")]
+[Trait("Stage", "hsm-rest")]
 public sealed class KmsKeyVersionTests(OpenKms fixture) : SealAndAuditVersionContract(fixture.Hsm), IClassFixture<OpenKms>
 {
     [Fact]

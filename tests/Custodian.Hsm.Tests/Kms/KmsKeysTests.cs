@@ -1,7 +1,7 @@
 namespace Custodian.Hsm.Tests.Kms;
 
 /// <summary>Tests how keys in KMS are made, found, examined and retired. The faults come from the proxy in front of moto.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "hsm-rest")]
 public sealed class KmsKeysTests : IDisposable
 {
     private readonly KmsAccount account = new();

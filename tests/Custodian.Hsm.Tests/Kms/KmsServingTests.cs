@@ -5,7 +5,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Custodian.Hsm.Tests.Kms;
 
 /// <summary>Tests the requests of an open KMS, and its failures. The faults come from the proxy in front of moto.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "hsm-rest")]
 public sealed class KmsServingTests : IAsyncLifetime, IDisposable
 {
     private static readonly byte[] Aad = "record of anna@example.org"u8.ToArray();

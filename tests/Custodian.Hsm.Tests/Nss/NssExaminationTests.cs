@@ -19,7 +19,7 @@ public sealed class NssExaminationTests(NssToken token) : IClassFixture<NssToken
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "hsm-rest")]
     [MemberData(nameof(Lacks.All), MemberType = typeof(Lacks))]
     public async Task Module_LacksAnAbility_IsRefusedByNameByDoctorAndInit(string at, uint code, string ability)
     {

@@ -39,10 +39,10 @@ public sealed class OpenIsolatedTpm : OpenTpm
 
 public sealed class TpmContractTests(OpenTpm fixture) : HsmContract(fixture.Hsm), IClassFixture<OpenTpm>;
 
-[Trait("Effort", "All")]
+[Trait("Stage", "hsm-rest")]
 public sealed class IsolatedTpmContractTests(OpenIsolatedTpm fixture) : HsmContract(fixture.Hsm), IClassFixture<OpenIsolatedTpm>;
 
-[Trait("Effort", "All")]
+[Trait("Stage", "hsm-rest")]
 public sealed class TpmKeyVersionTests(OpenTpm fixture) : KeyVersionContract(fixture.Hsm), IClassFixture<OpenTpm>
 {
     private protected override Task<TokenKey> MakeAsync(KeyPurpose purpose, uint version) => Task.Run(() => fixture.Rotate(purpose));

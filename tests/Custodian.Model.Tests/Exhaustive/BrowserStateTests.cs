@@ -27,7 +27,7 @@ public sealed class BrowserStateTests(ITestOutputHelper output)
         get
         {
             TheoryData<int, int> sizes = [];
-            Array.ForEach(Effort.IsWhole ? s_sizes : [(3, 2)], size => sizes.Add(size.Nodes, size.Threshold));
+            Array.ForEach(Effort.IsLong ? s_sizes : [(3, 2)], size => sizes.Add(size.Nodes, size.Threshold));
             return sizes;
         }
     }
@@ -60,7 +60,7 @@ public sealed class BrowserStateTests(ITestOutputHelper output)
 
     /// <summary>As for the C# client in <see cref="EveryStateTests.TwoFirstEnrolments_OneNodeMayBeLeftOut_IsCaught"/>.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "model-browser")]
     public void TwoFirstEnrolmentsInBrowsers_OneNodeMayBeLeftOut_IsCaught() =>
         Assert.StartsWith(
             "no secret recovers, and nobody can enrol",
@@ -72,7 +72,7 @@ public sealed class BrowserStateTests(ITestOutputHelper output)
     [Theory]
     [InlineData(2, 2)]
     [InlineData(3, 2)]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "model-browser")]
     public void TwoBrowsersThatAllowPartialChanges_EveryPairOfOperations_KeyThatNobodyGaveUpRecovers(int n, int t)
     {
         AssertKept(n, t, s_partial, givesNew: false, Operation.Enrol, Operation.Enrol);
@@ -88,7 +88,7 @@ public sealed class BrowserStateTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Races))]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "model-browser")]
     public void BrowserAndAnotherDevice_EveryPairOfOperations_KeyThatNobodyGaveUpRecovers(int n, int t, string browsers)
     {
         ClientRules rules = new() { Browsers = browsers };
@@ -122,7 +122,7 @@ public sealed class BrowserStateTests(ITestOutputHelper output)
     /// <summary>The C# client made the interrupted change. Its states include those that a browser can leave.</summary>
     [Theory]
     [MemberData(nameof(Sizes))]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "model-browser")]
     public void AfterAnInterruptedChange_RecoveriesAndChangesInABrowser_LoseNoKey(int n, int t)
     {
         ClientRules[] variants = [s_browser, s_browser with { AcceptsOneKey = true }, s_partial];

@@ -21,7 +21,7 @@ public sealed class CallSequenceTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "model-rest")]
     public async Task Change_RealClientAndModel_MakeTheSameCalls()
     {
         await using ScriptedSet set = await EnrolledAsync();

@@ -5,7 +5,7 @@ namespace Custodian.Model.Tests.Exhaustive;
 /// <summary>
 /// Checks protocol.md section 14: in every reachable state, the old or the new secret recovers. With one device, a normal run explores all
 /// sets of up to three nodes and a random larger one. With two devices, it explores the set of two nodes, and one case with three. The long
-/// run explores all sets of up to five.
+/// run explores all sets of up to five; with two devices, the three sets of five take turns.
 /// </summary>
 public sealed class EveryStateTests(ITestOutputHelper output)
 {
@@ -26,10 +26,11 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     /// <summary>These calls follow a change that was interrupted when its record was ACTIVE at only some nodes.</summary>
     private static readonly string[] s_bringing = ["BringingForward Activate", "SecondQuery Describe"];
 
-    public static TheoryData<int, int> WalkedSizes => Sizes(Effort.Times(3, 5));
+    public static TheoryData<int, int> WalkedSizes => Sizes(s_sizes.Where(s => s.Nodes <= Effort.Times(3, 5)));
 
     /// <summary>Two devices reach about ten times as many states with three nodes as with two.</summary>
-    public static TheoryData<int, int> SizesForTwoDevices => Effort.IsWhole ? WalkedSizes : new() { { 2, 2 } };
+    public static TheoryData<int, int> SizesForTwoDevices =>
+        Sizes(Effort.IsLong ? [.. s_sizes.Where(s => s.Nodes < 5), .. Effort.Turn(s_sizes.Where(s => s.Nodes == 5))] : [(2, 2)]);
 
     [Theory]
     [MemberData(nameof(WalkedSizes))]
@@ -55,18 +56,12 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "model-changes")]
     [MemberData(nameof(SizesForTwoDevices))]
     public void TwoDevices_EveryFaultAtEveryStep_OldOrNewSecretRecovers(int n, int t)
     {
-        foreach (
-            (Operation first, Operation second) in from i in Enumerable.Range(0, s_changes.Length)
-            from j in Enumerable.Range(i, s_changes.Length - i)
-            select (s_changes[i], s_changes[j])
-        )
-        {
-            AssertKept(n, t, new ClientRules(), first, second);
-        }
+        var pairs = s_changes.SelectMany((_, i) => s_changes.Skip(i), (first, second) => (First: first, Second: second));
+        StateSearch.OnEachProcessor(pairs, pair => AssertKept(n, t, new ClientRules(), pair.First, pair.Second));
     }
 
     /// <summary>The smallest set whose threshold is below its number of nodes.</summary>
@@ -79,18 +74,15 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     /// the change, and another change follows it.
     /// </summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "model-given")]
     [MemberData(nameof(SizesForTwoDevices))]
     public void ChangeAndOneGivenItsNewRecord_EveryFaultAtEveryStep_OldOrNewSecretRecovers(int n, int t)
     {
-        HashSet<string> calls = [];
-        foreach ((Operation first, Operation second) in from first in s_changes.Take(2) from second in s_changes select (first, second))
-        {
-            calls.UnionWith(AssertKept(n, t, new ClientRules(), givesNew: true, first, second).Calls);
-        }
+        var pairs = s_changes.Take(2).SelectMany(_ => s_changes, (first, second) => new[] { first, second });
+        Exploration[] found = StateSearch.OnEachProcessor(pairs, pair => AssertKept(n, t, new ClientRules(), givesNew: true, pair));
 
         string[] expected = ["Confirming Confirm", "RetiringAfterRecovery Retire", "Removing Delete", .. n > 1 ? s_bringing : []];
-        Assert.Empty(expected.Except(calls));
+        Assert.Empty(expected.Except(found.SelectMany(exploration => exploration.Calls)));
     }
 
     /// <summary>
@@ -128,7 +120,7 @@ public sealed class EveryStateTests(ITestOutputHelper output)
         AssertKept(n, t, new ClientRules { SharesNewSecret = true }, Operation.Change, Operation.Change);
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "model-rest")]
     public void KeyChangeBesideARecovery_TwoOfThreeNodes_KeyThatNobodyGaveUpRecovers() =>
         AssertKept(3, 2, new ClientRules(), Operation.NewKey, Operation.Recover);
 
@@ -203,7 +195,7 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     /// nodes. Among the sets of up to five nodes, only the one with threshold three of five allows an enrolment without one node.
     /// </summary>
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "model-rest")]
     public void TwoFirstEnrolments_OneNodeMayBeLeftOut_IsCaught() =>
         AssertCaught(
             5,
@@ -250,10 +242,10 @@ public sealed class EveryStateTests(ITestOutputHelper output)
         Assert.StartsWith(promise, found.Broken, StringComparison.Ordinal);
     }
 
-    private static TheoryData<int, int> Sizes(int most)
+    private static TheoryData<int, int> Sizes(IEnumerable<(int Nodes, int Threshold)> chosen)
     {
         TheoryData<int, int> sizes = [];
-        foreach ((int n, int t) in s_sizes.Where(s => s.Nodes <= most))
+        foreach ((int n, int t) in chosen)
         {
             sizes.Add(n, t);
         }

@@ -17,7 +17,7 @@ public sealed class ExplorerTests(ITestOutputHelper output)
     [InlineData(2, 2, nameof(Operation.Recover), nameof(Operation.DeleteOwned), false)]
     [InlineData(2, 2, nameof(Operation.Replace), nameof(Operation.Change), true)]
     [InlineData(2, 2, nameof(Operation.Change), nameof(Operation.Recover), true)]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "model-rest")]
     public void Explore_WithoutAnyShortcut_ComesToTheSameInstants(int n, int t, string first, string second, bool givesNew)
     {
         Operation[] operations = [Enum.Parse<Operation>(first), Enum.Parse<Operation>(second)];

@@ -18,7 +18,7 @@ public sealed class LeftoverStateTests(ITestOutputHelper output)
         {
             TheoryData<int, int, string> cases = [];
             Operation[] changes = [Operation.Change, Operation.NewKey, Operation.NewKeyAndSecret, Operation.NewKeyBesideFormer];
-            (int Nodes, int Threshold)[] sizes = Effort.IsWhole ? [(2, 2), (3, 2), (3, 3), (4, 3), (5, 3)] : [(3, 2)];
+            (int Nodes, int Threshold)[] sizes = Effort.IsLong ? [(2, 2), (3, 2), (3, 3), (4, 3), (5, 3)] : [(3, 2)];
             foreach (((int n, int t), Operation change) in sizes.SelectMany(_ => changes, (size, change) => (size, change)))
             {
                 cases.Add(n, t, change.ToString());
@@ -29,7 +29,7 @@ public sealed class LeftoverStateTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "model-rest")]
     [MemberData(nameof(Interrupted))]
     public void AfterAnInterruptedChange_RecoveriesAndChangesThatNameNoKey_LoseNoKey(int n, int t, string change)
     {

@@ -21,7 +21,7 @@ public sealed class RenewalStateTests(ITestOutputHelper output)
 
     /// <summary>The client, the set, how nodes leave it, and the operation that may be interrupted at the start.</summary>
     public static TheoryData<string, int, int, string, string> FromOneRecord =>
-        Cases(Effort.IsWhole ? s_fromOneRecord : s_fromOneRecord[..2]);
+        Cases(Effort.IsLong ? s_fromOneRecord : s_fromOneRecord[..2]);
 
     public static TheoryData<string, int, int, string, string> FromTwoRecords =>
         Cases(
@@ -40,7 +40,7 @@ public sealed class RenewalStateTests(ITestOutputHelper output)
         AssertKept(Walk(RulesOf(client), n, t, changes, Enum.Parse<Operation>(first), mostRecords: 1));
 
     [Theory]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "model-rest")]
     [MemberData(nameof(FromTwoRecords))]
     public void Unlocks_EveryFaultWhereNodesHaveTwoRecords_KeepTheKeyAndRenewIt(
         string client,
@@ -51,7 +51,7 @@ public sealed class RenewalStateTests(ITestOutputHelper output)
     ) => AssertKept(Walk(RulesOf(client), n, t, changes, Enum.Parse<Operation>(first), mostRecords: 2));
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "model-rest")]
     [InlineData(Browser)]
     [InlineData(CSharp)]
     public void Unlocks_RenewalDoesNotWaitForARequest_IsCaught(string client) =>
@@ -67,13 +67,13 @@ public sealed class RenewalStateTests(ITestOutputHelper output)
 
     /// <summary>The Confirms of the recovery are lost. The renewal then displaces the only record, fails, and takes its own back.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "model-rest")]
     public void Unlocks_RenewalDisplacesThePresentRecord_IsCaught() =>
         AssertCaught(RenewalPromises.KeyIsLost, RulesOf(CSharp) with { DisplacesPresent = true }, "Gone", Operation.Enrol);
 
     /// <summary>The record between two others is retired. The oldest one then opens, and the newest looks like another key.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "model-rest")]
     public void Unlocks_BrowserStaysWithASupersededRecord_IsCaught() =>
         AssertCaught(RenewalPromises.NotFinished, RulesOf(Browser) with { NeedsEveryLink = true }, "Retired", Operation.Recover);
 

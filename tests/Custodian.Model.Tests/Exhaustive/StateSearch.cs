@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Xunit.Abstractions;
 
 namespace Custodian.Model.Tests.Exhaustive;
@@ -25,6 +26,10 @@ internal static class StateSearch
         );
         return found;
     }
+
+    /// <summary>Runs independent searches side by side. Their sizes differ much, so a free processor takes only the next one.</summary>
+    internal static Exploration[] OnEachProcessor<T>(IEnumerable<T> cases, Func<T, Exploration> search) =>
+        [.. Partitioner.Create(cases, EnumerablePartitionerOptions.NoBuffering).AsParallel().Select(search)];
 
     /// <summary>
     /// The operations of the devices. Each gets the record that existed at the start. With <paramref name="givesNew"/>, the second device

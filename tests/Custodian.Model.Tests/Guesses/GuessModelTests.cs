@@ -66,7 +66,7 @@ public sealed class GuessModelTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "model-rest")]
     [InlineData(PlantedFault.OneAttemptTooMany, "the thief gets the answer to attempt 3")]
     [InlineData(PlantedFault.ResendWithAnotherPointIsAnswered, "the thief gets the answer to attempt 1 with point 3")]
     [InlineData(PlantedFault.RefundAfterAResend, "goes to the HSM again")]

@@ -14,7 +14,7 @@ public sealed class SheetModelTests(ITestOutputHelper output)
 
     /// <summary>Only <c>n - liars</c> and <c>t - liars</c> shape the search. So (4, 3, 1) also stands for (3, 2, 0).</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "model-rest")]
     [InlineData(2, 2, 0)]
     [InlineData(3, 2, 1)]
     [LongData(4, 3, 1)]
@@ -27,7 +27,7 @@ public sealed class SheetModelTests(ITestOutputHelper output)
         Assert.Equal([Share.Kept], Explore(new SheetRules(), 3, 2, liars: 2));
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "model-rest")]
     [InlineData("the wait is a day shorter", nameof(Share.GivenBeforeTheWait))]
     [InlineData("a node that was down opens in silence", nameof(Share.GivenWithoutWarning))]
     [InlineData("the last warning needs no day", nameof(Share.GivenWithoutWarning))]

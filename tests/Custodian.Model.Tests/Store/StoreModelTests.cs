@@ -56,14 +56,14 @@ public sealed class StoreModelTests(ITestOutputHelper output)
     ];
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "model-rest")]
     public void AnyScript_StoreAndReference_AgreeOnAnswersAccountsAndAuditLog()
     {
         ConcurrentDictionary<string, int> answers = [];
         IEnumerable<string> missing = s_common.Concat(s_rare).Where(answer => !answers.ContainsKey(answer));
 
         // When its time is over, the long run goes on until it has seen every result.
-        IEnumerable<int> further = Enumerable.Range(MostBatches, MostBatches).TakeWhile(_ => Effort.IsWhole && missing.Any());
+        IEnumerable<int> further = Enumerable.Range(MostBatches, MostBatches).TakeWhile(_ => Effort.IsLong && missing.Any());
         foreach (int batch in Effort.Rounds(1, MostBatches).Concat(further))
         {
             Findings findings = Check(
@@ -80,7 +80,7 @@ public sealed class StoreModelTests(ITestOutputHelper output)
 
         output.WriteLine($"seed {Effort.Seed}: {answers.Values.Sum()} steps");
         output.WriteLine(string.Join("; ", answers.OrderBy(a => a.Key, StringComparer.Ordinal).Select(a => $"{a.Key} {a.Value}")));
-        if (Effort.IsWhole)
+        if (Effort.IsLong)
         {
             Assert.Empty(missing);
         }
@@ -107,11 +107,11 @@ public sealed class StoreModelTests(ITestOutputHelper output)
         Assert.NotNull(StoreRun.FirstDifference(Scripts.Fixed, new PlainNode(flaw), _ => { }));
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "model-rest")]
     public void AnyScript_ReferenceThatAllowsAnAttemptTooMany_IsCaughtByAFewSteps() => AssertCaught(Flaw.OneAttemptTooMany, 12);
 
     [Theory]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "model-rest")]
     [InlineData(Flaw.ResendIsNotCounted, 4)]
     [InlineData(Flaw.PendingIsNotHeld, 3)]
     [InlineData(Flaw.RestoreGivesAttemptsBack, 4)]

@@ -9,7 +9,7 @@ public sealed class WitnessModelTests
     private const int MostEpochs = 4;
 
     /// <summary>Sets of 2 to 5 nodes.</summary>
-    public static TheoryData<int> Peers => Effort.IsWhole ? [1, 2, 3, 4] : [1, 2];
+    public static TheoryData<int> Peers => Effort.IsLong ? [1, 2, 3, 4] : [1, 2];
 
     [Theory]
     [MemberData(nameof(Peers))]

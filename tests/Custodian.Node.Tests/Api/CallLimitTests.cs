@@ -20,7 +20,7 @@ public abstract class CallLimitTests(Carrier carrier)
     public sealed class OverWeb() : CallLimitTests(Carrier.WebOverHttp1);
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [InlineData(1, 0, 0)]
     [InlineData(0, 1, 0)]
     [InlineData(0, 0, 1)]

@@ -52,7 +52,7 @@ public abstract class CallRateTests(Carrier carrier)
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Call_AThiefUsesUpTheUsersRate_IsServedWithinTheRateOfItsOwnToken()
     {
         await using Limited limited = await Limited.StartAsync(carrier, new CallLimits { Account = new Rate(10, 20) });
@@ -80,7 +80,7 @@ public abstract class CallRateTests(Carrier carrier)
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Call_IssuerOverItsRate_IsRefusedButWhatAnAccountFloodsIsNotTheIssuers()
     {
         await using Limited limited = await Limited.StartAsync(

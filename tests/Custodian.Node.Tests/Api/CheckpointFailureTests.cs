@@ -13,7 +13,7 @@ public sealed class CheckpointFailureTests
 {
     /// <summary>Only the audit key fails. The canary does not test that key.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Sign_AuditKeyFailsForAMinute_IsLoggedOnceAndStopsEvaluateUntilItSigns()
     {
         await using Limited limited = await Limited.StartAsync(new CallLimits());
@@ -57,7 +57,7 @@ public sealed class CheckpointFailureTests
 
     /// <summary>The writer has the table's first page in memory and goes on. Nobody else can read the log.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Evaluate_LogUnreadableForAMinute_IsRefused()
     {
         await using Limited limited = await Limited.StartAsync(new CallLimits());

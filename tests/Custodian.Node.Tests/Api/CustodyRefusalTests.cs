@@ -78,7 +78,7 @@ public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : ICla
 
     [Theory]
     [MemberData(nameof(AllMethods))]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Call_MutatedRequest_IsAnsweredOrRefusedButNeverAFault(string method)
     {
         TestUser user = node.NewUser(carrier);
@@ -124,7 +124,7 @@ public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : ICla
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Call_EveryFieldOutsideItsForm_IsNamedAndNothingIsStoredChargedOrLogged()
     {
         (TestUser user, ClientRecord record) = await node.EnrolAsync(carrier);

@@ -3,7 +3,7 @@ using Custodian.Node.Tests.Api.Node;
 namespace Custodian.Node.Tests.Api;
 
 /// <summary>Calls of one user at two replicas of a node.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class ReplicaCallTests(ReplicaCallTests.Pair pair) : IClassFixture<ReplicaCallTests.Pair>, IDisposable
 {
     private TestNode First => pair.First;

@@ -25,7 +25,7 @@ public sealed class TombstoneTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [InlineData("1", "STALE_GENERATION")]
     [InlineData("2", "STALE_GENERATION")]
     [InlineData("2x", "STALE_GENERATION")]

@@ -137,7 +137,7 @@ public sealed class MailLoopTests() : DeliveryTests(isMail: true)
 
     /// <param name="status">0 ends the connection.</param>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [InlineData(550, 30)]
     [InlineData(450, 1)]
     [InlineData(454, 1)]

@@ -16,7 +16,7 @@ public sealed class BackgroundLoopTests : IDisposable
     private readonly TestLog _log = new();
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Turn_FailsTwiceInAnUnforeseenWay_IsLoggedOnceAndTheNextFollows()
     {
         var third = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

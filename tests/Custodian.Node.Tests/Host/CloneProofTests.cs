@@ -4,7 +4,7 @@ using Net.Pkcs11Interop.Common;
 
 namespace Custodian.Node.Tests.Host;
 
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class CloneProofTests : IDisposable
 {
     private readonly NodeOnDisk _node = new();

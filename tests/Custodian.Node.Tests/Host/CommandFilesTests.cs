@@ -45,7 +45,7 @@ public sealed class CommandFilesTests : IDisposable
 
     /// <summary>Scripts fetch the words before they stop the node. A person must not type them in vain.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task RestoreReplace_NodeServes_ShowsTheWordsAndSaysToStopItFirst()
     {
         Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
@@ -170,7 +170,7 @@ public sealed class CommandFilesTests : IDisposable
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [InlineData("custodian", ExitCode.Findings)]
     [InlineData("", ExitCode.Done)]
     public async Task Doctor_ProviderGivesNoKeys_SaysSoAndFailsForBoundLogins(string client, int expected)

@@ -234,7 +234,7 @@ public sealed class DeploymentTests : IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public void Load_MutatedFile_IsTakenOrRefusedAndChangesNoOtherSetting()
     {
         NodeConfiguration plain = _settings.Load();

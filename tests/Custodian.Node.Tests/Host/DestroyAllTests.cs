@@ -9,6 +9,7 @@ namespace Custodian.Node.Tests.Host;
 /// <c>account destroy --all</c>. A login has records in two sets, has made a fresh start, and has a sheet and an address.
 /// </summary>
 [Trait("Database", "Both")]
+[Trait("Stage", "node")]
 public sealed class DestroyAllTests : IAsyncLifetime, IDisposable
 {
     private readonly NodeOnDisk _node = new();
@@ -46,7 +47,6 @@ public sealed class DestroyAllTests : IAsyncLifetime, IDisposable
     public void Dispose() => _node.Dispose();
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task DestroyAll_FirstWithoutYes_ListsAndThenDestroysWhatThisLoginHas()
     {
         Assert.Equal(ExitCode.Usage, (await DestroyAsync("--all", "--yes", "--set", "zeta")).Status);
@@ -67,7 +67,6 @@ public sealed class DestroyAllTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task DestroyAll_WithAnEditedAccount_ChangesNothingWithoutTampered()
     {
         await using (NodeRuntime runtime = await NodeRuntime.OpenAsync(_node.Load(), CancellationToken.None))

@@ -48,7 +48,7 @@ public sealed class InitFromFlagsTests : IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Commands_BeforeServersJsonIsThere_WorkOrSayWhereItComesFrom()
     {
         CardIn(await InitAsync("--listen", "127.0.0.1:0", "--address", $"https://{Host}"));
@@ -154,7 +154,7 @@ public sealed class InitFromFlagsTests : IDisposable
 
     /// <summary>A folder with the name of a file stops init at that file.</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [InlineData("node.json.new")]
     [InlineData("pin.new")]
     [InlineData("data/init.begun.new")]

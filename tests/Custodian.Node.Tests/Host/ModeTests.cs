@@ -24,7 +24,7 @@ public sealed class ModeTests : IDisposable
     private DatabaseOptions Database => _node.Database;
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [InlineData(nameof(Function.EncryptInit))]
     [InlineData(nameof(Function.SignInit))]
     public async Task InitAndDoctor_ModuleThatServesInNoMode_AdviseNoOtherMode(string lacking)
@@ -41,7 +41,7 @@ public sealed class ModeTests : IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Init_ModuleWithoutRawEcdh_IsRefusedWithTheOptionAndItsCostAndServesWithIt()
     {
         using var module = new InterceptedModule();
@@ -141,7 +141,7 @@ public sealed class ModeTests : IDisposable
 
     /// <summary>Runs every command for keys on a node without a wrap key.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [Trait("Database", "Both")]
     public async Task Keys_OfANodeThatEvaluatesInMemory_AreListedRotatedAndRetiredWithoutAWrapKey()
     {

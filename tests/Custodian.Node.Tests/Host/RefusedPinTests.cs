@@ -43,7 +43,7 @@ public sealed class RefusedPinTests : IDisposable
     /// The digest is PBKDF2 with SHA-256 and 600,000 iterations. Python's hashlib computed this one. Earlier releases noted all of it.
     /// </summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [InlineData("2bbf")]
     [InlineData("2bbfc265ab3a48a579f1937139bfd0abf32287d1371e5dd9c449ffe6a3eb8e80")]
     public async Task Guard_NoteWithTheSlowDigestOfThePin_DoesNotAskTheHsm(string digest)
@@ -184,7 +184,7 @@ public sealed class RefusedPinTests : IDisposable
 
     /// <summary>Uses a real token. It had been replaced by another one when the PIN was refused, and is back now.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Doctor_TokenTakesThePinNow_LetsTheNodeStart()
     {
         using var node = new NodeOnDisk();

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Custodian.Node.Tests.Host;
 
 /// <summary>The commands of a node on PostgreSQL. <c>data=elsewhere</c> stands for another machine.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class SharedCommandTests : IAsyncLifetime, IDisposable
 {
     private static readonly string[] Elsewhere = ["--override", "data=elsewhere"];

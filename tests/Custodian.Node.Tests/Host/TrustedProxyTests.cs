@@ -78,7 +78,7 @@ public sealed class TrustedProxyTests
     }
 
     [NginxFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Connect_ThroughNginxAsDocumented_EachClientHasItsOwnLimit()
     {
         await using ServedNode node = await ServedNode.StartAsync("limits:trusted_proxies=127.0.0.1", "limits:address_connections=1");

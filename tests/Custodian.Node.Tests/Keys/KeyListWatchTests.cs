@@ -39,7 +39,7 @@ public sealed class KeyListWatchTests : SealedNodeTests
         ];
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [MemberData(nameof(Edits))]
     public async Task Watch_EditedList_NodeKeepsItsKeysAndLogsOnce(string sql)
     {

@@ -7,7 +7,7 @@ using Custodian.Server.Replicas;
 namespace Custodian.Node.Tests.Keys;
 
 /// <summary>Keys of a node with two replicas. The node itself leads, and each test starts the watches that it needs.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class ReplicaKeyTests : IAsyncLifetime
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);

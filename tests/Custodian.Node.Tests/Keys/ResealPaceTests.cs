@@ -4,7 +4,7 @@ namespace Custodian.Node.Tests.Keys;
 public sealed class ResealPaceTests : SealedNodeTests
 {
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Watch_Rate_IsKept()
     {
         await _node.AddAsync(20);

@@ -72,7 +72,7 @@ public sealed class ResealingTests : SealedNodeTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Watch_RecordsChangedAndDestroyedMeanwhile_KeepsEveryChange()
     {
         // This is more than the store reads in one page.

@@ -86,7 +86,7 @@ public sealed class StoredNoticeTests : StoreTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Notice_MovedToPostgresAndBack_Opens()
     {
         await using (NodeStore store = await OpenWithAnnAsync())

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Custodian.Node.Tests.Operating;
 
 /// <summary>A rolling upgrade. This program is the older one; the newer one has a further step in its schema.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class MigrateTests : IDisposable
 {
     private static readonly int Former = NodeSchema.Current.Newest;

@@ -10,7 +10,7 @@ using Custodian.Server.Tokens;
 namespace Custodian.Node.Tests.Operating;
 
 /// <summary>A node's database moves between SQLite and PostgreSQL.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class MoveTests : StoreTests
 {
     private DatabaseOptions File => _folder.Options;

@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Custodian.Node.Tests.Operating;
 
 /// <summary>An operator uses <c>custodian</c> with PostgreSQL.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class OperatingCommandTests : IDisposable
 {
     private readonly NodeOnDisk _node = new();

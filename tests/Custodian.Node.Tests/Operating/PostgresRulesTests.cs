@@ -54,7 +54,7 @@ public sealed class PostgresRulesTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public void Examine_RoleWithWeakSettings_SeesWhichOfThemTheDriverReplaces()
     {
         using var folder = new TemporaryFolder();

@@ -3,7 +3,7 @@ using Custodian.Server.Operating;
 namespace Custodian.Node.Tests.Operating;
 
 /// <summary>Tables are copied from SQLite to PostgreSQL in pages, and compared.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class TableCopyTests : IDisposable
 {
     private static readonly Schema Tables = new(

@@ -24,7 +24,7 @@ public sealed class ConnectingTests : IDisposable
     [InlineData("utf-8", "")]
     [InlineData("utf-8", "\r\n")]
     [InlineData("utf-16", "\n")]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public void Open_OverTlsWithTheFirstHostDown_FindsTheOther(string encoding, string end)
     {
         using var small = new SmallDatabase();
@@ -47,7 +47,7 @@ public sealed class ConnectingTests : IDisposable
     [InlineData("key", "key is no PEM")]
     [InlineData("database", "database")]
     [InlineData("schema", "schema")]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public void Open_OneSettingIsWrong_NamesIt(string setting, string mistake)
     {
         PostgresSettings good = OverTls(TestDatabase.Postgres(_folder.FullName));
@@ -73,7 +73,7 @@ public sealed class ConnectingTests : IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public void Open_SocketInAFolderWithColons_Connects()
     {
         using var small = new SmallDatabase();
@@ -83,7 +83,7 @@ public sealed class ConnectingTests : IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public void Open_SchemaOfAnotherProgram_NamesTheSetting()
     {
         using var small = new SmallDatabase();

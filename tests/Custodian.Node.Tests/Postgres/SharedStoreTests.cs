@@ -4,7 +4,7 @@ using Custodian.Node.Tests.Storage;
 namespace Custodian.Node.Tests.Postgres;
 
 /// <summary>What a node's store does only on PostgreSQL.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class SharedStoreTests : IDisposable
 {
     private readonly StoreFolder _folder = new(isShared: true);

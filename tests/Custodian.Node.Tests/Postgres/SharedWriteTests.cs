@@ -4,7 +4,7 @@ using static Custodian.Node.Tests.Postgres.SmallDatabase;
 namespace Custodian.Node.Tests.Postgres;
 
 /// <summary>The steps of every write to the database that replicas share.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class SharedWriteTests : IDisposable
 {
     private const string Session = "SELECT pg_backend_pid()";

@@ -4,7 +4,7 @@ using static Custodian.Node.Tests.Postgres.SmallDatabase;
 namespace Custodian.Node.Tests.Postgres;
 
 /// <summary>A PostgreSQL that takes connections, but on which a server cannot do its work.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class TrialTests : IDisposable
 {
     private readonly SmallDatabase _small = new();

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Custodian.Node.Tests.Replicas;
 
 /// <summary>Replicas of a node with a witness. The first one leads. A replica's loops move only while the test advances its clock.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class LeaderTests : IAsyncLifetime
 {
     private readonly Stack<TestNode> _started = [];

@@ -4,7 +4,7 @@ using Custodian.Server.Replicas;
 namespace Custodian.Node.Tests.Replicas;
 
 /// <summary>Commands on a shared database exclude each other by leases.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class LeaseTests : IDisposable
 {
     private readonly StoreFolder _folder = new(isShared: true);

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace Custodian.Node.Tests.Replicas;
 
 /// <summary>Replicas on one database send heartbeats, and one of them leads.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class PresenceTests : IDisposable
 {
     private readonly StoreFolder _folder = new(isShared: true);

@@ -5,7 +5,7 @@ using Custodian.Server.Replicas;
 namespace Custodian.Node.Tests.Replicas;
 
 /// <summary>Two stores on one database keep one log, through failovers and after the database was put back.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class SharedLogTests : IAsyncLifetime, IDisposable
 {
     private static readonly NodeId Peer = NodeId.Parse("node-b.example");

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace Custodian.Node.Tests.Replicas;
 
 /// <summary>Two replicas of a node are one witness.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class SharedWitnessTests : IAsyncLifetime, IDisposable
 {
     private readonly StoreFolder _folder = new(isShared: true);

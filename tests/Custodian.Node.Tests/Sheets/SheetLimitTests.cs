@@ -58,7 +58,7 @@ public sealed class SheetLimitTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [Trait("Database", "Sqlite")]
     public async Task Replica_BeforeMigrate_HasNoSheetsLikeAnEarlierProgram_AndTakesThemAfterIt()
     {

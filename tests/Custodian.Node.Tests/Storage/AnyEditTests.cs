@@ -6,6 +6,7 @@ namespace Custodian.Node.Tests.Storage;
 /// Tries many systematic edits. It sets every column of every row of an account to several odd values, and deletes and copies every row.
 /// The operator must always be able to destroy the account with its key material, and no other account may be affected.
 /// </summary>
+[Trait("Stage", "node")]
 public sealed class AnyEditTests : StoreTests
 {
     private static readonly string[] s_numbers = ["0", "-1", $"{long.MinValue}", $"{long.MaxValue}"];
@@ -32,7 +33,6 @@ public sealed class AnyEditTests : StoreTests
     public AnyEditTests() => (_record, _otherRecord) = (Samples.Record(_victim, 7), Samples.Record(_other));
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task DestroyTampered_AnyOneEdit_LeavesNoKeyMaterialAndNobodyElseSuffers()
     {
         DatabaseOptions original = await FillAsync();

@@ -72,7 +72,7 @@ public sealed class AuditTreeTests : StoreTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [InlineData("UPDATE audit SET entry = (SELECT entry FROM audit WHERE id = 4) WHERE id = 3")]
     [InlineData("DELETE FROM audit WHERE id = 3")]
     [InlineData("UPDATE audit SET entry = zeroblob(9) WHERE id = 599")]

@@ -18,7 +18,7 @@ public sealed class DamagedFileTests : StoreTests
     public DamagedFileTests() => _records = _accounts.ToDictionary(a => a, a => Samples.Record(a));
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task AnyCall_BytesFlippedInAnyPage_IsRightOrRefusedByName()
     {
         await FillAsync();

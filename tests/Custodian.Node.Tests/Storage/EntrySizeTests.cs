@@ -6,6 +6,7 @@ namespace Custodian.Node.Tests.Storage;
 /// <summary>
 /// Compares the disk space of an audit entry with that of the first release, which had schema 3 and entries of version 1.
 /// </summary>
+[Trait("Stage", "node")]
 public sealed class EntrySizeTests
 {
     private const int FirstSchema = 3;
@@ -18,7 +19,6 @@ public sealed class EntrySizeTests
 
     /// <summary>SQLite puts whole rows on a page, so a longer name can cost more than its own bytes.</summary>
     [Fact]
-    [Trait("Effort", "All")]
     public void Entry_AnyLengthOfNodeId_TakesLittleMoreThanInTheFirstRelease()
     {
         for (int length = 1; length <= DnsLikeName.MaxLength; length++)

@@ -31,7 +31,7 @@ public sealed class ErasureTests : StoreTests
     /// test counts them.
     /// </summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Destroy_AfterAThousandChanges_TheLivingHaveOneCopyAndTheDestroyedNone()
     {
         await using NodeStore store = _folder.Open();

@@ -153,7 +153,7 @@ public sealed class ForcedDestructionTests : StoreTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [MemberData(nameof(Edits))]
     public async Task DestroyTampered_AfterAnyEdit_MakesTheAccountWholeAndKeepsTheOther(string edit)
     {

@@ -5,7 +5,7 @@ using Custodian.Server.Log;
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Go's packages for transparency logs must accept the node's checkpoints and proofs, and reject changed ones.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "node")]
 public sealed class ForeignVerifierTests : StoreTests
 {
     [GoFact]

@@ -55,7 +55,7 @@ public sealed class GroupCommitTests : StoreTests
 
     /// <summary>Each probe must find its moment within the five seconds that a node waits. That needs an idle machine.</summary>
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "node")]
     public async Task Probe_AWriterLetsGoForMomentsOnly_FindsOne()
     {
         await using NodeStore store = _folder.Open(NodeDatabase.Options(_folder.Options.Path));

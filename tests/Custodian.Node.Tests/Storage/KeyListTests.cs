@@ -108,7 +108,7 @@ public sealed class KeyListTests : StoreTests
 
     /// <summary>The records are counted in pages.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Use_MoreRecordsThanAPageHas_CountsEach()
     {
         await using NodeStore store = _folder.Open();

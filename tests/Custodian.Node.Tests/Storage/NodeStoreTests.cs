@@ -253,7 +253,7 @@ public sealed partial class NodeStoreTests : StoreTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public async Task Dispose_CallsWaiting_AreAllAnsweredAndStored()
     {
         AccountId[] ids = [.. Enumerable.Range(0, 200).Select(_ => Samples.NewAccount())];

@@ -153,7 +153,7 @@ public sealed class StagedCopyTests : StoreTests
 
     /// <summary>The last two edits hide that the log once had more entries, as a peer knows.</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [InlineData("UPDATE audit SET entry = zeroblob(9) WHERE id = 300")]
     [InlineData("UPDATE audit SET entry = zeroblob(9) WHERE id = 590")]
     [InlineData("DELETE FROM audit WHERE id BETWEEN 590 AND 592")]

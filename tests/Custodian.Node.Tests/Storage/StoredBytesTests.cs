@@ -9,7 +9,7 @@ namespace Custodian.Node.Tests.Storage;
 public sealed class StoredBytesTests
 {
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public void Body_Mutated_IsRefusedOrEncodesToTheSameBytes()
     {
         byte[] good = RecordBody.Of(Samples.Record(Samples.NewAccount())).Encode();
@@ -19,7 +19,7 @@ public sealed class StoredBytesTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     public void Body_WithAReplacementMutated_IsRefusedOrEncodesToTheSameBytes()
     {
         RecordBody body = RecordBody.Of(Samples.Record(Samples.NewAccount())) with

@@ -67,7 +67,7 @@ public sealed class TamperingTests : StoreTests
         };
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [MemberData(nameof(Edits))]
     public async Task AnyCall_RowEdited_IsRefusedAndOthersAreServed(string edit)
     {

@@ -28,7 +28,7 @@ public sealed class VerificationTests : StoreTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [MemberData(nameof(Edits))]
     public async Task Verify_RowEdited_FindsItAndLeavesTheOthersUnnamed(string edit)
     {
@@ -43,7 +43,7 @@ public sealed class VerificationTests : StoreTests
     }
 
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "node")]
     [InlineData("DELETE FROM accounts WHERE id = 1", "account", "the audit log has entries of the account, but its row is gone")]
     [InlineData("DELETE FROM accounts WHERE id = 1", "record", "the record row belongs to no account")]
     [InlineData("DELETE FROM records WHERE id = 1", "record", "the audit log says that the record is PENDING, but its row is gone")]

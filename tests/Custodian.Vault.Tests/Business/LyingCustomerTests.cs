@@ -25,7 +25,7 @@ public sealed class LyingCustomerTests : BusinessTests
     private readonly Draws _draws = new("lying customer");
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task ReadNews_ALieInEachField_IsSkippedAndCountedAndTheNextAnswerArrives()
     {
         using Forger forger = await ForgerAsync();

@@ -12,7 +12,7 @@ public sealed class SampleBankTests
     private const string Drawing = """<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>""";
 
     [PythonFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Story_AStrangerAnswersWithdrawsAndDeletes_TheBankReadsSeesItAndKeepsAReceiptThatPythonVerifies()
     {
         using VaultFolder folder = new();

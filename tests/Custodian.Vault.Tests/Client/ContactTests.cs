@@ -158,7 +158,7 @@ public sealed class ContactTests : VaultUserTests
 
     /// <summary>A business has thousands of contacts. It must still be able to replace its keys after a theft.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task RemoveContact_WhileTheKeyringIsFull_MakesRoomForNewKeys()
     {
         await FillKeyringAsync(nameLength: Card.MaxNameLength);

@@ -5,12 +5,12 @@ namespace Custodian.Vault.Tests.Client;
 /// <summary>Counts all bytes that the process allocates, so no other test runs at the same time.</summary>
 [CollectionDefinition(nameof(ExportTests), DisableParallelization = true)]
 [Collection(nameof(ExportTests))]
+[Trait("Stage", "vault")]
 public sealed class ExportTests
 {
     private const int Grants = 100;
 
     [Fact]
-    [Trait("Effort", "All")]
     public async Task Export_OfManyConsents_DecryptsEachOnce()
     {
         await using People people = await People.StartAsync();

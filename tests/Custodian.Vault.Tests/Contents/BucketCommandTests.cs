@@ -7,7 +7,7 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Contents;
 
 /// <summary>The start of a replica, and commands, with a bucket.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class BucketCommandTests : SharedBucketTests
 {
     private static readonly string[] Second = ["data=second", "log:key_file=data/log.key"];

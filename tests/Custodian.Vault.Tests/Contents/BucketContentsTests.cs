@@ -6,7 +6,7 @@ using Custodian.Vault.Service.Contents;
 namespace Custodian.Vault.Tests.Contents;
 
 /// <summary>Whole contents in a bucket of a real S3 server, and what the operator reads when a setting is wrong.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class BucketContentsTests : WholeContentsContract
 {
     private readonly S3Settings _settings;
@@ -88,7 +88,6 @@ public sealed class BucketContentsTests : WholeContentsContract
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task List_MoreObjectsThanOnePageHas_GivesEachOnce()
     {
         string[] names = [.. Enumerable.Range(0, 1001).Select(_ => ContentFolder.DrawName()).Order(StringComparer.Ordinal)];

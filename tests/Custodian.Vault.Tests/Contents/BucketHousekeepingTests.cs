@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Custodian.Vault.Tests.Contents;
 
 /// <summary>When the leader deletes an object, and when it must not. Objects stay for 35 days.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class BucketHousekeepingTests : SharedBucketTests
 {
     private const long Day = 24 * 3600 * 1000;

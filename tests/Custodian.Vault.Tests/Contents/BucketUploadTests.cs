@@ -7,7 +7,7 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Contents;
 
 /// <summary>Uploads and reads through replicas that share a bucket.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class BucketUploadTests : SharedBucketTests
 {
     [Fact]

@@ -16,7 +16,7 @@ public sealed class ContentFolderTests : WholeContentsContract
     private protected override IWholeContents Whole { get; }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Serve_WithoutABucket_DoesNotLoadAmazonsSdk()
     {
         using var folder = new VaultFolder(isShared: false);

@@ -11,7 +11,7 @@ public sealed class ConsentVectorTests : IDisposable
     public void Vectors_GoodAndBad_HaveTheirResults() => new ConsentVectors(ConsentVectors.Committed).AssertAll();
 
     [PythonFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public void Objects_OfPython_AreReadByOurs()
     {
         PythonScript.Run("check_consent.py", "write", _file);
@@ -19,7 +19,7 @@ public sealed class ConsentVectorTests : IDisposable
     }
 
     [PythonFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public void Vectors_WithARequestAndAnAnswerOfOurs_AreReadByPython()
     {
         var vectors = new ConsentVectors(ConsentVectors.Committed);

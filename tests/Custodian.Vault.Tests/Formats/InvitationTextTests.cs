@@ -68,7 +68,7 @@ public sealed class InvitationTextTests
 
     /// <summary>A changed link may name another account or key. The vault's keys then do not fit, but the parser cannot know that.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public void Find_InAChangedLink_RefusesItOrReadsWhatItSays()
     {
         var draws = new Draws("changed links");

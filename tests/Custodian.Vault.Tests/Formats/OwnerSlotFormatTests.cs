@@ -12,7 +12,7 @@ public sealed class OwnerSlotFormatTests
     private readonly JsonNode _vector = JsonNode.Parse(File.ReadAllText(VectorFile))!;
 
     [PythonFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public void Vector_OfAnOwnerSlot_IsReadByPython() => PythonScript.Run("check_owner_slot.py", "read", VectorFile);
 
     [Fact]

@@ -7,7 +7,7 @@ namespace Custodian.Vault.Tests.Formats;
 /// The Python implementation was written from docs/spec/vault.md alone. Each implementation reads the other's objects. This shows that the
 /// page is complete, and that both follow it.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class PythonTests : IDisposable
 {
     private readonly string _file = Path.GetTempFileName();

@@ -12,7 +12,7 @@ public sealed class SlotFormatTests
     private readonly JsonNode _vector = JsonNode.Parse(File.ReadAllText(VectorFile))!;
 
     [PythonFact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public void Vector_OfASlot_IsReadByPython() => PythonScript.Run("check_slot.py", "read", VectorFile);
 
     [Fact]

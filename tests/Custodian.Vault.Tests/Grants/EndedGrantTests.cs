@@ -25,7 +25,7 @@ public sealed class EndedGrantTests() : ServedVaultTests("quota:account_mib=20")
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Grants_OfADeletedAccount_CountAgainstItsLoginForNinetyDays()
     {
         string consent = new('x', 1_500_000);

@@ -92,7 +92,7 @@ public sealed class StoredEventTests : ServedVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "Long")]
+    [Trait("Stage", "vault")]
     public async Task Restore_BackupWithoutEventsAndWithADamagedLog_TellsItsGrantsAndNamesTheLoss()
     {
         await RestartAsync(async () =>

@@ -10,7 +10,7 @@ namespace Custodian.Vault.Tests.Grants;
 public abstract partial class VaultContract
 {
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task GetGrant_WithTheLog_ProvesBothEntriesToBothSidesAndToNobodyElse()
     {
         Device stranger = await BeginAsync("stranger");

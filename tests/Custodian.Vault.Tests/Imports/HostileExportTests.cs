@@ -53,7 +53,7 @@ public sealed class HostileExportTests : VaultUserTests, IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Zip_BeyondALimit_IsRefused()
     {
         await AssertRefusedAsync(WithEmptyFiles(100_000, nameLength: 6), "more than 100000 files");

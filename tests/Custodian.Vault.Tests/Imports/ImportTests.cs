@@ -82,7 +82,7 @@ public sealed class ImportTests : VaultUserTests, IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Import_ThatBreaksOffAtARealVault_StoresTheRestWhenItRunsAgain()
     {
         using VaultFolder folder = new();

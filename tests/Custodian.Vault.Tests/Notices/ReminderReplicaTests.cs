@@ -3,7 +3,7 @@ using Custodian.Vault.Tests.Replicas;
 namespace Custodian.Vault.Tests.Notices;
 
 /// <summary>Two replicas both take themselves for the leader.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class ReminderReplicaTests : TwoReplicasTests
 {
     [Fact]

@@ -5,10 +5,10 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Operators;
 
 /// <summary>What <c>custody</c> tells a person of the operator's acts.</summary>
+[Trait("Stage", "vault")]
 public sealed class HelpDeskStoryTests
 {
     [Fact]
-    [Trait("Effort", "All")]
     public async Task Custody_ThroughASuspensionAndAnErasure_SaysWhatTheOperatorDid()
     {
         using VaultFolder folder = new();

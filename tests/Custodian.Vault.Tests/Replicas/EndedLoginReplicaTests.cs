@@ -3,7 +3,7 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>EndLogins at one of two replicas.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class EndedLoginReplicaTests : TwoReplicasTests
 {
     [Fact]

@@ -5,7 +5,7 @@ using Custodian.Vault.Tests.Service;
 
 namespace Custodian.Vault.Tests.Replicas;
 
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class GrantEventFeedTests : IDisposable
 {
     private readonly VaultFolder _folder = new(isShared: true);

@@ -11,7 +11,7 @@ using Xunit.Abstractions;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>While a Change has the lock, all replicas wait. So its items must share their round trips.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class LongChangeTests(ITestOutputHelper output) : IDisposable
 {
     /// <summary>Leaves the statistics of a vault in which each account has one version and one grant.</summary>

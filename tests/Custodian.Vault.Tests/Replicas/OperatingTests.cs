@@ -11,7 +11,7 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>An operator moves a vault to PostgreSQL and S3, examines them, and marks a restored database.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class OperatingTests : IDisposable
 {
     private readonly VaultFolder _folder = new(isShared: false);

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>A whole server with its heartbeat.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class PresenceTests : IDisposable
 {
     private readonly VaultFolder _folder = new(isShared: true);

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>What a replica needs before it serves.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class ReplicaStartTests : IDisposable
 {
     private readonly VaultFolder _folder = new(isShared: true);

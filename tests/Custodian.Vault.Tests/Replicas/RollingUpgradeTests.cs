@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>Replicas get the program that knows EndLogins, owner slots and notices, and the operator runs <c>migrate</c> later.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
 {
     private const int Former = VaultSchema.WithEndedLogins - 1;

@@ -11,7 +11,7 @@ using static Custodian.Vault.Protocol.Wire.GrantEventKind;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>What one replica writes holds at the other one at once.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class SharedAccountTests() : TwoReplicasTests("quota:account_mib=1")
 {
     [Fact]

@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>Two replicas of a vault keep one log.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class SharedLogTests : TwoReplicasTests
 {
     [Fact]

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>A read may show a commit that no standby has. So an answer that says "stored" needs a commit behind it.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class StoredAnswerTests : TwoReplicasTests
 {
     [Fact]

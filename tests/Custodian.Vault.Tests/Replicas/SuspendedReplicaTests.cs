@@ -4,7 +4,7 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>No replica keeps a suspension in its memory.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class SuspendedReplicaTests : TwoReplicasTests
 {
     [Fact]

@@ -90,7 +90,7 @@ public sealed class AccountRemovalTests : ServedVaultTests
     /// The vault is killed at a write to the database. The first transaction has fewer writes than that, and all steps have thousands.
     /// </summary>
     [StraceTheory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     [InlineData(100)]
     [LongData(300)]
     public async Task Kill_WhileAnAccountIsRemoved_GoesOnAfterTheNextStart(int write)

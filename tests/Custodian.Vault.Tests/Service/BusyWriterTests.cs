@@ -84,7 +84,7 @@ public sealed class BusyWriterTests() : ServedVaultTests("limits:account_writes_
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task DeletedAccount_WithMuchInIt_IsRemovedInShortWrites()
     {
         Stored passport = await _anna.PutAsync(RandomNumberGenerator.GetBytes(100));

@@ -176,7 +176,7 @@ public sealed class CallTests : ServedVaultTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Asks_OfManyStrangers_LeaveThoseOfAContactAndAreBounded()
     {
         await AskAsync(_bank.Client, "the bank's");

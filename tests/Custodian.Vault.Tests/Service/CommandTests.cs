@@ -76,7 +76,7 @@ public sealed class CommandTests : IDisposable
 
     /// <summary>The steps of docs/operators/backup.md#damaged-audit-log.</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     [InlineData("UPDATE log SET entry = zeroblob(9) WHERE id = 2")]
     [InlineData("DELETE FROM log WHERE id = 2")]
     [InlineData("INSERT INTO log_blocks (id, hash) VALUES (0, zeroblob(32))")]
@@ -128,7 +128,7 @@ public sealed class CommandTests : IDisposable
     [InlineData(0)]
     [LongData(1)]
     [InlineData(-1)]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Restore_OwnNewestDataWithALostPageOfTheLog_ServesEverybody(int leaf)
     {
         string database = Path.Combine(_folder.Data, "vault.db");

@@ -12,7 +12,7 @@ namespace Custodian.Vault.Tests.Service;
 /// The vault is killed when it enters a system call that makes data durable. After a restart, the same calls are sent again. Then all data
 /// must be stored exactly once.
 /// </summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class CrashTests(ITestOutputHelper output) : IDisposable
 {
     /// <summary>
@@ -31,7 +31,7 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
         (string Call, int Number)[] files = [.. Each("rename", 3), .. Each("unlink", 3)];
         (string Call, int Number)[] database = [.. Each("fsync", 8), .. Each("pwrite64", 40)];
         var steps = new TheoryData<string, int>();
-        foreach ((string call, int number) in Effort.IsWhole ? files.Concat(database) : CertainSteps)
+        foreach ((string call, int number) in Effort.IsLong ? files.Concat(database) : CertainSteps)
         {
             steps.Add(call, number);
         }

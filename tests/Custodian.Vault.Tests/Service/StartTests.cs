@@ -49,7 +49,7 @@ public sealed class StartTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Open_VaultIsOnLatin1Already_SaysSoAndOwnersReachTheirData()
     {
         using var folder = new VaultFolder(isShared: true);
@@ -80,7 +80,7 @@ public sealed class StartTests : IAsyncLifetime, IDisposable
 
     /// <summary>The vault of the former version may still serve beside the new command.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Status_DatabaseOfTheFormerSchema_HasTheFieldsOfThatVersion()
     {
         await using ServedVault vault = await ServedVault.StartAsync(_folder);

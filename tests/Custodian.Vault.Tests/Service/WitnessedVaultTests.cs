@@ -10,7 +10,7 @@ public sealed class WitnessedVaultTests : IDisposable
     private readonly VaultFolder _folder = new();
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Start_UntilTheWitnessAnswers_RefusesChangeAndReadAlone()
     {
         (ScriptedWitness witness, string[] settings) = await ScriptedWitness.StartAsync(_folder);
@@ -32,7 +32,7 @@ public sealed class WitnessedVaultTests : IDisposable
 
     /// <summary>The vault ignores checkpoints that it did not sign itself.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Witness_ThatAnswersWithForeignCheckpoints_DoesNotStopTheVault()
     {
         (ScriptedWitness witness, string[] settings) = await ScriptedWitness.StartAsync(_folder);

@@ -40,7 +40,7 @@ public sealed class SheetReadingTests : SheetOwnerTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Client_OpenedWithASheet_RefusesAllButReading_AndItsReadingIsNoContacts()
     {
         VaultClient bank = await _people.DeviceOf("bank");

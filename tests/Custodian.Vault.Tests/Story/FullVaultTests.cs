@@ -81,7 +81,7 @@ public sealed class FullVaultTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Put_OneItemTooMany_DoesNotBlameTheirSize()
     {
         using VaultClient anna = await OpenAsync();

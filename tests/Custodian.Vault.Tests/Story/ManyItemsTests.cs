@@ -7,6 +7,7 @@ using Xunit.Abstractions;
 namespace Custodian.Vault.Tests.Story;
 
 /// <summary>The SDK and the real service with as many items as an account can have.</summary>
+[Trait("Stage", "vault")]
 public sealed class ManyItemsTests(ITestOutputHelper output) : IDisposable
 {
     private const int Attributes = 10_000;
@@ -18,7 +19,6 @@ public sealed class ManyItemsTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    [Trait("Effort", "Long")]
     public async Task ReplaceKeys_OfTenThousandItems_KeepsThemAll()
     {
         string[] limits = ["limits:account_rate=0", "limits:address_rate=0"];

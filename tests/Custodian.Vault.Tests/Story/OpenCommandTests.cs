@@ -193,7 +193,7 @@ public sealed class OpenCommandTests : RequestedUserTests
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Open_AfterALostReplyAndTheEndOfTheLink_StillShowsTheCode()
     {
         string agree = (await FailAsync(Answering, "consent_needed")).GetProperty("agree").GetString()!;

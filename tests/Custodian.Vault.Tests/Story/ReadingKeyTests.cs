@@ -5,7 +5,7 @@ using Custodian.Client.Tests.Cli;
 namespace Custodian.Vault.Tests.Story;
 
 /// <summary>The key that <c>custody</c> makes for a new account, and with which others encrypt for it.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class ReadingKeyTests
 {
     [Fact]

@@ -7,7 +7,7 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Story;
 
 /// <summary>Receipts of an answer, with the log of the real service.</summary>
-[Trait("Effort", "All")]
+[Trait("Stage", "vault")]
 public sealed class ReceiptStoryTests
 {
     [PythonFact]

@@ -19,7 +19,7 @@ public sealed class RestoreStoryTests : IDisposable
     /// even if the user told it about the restore.
     /// </summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Share_AfterARestore_IsReadAgainWhenADeviceEndedWhatItSawEnded()
     {
         await RestoreAsync();
@@ -58,7 +58,7 @@ public sealed class RestoreStoryTests : IDisposable
     }
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Open_AfterARestore_SaysThatTheNextChangeLetsOthersRead()
     {
         await RestoreAsync();
@@ -74,7 +74,7 @@ public sealed class RestoreStoryTests : IDisposable
 
     /// <summary>The Change that ends a reset also lets others read again.</summary>
     [Theory]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task UndoReset_AfterARestore_EndsAgainWhatTheDeviceSawEnded(bool isReset)
@@ -97,7 +97,7 @@ public sealed class RestoreStoryTests : IDisposable
     /// later start, it must still know the withdrawn grants.
     /// </summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task SettleRoot_AfterARestore_EndsAgainWhatAnEarlierStartHadSeenEnded()
     {
         await RestoreAsync(laptop => laptop.ChangeRootAsync(People.RootOf("next")));

@@ -72,7 +72,7 @@ public sealed class SdkStoryTests : IAsyncLifetime, IDisposable
 
     /// <summary>A business can receive grants from any number of people. Its Open must still be short.</summary>
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Reader_WithMoreGrantsThanOneAnswerHas_SeesThemAll()
     {
         const int Count = 12;

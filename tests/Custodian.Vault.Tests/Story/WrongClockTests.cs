@@ -16,7 +16,7 @@ public sealed class WrongClockTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    [Trait("Effort", "All")]
+    [Trait("Stage", "vault")]
     public async Task Grant_BetweenDevicesWhoseClocksAreOff_IsReadListedAndWithdrawn()
     {
         await using ServedVault vault = await ServedVault.StartAsync(_folder);

@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** A banner that comes late pushes the screen down. A click at that moment must not be lost. */
 import { expect, test } from "vitest";
 import { Person } from "../../sdk/test/harness/person.js";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** Many small files share a Change. */
 import type { Route } from "playwright-core";
 import { expect, test } from "vitest";
@@ -5,7 +6,6 @@ import { VaultFolders } from "../../sdk/src/folders/index.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
-import { longTest } from "./harness/long.js";
 import { choose, chooseFolder, contentsOf, downloaded, drop, eventually, file, open, rowsOf } from "./harness/items.js";
 
 const app = useApp();
@@ -137,7 +137,7 @@ test("Folder_UploadedAgain_SkipsOnlyEqualContentsAndAsksOnceAboutTheOthers", asy
   expect(vault.list()).toHaveLength(9);
 });
 
-longTest("Drop_OneFileIsCancelledWhileSharedIsOpen_StoresTheOthersAndReadsNoHistory", async () => {
+test("Drop_OneFileIsCancelledWhileSharedIsOpen_StoresTheOthersAndReadsNoHistory", async () => {
   const person = new Person("anna");
   const [anna, ben] = await Promise.all([person.settleIn(), new Person("ben").settleIn()]);
   const reader = await anna.contacts.add("Ben", await ben.contacts.invitation());

@@ -1,3 +1,4 @@
+// Stage: web-entrance
 /** The screens for email alerts. The servers are real, but a script answers their calls of notices. The demo's story has real mail. */
 import { Code, ConnectError } from "@connectrpc/connect";
 import { expect, test } from "vitest";

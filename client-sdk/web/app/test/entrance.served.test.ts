@@ -1,3 +1,4 @@
+// Stage: web-entrance
 import { expect, test } from "vitest";
 import { Person } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** The app and `custody` write the same export, and each imports that of the other. */
 import { createWriteStream, openAsBlob } from "node:fs";
 import { readdir, readFile, writeFile } from "node:fs/promises";

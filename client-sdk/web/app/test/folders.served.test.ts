@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { expect, test } from "vitest";
 import { VaultFolders } from "../../sdk/src/folders/index.js";
 import { Person } from "../../sdk/test/harness/person.js";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { expect, test } from "vitest";
 import { Person } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";

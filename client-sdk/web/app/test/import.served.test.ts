@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { randomBytes } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,7 +9,6 @@ import { Person } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { custody, realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
-import { longTest } from "./harness/long.js";
 import { choose, contentsOf, downloaded, drop, eventually, file, open, PASSPORT, rowsOf } from "./harness/items.js";
 
 const app = useApp();
@@ -135,7 +135,7 @@ test("Drop_HostileEmptyAndLikeNamedFiles_AreStoredAndNeverRun", async () => {
   }
 });
 
-longTest("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne", async () => {
+test("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne", async () => {
   const person = new Person();
   const vault = await person.settleIn();
   const scan = await vault.put("first", { name: "Scan", file: "scan.pdf" });
@@ -210,7 +210,7 @@ longTest("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne
   expect(vault.list()).toHaveLength(3);
 });
 
-longTest("Form_AtAVaultWithoutAnIndexTheLoginEndsAndAnotherTabChangesTheItem_LosesNothing", async () => {
+test("Form_AtAVaultWithoutAnIndexTheLoginEndsAndAnotherTabChangesTheItem_LosesNothing", async () => {
   const person = new Person();
   const vault = await person.settleIn();
   const tab = await app.newDevice();
@@ -252,7 +252,7 @@ longTest("Form_AtAVaultWithoutAnIndexTheLoginEndsAndAnotherTabChangesTheItem_Los
   expect(await contentsOf(vault)).toEqual({ Address: "2 High Street", Notes: "x" });
 });
 
-longTest("List_TenThousandItems_DrawsFewRowsAndReachesAll", async () => {
+test("List_TenThousandItems_DrawsFewRowsAndReachesAll", async () => {
   const person = new Person();
   await (await person.settleIn()).put("x", { name: "Many" });
   const tab = await app.newDevice();

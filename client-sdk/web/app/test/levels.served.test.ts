@@ -1,3 +1,4 @@
+// Stage: web-moves
 import { expect, test } from "vitest";
 import { VaultFolders } from "../../sdk/src/folders/index.js";
 import { makeRoot } from "../../sdk/src/new-key/index.js";

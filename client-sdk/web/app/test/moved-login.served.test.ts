@@ -1,3 +1,4 @@
+// Stage: web-entrance
 /** The identity provider moves to another address, and gives all users new subjects. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Stage: web-theft
 import { expect, test } from "vitest";
 import { canChangeForgottenSecret, makeRoot } from "../../sdk/src/new-key/index.js";
 import { NEW_SECRET, Owner, THIRD_SECRET } from "../../sdk/test/harness/owner.js";
@@ -6,7 +7,6 @@ import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { unlockWithPasskey } from "./harness/authenticator.js";
 import { keyFile } from "./harness/levels.js";
-import { longTest } from "./harness/long.js";
 import { NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-owner.js";
 import type { Tab } from "./harness/tab.js";
 import { beginAgain, beginTheft, breakWalk, SETTLE, seesAmongChanges, typeSecret } from "./harness/theft.js";
@@ -77,7 +77,7 @@ test("Theft_WithTwoCustodiansDown_LocksTheThiefsTabOutBeforeAnySecretAndEndsLate
   expect(await tab.control("Finish now").count()).toBe(0);
 });
 
-longTest("Theft_WithOneCustodianDown_EndsAndSaysThatItIsToldLater", async () => {
+test("Theft_WithOneCustodianDown_EndsAndSaysThatItIsToldLater", async () => {
   const owner = await Owner.at("custodians");
   const tab = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");
   await tab.page.context().route(`${realm.set.nodes[4]!.address}/**`, (route) => route.abort());
@@ -108,7 +108,7 @@ test("ForgottenSecret_WithAPasskey_GetsANewOneThatUnlocksAFreshProfileAndEndsThe
   await expect(person.recover(SECRET)).rejects.toMatchObject({ name: "WrongSecretError" });
 });
 
-longTest("ForgottenSecret_WithASpareKey_NeedsNoNumber", async () => {
+test("ForgottenSecret_WithASpareKey_NeedsNoNumber", async () => {
   const { person, root } = await Owner.at("custodians");
   await (await app.newDevice()).enter(person);
   await untilOwnerKeyIsKept(person, root);
@@ -128,7 +128,7 @@ longTest("ForgottenSecret_WithASpareKey_NeedsNoNumber", async () => {
   await expect(person.recover(SECRET)).rejects.toMatchObject({ name: "WrongSecretError" });
 });
 
-longTest("Theft_WithAForgottenSecretAndASpareKey_GetsANewSecretOnTheWay", async () => {
+test("Theft_WithAForgottenSecretAndASpareKey_GetsANewSecretOnTheWay", async () => {
   const owner = await Owner.at("custodians");
   const tab = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");
   await untilOwnerKeyIsKept(owner.person, owner.root);
@@ -147,7 +147,7 @@ longTest("Theft_WithAForgottenSecretAndASpareKey_GetsANewSecretOnTheWay", async 
   await owner.expectSafe(THIRD_SECRET);
 });
 
-longTest("Unlock_WithTheSecretOfAFreshStart_NamesThatStartByDateAndDoesNotTryItUnasked", async () => {
+test("Unlock_WithTheSecretOfAFreshStart_NamesThatStartByDateAndDoesNotTryItUnasked", async () => {
   const { person, root } = await Owner.at("custodians");
   const second = (await person.custody()).forRestart(2);
   const tab = await (await app.newDevice()).enter(person);
@@ -164,7 +164,7 @@ longTest("Unlock_WithTheSecretOfAFreshStart_NamesThatStartByDateAndDoesNotTryItU
   await tab.unlock(NEW_SECRET);
 });
 
-longTest("SignOutOthers_AfterANewSignIn_EndsTheOtherLoginAndKeepsTheKeyAndTheSharing", async () => {
+test("SignOutOthers_AfterANewSignIn_EndsTheOtherLoginAndKeepsTheKeyAndTheSharing", async () => {
   const owner = await Owner.at("custodians");
   const other = await (await app.newDevice()).enter(owner.person);
   const tab = await (await app.newDevice()).enter(owner.person, "#/protection");
@@ -183,7 +183,7 @@ longTest("SignOutOthers_AfterANewSignIn_EndsTheOtherLoginAndKeepsTheKeyAndTheSha
   expect(await (await owner.person.recover()).shares.list()).toMatchObject([{ withdrawn: undefined }]);
 });
 
-longTest("Theft_WhileTooFewCustodiansAnswerForAnUnlocking_StillSignsTheThiefOut", async () => {
+test("Theft_WhileTooFewCustodiansAnswerForAnUnlocking_StillSignsTheThiefOut", async () => {
   const { person } = await Owner.at("custodians");
   const [thief, tab] = [await (await app.newDevice()).enter(person), await app.newDevice()];
   for (const { address } of realm.set.nodes.slice(2)) {
@@ -201,7 +201,7 @@ longTest("Theft_WhileTooFewCustodiansAnswerForAnUnlocking_StillSignsTheThiefOut"
   await expectSignedOut(thief);
 });
 
-longTest("Walk_OfAKeyFromElsewhere_SavesItFirstAndGoesOnInAFreshProfile", async () => {
+test("Walk_OfAKeyFromElsewhere_SavesItFirstAndGoesOnInAFreshProfile", async () => {
   const owner = await Owner.at("custodians", crypto.getRandomValues(new Uint8Array(32)));
   const first = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");
   await typeSecret(first, SECRET);
@@ -235,7 +235,7 @@ longTest("Walk_OfAKeyFromElsewhere_SavesItFirstAndGoesOnInAFreshProfile", async 
   await owner.expectSafe(NEW_SECRET);
 });
 
-longTest("Walk_LeftAtAQuestion_ChangesNoKeyAndBeginsAgain", async () => {
+test("Walk_LeftAtAQuestion_ChangesNoKeyAndBeginsAgain", async () => {
   const owner = await Owner.at("custodians");
   const tab = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");
   await beginTheft(tab);

@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** What a person sees of the operator's commands. */
 import { expect, test } from "vitest";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";

@@ -1,15 +1,15 @@
+// Stage: web-entrance
 import { expect, test } from "vitest";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
-import { longTest } from "./harness/long.js";
 import { countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-owner.js";
 import { eventually } from "./harness/items.js";
 
 const app = useApp(NAMED_CUSTODIANS);
 
-longTest("Passkey_AfterTheStorageWasClearedAndWithoutCustodians_OpensWithOneTouchAndTheSecretOutlivesIt", async () => {
+test("Passkey_AfterTheStorageWasClearedAndWithoutCustodians_OpensWithOneTouchAndTheSecretOutlivesIt", async () => {
   const { tab, person, authenticator } = await withPasskey(await app.newDevice());
   await tab.inspect("passkeys");
   await tab.clearSite();

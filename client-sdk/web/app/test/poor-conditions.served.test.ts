@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** The app in browsers that lack something, and with servers or connections that hang or break. */
 import { expect, test } from "vitest";
 import { CustodianSet, ServiceCustody } from "../../sdk/src/custody/index.js";

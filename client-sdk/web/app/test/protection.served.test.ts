@@ -1,3 +1,4 @@
+// Stage: web-entrance
 import { readFile, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
@@ -6,7 +7,6 @@ import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
-import { longTest } from "./harness/long.js";
 import type { Tab } from "./harness/tab.js";
 import { unzip } from "./harness/zip.js";
 
@@ -18,7 +18,7 @@ async function downloaded({ page }: Tab, act: () => Promise<void>): Promise<stri
   return download.path();
 }
 
-longTest("Protection_RenewalSecretAndSpareKey_KeepTheSameKey", async () => {
+test("Protection_RenewalSecretAndSpareKey_KeepTheSameKey", async () => {
   const person = new Person();
   const root = makeRoot("custodians");
   const nodes = realm.set.nodes.map((node, at) => ({ ...node, operator: `Trust company ${at + 1}`, region: `Region ${at + 1}` }));
@@ -130,7 +130,7 @@ test("ExportAndDelete_WithBreaks_GiveEverythingAndLeaveNothing", async () => {
   expect(JSON.stringify(origins)).not.toContain(person.name);
 });
 
-longTest("Unlock_WithAStolenKeyThatIsBeingReplaced_BeginsNoVault", async () => {
+test("Unlock_WithAStolenKeyThatIsBeingReplaced_BeginsNoVault", async () => {
   const person = new Person();
   const client = await person.custody();
   await client.enroll(makeRoot("custodians"), SECRET);

@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -9,7 +10,6 @@ import { opened } from "../../sdk/test/vault/opened.js";
 import { contactFileBy, linkBy } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { STAFF_PASSWORD, startBank } from "./harness/bank.js";
-import { longTest } from "./harness/long.js";
 import type { Tab } from "./harness/tab.js";
 
 const app = useApp();
@@ -114,7 +114,7 @@ test("Request_ConnectionBreaksWithinALargeFile_StoresItOnce", async () => {
   expect([waiting, vault.list().map(({ card }) => card.name)]).toEqual([[], ["Passport"]]);
 });
 
-longTest("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnce", async () => {
+test("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnce", async () => {
   const person = new Person();
   const [shop, stranger, vault, tab] = await Promise.all([startShop(), opened(), person.settleIn(), app.newDevice()]);
   const type = "text/plain; charset=utf-8";

@@ -1,3 +1,4 @@
+// Stage: web-entrance
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
@@ -6,7 +7,6 @@ import { Line } from "../../sdk/test/harness/line.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
-import { longTest } from "./harness/long.js";
 import type { Tab } from "./harness/tab.js";
 
 const NEW_SECRET = "pebble harbour violet drum";
@@ -118,7 +118,7 @@ test("SignIn_AVaultWithoutAKeptKey_MakesNoRootAndOffersAReset", async () => {
   expect((await (await person.custody()).describe()).record).toBeUndefined();
 });
 
-longTest("Unlock_TheVaultHidesTheAccount_AsksBeforeAnEmptyOneBegins", async () => {
+test("Unlock_TheVaultHidesTheAccount_AsksBeforeAnEmptyOneBegins", async () => {
   const person = new Person();
   const vault = await person.settleIn();
   const tab = await (await app.newDevice()).enter(person);
@@ -139,7 +139,7 @@ longTest("Unlock_TheVaultHidesTheAccount_AsksBeforeAnEmptyOneBegins", async () =
   await tab.seesHeading("My items");
 });
 
-longTest("KeepKey_InAnAppWithoutAVault_ComesBackByteForByte", async () => {
+test("KeepKey_InAnAppWithoutAVault_ComesBackByteForByte", async () => {
   delete app.settings.vault;
   const [person, key] = [new Person(), crypto.getRandomValues(new Uint8Array(20))];
   const tab = await arrive(person);
@@ -167,7 +167,7 @@ async function beginBesideRemainsAt(nodes: string[]): Promise<Tab> {
   return tab;
 }
 
-longTest("FirstUse_AfterADeletionThatMissedOneNode_NeedsNoFreshStart", async () => {
+test("FirstUse_AfterADeletionThatMissedOneNode_NeedsNoFreshStart", async () => {
   const tab = await beginBesideRemainsAt(["node-5"]);
 
   await tab.press("Lock");

@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { execFileSync } from "node:child_process";
 import { mkdtemp, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,7 +10,6 @@ import { APP } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { sharedText, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
-import { longTest } from "./harness/long.js";
 import type { Tab } from "./harness/tab.js";
 
 const app = useApp();
@@ -178,7 +178,7 @@ test("Contacts_ByOneLinkAndItsNumber_HearOfASharedItemByNameAndOfAnAsk", async (
   await bens.seesNoMore("New for you");
 });
 
-longTest("Receiving_HostileTextsAndAnHtmlFile_StayTextAndADownload_AndAsksAreSettled", async () => {
+test("Receiving_HostileTextsAndAnHtmlFile_StayTextAndADownload_AndAsksAreSettled", async () => {
   const { person, anna, ben } = await annaAndBen();
   const [, toAnna] = await Promise.all([meet(anna, "Ben", ben), meet(ben, "Anna", anna)]);
   const page = await ben.put(`<h1>Inside the file</h1>${MARKUP}`, { name: HOSTILE, type: "text/html", file: "page.html" });
@@ -221,7 +221,7 @@ longTest("Receiving_HostileTextsAndAnHtmlFile_StayTextAndADownload_AndAsksAreSet
   expect(await anna.asks.list()).toEqual([]);
 });
 
-longTest("Contacts_AfterNewKeys_GetNothingUntilTheirOwnLinkConfirmsThem", async () => {
+test("Contacts_AfterNewKeys_GetNothingUntilTheirOwnLinkConfirmsThem", async () => {
   const { person, anna, ben } = await annaAndBen();
   const cleo = await new Person("cleo").settleIn();
   await meet(anna, "Ben", ben);

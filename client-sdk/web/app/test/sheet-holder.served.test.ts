@@ -1,3 +1,4 @@
+// Stage: web-sheets
 /** The screens for somebody who has the code of a recovery sheet. The SDK makes the sheets. */
 import { expect, test } from "vitest";
 import { VaultFolders } from "../../sdk/src/folders/index.js";
@@ -10,7 +11,6 @@ import { APP } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, keyFile } from "./harness/levels.js";
-import { longTest } from "./harness/long.js";
 import { downloadPlain, exportAll, giveCode, START } from "./harness/sheet-holder.js";
 import type { Tab } from "./harness/tab.js";
 import { choose, contentsOf, downloaded, eventually, open, rowsOf } from "./harness/items.js";
@@ -239,7 +239,7 @@ test("Back_AfterALinkThatCameWhileTheWorkerChanged_LeadsToThePlaceBeforeAndNotTo
   expect(tab.page.url()).toBe(`${APP}/#/shared`);
 });
 
-longTest("Owner_WithASheetOfAnotherKey_GetsNoNewSecretAndNoVault", async () => {
+test("Owner_WithASheetOfAnotherKey_GetsNoNewSecretAndNoVault", async () => {
   const person = new Person();
   await person.settleIn();
   const draft = await beginSheet({ custodians: await person.custody(), key: makeRoot("custodians"), kind: "drawer" });
@@ -258,7 +258,7 @@ longTest("Owner_WithASheetOfAnotherKey_GetsNoNewSecretAndNoVault", async () => {
   await tab.unlock(SECRET);
 });
 
-longTest("Owner_WhoOnlyReadsWithASheetWithoutAPass_GetsInByTheLogin", async () => {
+test("Owner_WhoOnlyReadsWithASheetWithoutAPass_GetsInByTheLogin", async () => {
   const [person, key] = [new Person(), makeRoot("custodians")];
   await (await person.settleIn(key)).put(ADDRESS, { name: "Address" });
   const draft = await beginSheet({ custodians: await person.custody(), key, kind: "drawer" });
@@ -275,7 +275,7 @@ longTest("Owner_WhoOnlyReadsWithASheetWithoutAPass_GetsInByTheLogin", async () =
   await eventually(() => rowsOf(tab)).toEqual(["Address"]);
 });
 
-longTest("Owner_WhoHasLostTheKeyFile_GetsANewOneFromTheSheet", async () => {
+test("Owner_WhoHasLostTheKeyFile_GetsANewOneFromTheSheet", async () => {
   Object.assign(app.settings, ALL_LEVELS);
   const { person, code } = await ownerWithSheet("drawer", WEEK_MS, "own");
   const tab = await app.newDevice();
@@ -293,7 +293,7 @@ longTest("Owner_WhoHasLostTheKeyFile_GetsANewOneFromTheSheet", async () => {
   await eventually(() => rowsOf(tab)).toEqual(["Address"]);
 });
 
-longTest("Holder_InAnAppWithoutAVault_DownloadsTheKey", async () => {
+test("Holder_InAnAppWithoutAVault_DownloadsTheKey", async () => {
   delete app.settings.vault;
   const { key, code } = await ownerWithSheet("trusted", 1000);
   const tab = await atCodeForm();
@@ -305,7 +305,7 @@ longTest("Holder_InAnAppWithoutAVault_DownloadsTheKey", async () => {
   await tab.inspect("holder-bare-key");
 });
 
-longTest("Holder_WithAWrongClock_IsToldToSetIt", async () => {
+test("Holder_WithAWrongClock_IsToldToSetIt", async () => {
   const { code } = await ownerWithSheet("trusted", WEEK_MS);
   const tab = await app.newDevice();
   const started = tab.page.waitForEvent("worker");

@@ -1,3 +1,4 @@
+// Stage: web-sheets
 /** The owner's side of recovery sheets, at real servers. Holders act through the SDK. */
 import { execFileSync } from "node:child_process";
 import { mkdtemp } from "node:fs/promises";
@@ -12,7 +13,6 @@ import { APP } from "../../sdk/test/harness/servers.js";
 import { claimAndOpen, holderOf, openVaultBy, printSheet as printWithSdk, SHORT } from "../../sdk/test/harness/sheet-owner.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
-import { longTest } from "./harness/long.js";
 import { giveCode } from "./harness/sheet-holder.js";
 import { makeSheet, printSheet, seesInActivity, typeLastGroup } from "./harness/sheets.js";
 import type { Tab } from "./harness/tab.js";
@@ -182,7 +182,7 @@ test("MakeSheet_AfterTheFirstItem_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGrou
   await tab.inspect("safety-card");
 });
 
-longTest("MakeSheet_TheVaultFailsAndThePersonGivesUp_DeletesItAndCallsThePageVoid", async () => {
+test("MakeSheet_TheVaultFailsAndThePersonGivesUp_DeletesItAndCallsThePageVoid", async () => {
   const { person, states } = await settle();
   const tab = await (await app.newDevice()).enter(person, "#/protection/sheets");
   await tab.sees("You have no recovery sheet");
@@ -361,7 +361,7 @@ test("Unlock_SomebodyHasOpenedASheet_NamesTheReadingAndOffersTheWalkThatDeletesI
   await tab.inspect("sheets-after-theft");
 });
 
-longTest("DeleteEverything_WithSheets_NamesThoseThatGoAndTheNextStartNamesTheRest", async () => {
+test("DeleteEverything_WithSheets_NamesThoseThatGoAndTheNextStartNamesTheRest", async () => {
   const { person, print, states } = await settle();
   await print({ kind: "drawer" });
   await print({ key: makeRoot("custodians"), vault: undefined });
@@ -381,7 +381,7 @@ longTest("DeleteEverything_WithSheets_NamesThoseThatGoAndTheNextStartNamesTheRes
   await tab.inspect("sheet-existing");
 });
 
-longTest("List_OfAnotherKeyAndPartlyStopped_ShowsThatAndRepairsOnlyWhenAsked", async () => {
+test("List_OfAnotherKeyAndPartlyStopped_ShowsThatAndRepairsOnlyWhenAsked", async () => {
   const { person, print, states, passes } = await settle();
   await print({ kind: "drawer" });
   await print({ key: makeRoot("custodians"), vault: undefined });
@@ -452,7 +452,7 @@ test("Holder_AsCustodiansClose_SeesTheMarginAndThenThatTheSheetNoLongerWorks", a
   await tab.inspect("sheet-holder-worn-out");
 });
 
-longTest("Reset_WithASheet_NamesItFirst", async () => {
+test("Reset_WithASheet_NamesItFirst", async () => {
   const [person, key] = [new Person(), makeRoot("own")];
   await printWithSdk({ custodians: await person.custody(), key, vault: await VaultClient.open(key, await person.vaultOptions()) });
   const tab = await app.newDevice();

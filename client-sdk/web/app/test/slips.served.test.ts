@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** Ordinary slips of people, browsers and operators. */
 import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";

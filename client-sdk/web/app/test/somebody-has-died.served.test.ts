@@ -1,3 +1,4 @@
+// Stage: web-sheets
 /** Follows docs/help/somebody-has-died.md where the pass is missing, at each level. The heir never has the owner's secret. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Stage: web-entrance
 import { expect, test } from "vitest";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { TabKeys } from "../../sdk/src/vault/index.js";

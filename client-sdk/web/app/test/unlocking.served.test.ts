@@ -1,3 +1,4 @@
+// Stage: web-entrance
 import { fromBinary, toBinary } from "@bufbuild/protobuf";
 import { expect, test } from "vitest";
 import { concat, u32, u8 } from "../../sdk/src/base/bytes.js";
@@ -7,7 +8,6 @@ import { VaultClient } from "../../sdk/src/vault/index.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
-import { longTest } from "./harness/long.js";
 import { choose, file } from "./harness/items.js";
 
 const app = useApp();
@@ -182,7 +182,7 @@ test("Unlock_TheConfirmOfTheLastAttemptIsLost_KeepsTheKeyUntilTheCustodiansHaveI
   expect((await custody.recover(SECRET)).privateKey).toEqual(root);
 });
 
-longTest("OpenVault_IdleWhileAnUploadHangs_LocksAtTheFirstInputAndSaysWhatWasNotStored", async () => {
+test("OpenVault_IdleWhileAnUploadHangs_LocksAtTheFirstInputAndSaysWhatWasNotStored", async () => {
   const person = new Person();
   await person.settleIn();
   const tab = await (await app.newDevice()).enter(person);

@@ -1,3 +1,4 @@
+// Stage: web-demo
 /** Custodians come and go. The settings say who is present, retired or gone, and the same five servers play all of them. */
 import { expect, test } from "vitest";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
@@ -7,7 +8,6 @@ import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { keyFile } from "./harness/levels.js";
-import { longTest } from "./harness/long.js";
 import { NAMED_CUSTODIANS } from "./harness/passkey-owner.js";
 import type { Tab } from "./harness/tab.js";
 import { choose } from "./harness/items.js";
@@ -106,7 +106,7 @@ test("Years_CustodiansAreDownRetireAndClose_ThePersonKeepsTheKeyAndIsToldTheTrut
   await tab.unlock(NEW_SECRET);
 });
 
-longTest("Years_AllOfThePersonsCustodiansHaveClosed_TheyAreNotNewAndTheKeyFileLeadsToANewSecret", async () => {
+test("Years_AllOfThePersonsCustodiansHaveClosed_TheyAreNotNewAndTheKeyFileLeadsToANewSecret", async () => {
   const [person, root, tab] = [new Person(), makeRoot("custodians"), await app.newDevice()];
   await VaultClient.open(root, await person.vaultOptions());
   const former = [1, 2, 3].map((at) => gone({ node_id: `former-${at}`, operator: `Former ${at}`, region: `Isle ${at}` } as never));

@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import type { IncomingMessage } from "node:http";

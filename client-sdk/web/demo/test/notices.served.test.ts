@@ -1,3 +1,4 @@
+// Stage: web-demo
 /** From the first use to the mails in the demo's inbox, with nothing but real servers. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";

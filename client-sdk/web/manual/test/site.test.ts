@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** The real manual, in Chromium, from a folder on the disk. The stage `manual` adds the reference for .NET. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
+import { IS_FULL, IS_LONG, SEED } from "../../../sdk/test/harness/effort.js";
 
 export const DESKTOP = { width: 1280, height: 800 };
 export const PHONE = { width: 320, height: 640 };
@@ -19,14 +20,14 @@ const LOOKS = [
 const JARGON = /\b(nodes?|records?|roots?|grants?|tokens?|fingerprints?|undefined|NaN)\b/i;
 
 /**
- * Checks that axe finds nothing, that nothing is wider than the window, and that the screen has no jargon. A whole run does so on a phone
- * and a desktop, light and dark, in both languages; a short run takes one of these by the screen's name. If SCREENSHOTS names a folder,
- * it also gets a picture of each.
+ * Checks that axe finds nothing, that nothing is wider than the window, and that the screen has no jargon. With `--full`, it does so on a
+ * phone and a desktop, light and dark, in both languages. Other runs take one of these looks, by the seed and the screen's name. If
+ * SCREENSHOTS names a folder, it also gets a picture of each.
  */
 export async function inspect(page: Page, name: string): Promise<void> {
   const folder = process.env.SCREENSHOTS;
-  const isWhole = folder || process.env.TESTS_EFFORT === "whole";
-  for (const look of isWhole ? LOOKS : [LOOKS[name.length % 2]!]) {
+  const chosen = IS_LONG ? (name.length + SEED) % LOOKS.length : name.length % 2;
+  for (const look of folder || IS_FULL ? LOOKS : [LOOKS[chosen]!]) {
     const label = `${name}.${look.size}.${look.theme}.${look.language}`;
     await show(page, look);
     if (folder) {

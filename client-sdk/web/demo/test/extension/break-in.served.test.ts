@@ -1,3 +1,4 @@
+// Stage: web-extension
 /** Somebody takes over the app's host, and a person goes on as usual. */
 import { expect, test, vi } from "vitest";
 import { SECRET } from "../../../sdk/test/harness/person.js";

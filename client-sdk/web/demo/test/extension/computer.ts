@@ -2,6 +2,7 @@
 import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
+import { IS_LONG } from "../../../sdk/test/harness/effort.js";
 import { SECRET } from "../../../sdk/test/harness/person.js";
 import { run } from "../../../sdk/test/harness/servers.js";
 import { loadUnpacked, startChromium } from "../harness/chromedriver.js";
@@ -12,7 +13,7 @@ import { type Acme, LOGIN } from "./acme.js";
 export type BrowserName = "chromium" | "firefox";
 
 /** Only tests/long.sh installs Firefox. */
-export const BROWSERS: BrowserName[] = process.env.TESTS_EFFORT === "whole" ? ["chromium", "firefox"] : ["chromium"];
+export const BROWSERS: BrowserName[] = IS_LONG ? ["chromium", "firefox"] : ["chromium"];
 
 export const PATIENT = { timeout: Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000, interval: 100 };
 

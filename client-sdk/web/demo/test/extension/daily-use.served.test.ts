@@ -1,3 +1,4 @@
+// Stage: web-extension
 /** All that people do in the app, inside the extension. */
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";

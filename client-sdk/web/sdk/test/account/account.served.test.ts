@@ -1,3 +1,4 @@
+// Stage: web-entrance
 /** What only the account in TypeScript has, and what the shared scenarios cannot say. */
 import { expect, test } from "vitest";
 import { CustodianAccount, makeRoot } from "../../src/account/index.js";

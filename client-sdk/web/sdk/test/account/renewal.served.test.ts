@@ -1,3 +1,4 @@
+// Stage: web-entrance
 /** What the shared scenarios cannot say about outages and the renewal in the background. */
 import { expect, test } from "vitest";
 import { CustodianAccount } from "../../src/account/index.js";

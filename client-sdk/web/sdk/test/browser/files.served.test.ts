@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** The vault in Chromium: large files in the private file system, several tabs, and a worker. */
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** The first program of docs/apps/browser.md, on the packed package, in Chromium, with real servers and a real provider. */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -85,13 +86,11 @@ test("Package_InNode_LoadsEveryEntryPoint", async () => {
   expect(await readdir(join(project, "node_modules/@custodian/client"))).toEqual(["README.md", "dist", "package.json"]);
 });
 
-if (process.env.TESTS_EFFORT === "whole") {
-  test("FirstProgram_UnderViteDev_EnrolsAndRecovers", async () => {
-    const sources = await serveSources(project);
-    onTestFinished(() => sources.close());
-    const [profile, name] = [await newProfile(sources), crypto.randomUUID()];
+test("FirstProgram_UnderViteDev_EnrolsAndRecovers", async () => {
+  const sources = await serveSources(project);
+  onTestFinished(() => sources.close());
+  const [profile, name] = [await newProfile(sources), crypto.randomUUID()];
 
-    expect((await visit(profile, name, SECRET)).text).toContain("Your key is kept");
-    expect((await visit(profile, name, SECRET)).text).toContain("Your key is back");
-  });
-}
+  expect((await visit(profile, name, SECRET)).text).toContain("Your key is kept");
+  expect((await visit(profile, name, SECRET)).text).toContain("Your key is back");
+});

@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** The program of docs/apps/new-key.md, on the packed package, in Chromium, with real servers and a real provider. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";

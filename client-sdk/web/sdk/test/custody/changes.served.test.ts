@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { expect, onTestFinished, test, vi } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
 import { parseHeader } from "../../src/cryptography/header.js";
@@ -54,12 +55,11 @@ test("ChangeSecret_Usually_LeavesOneRecordThatIsNoWeaker", async () => {
 
 const DEATHS: [string, number][] = [
   ["Deposit", 3],
+  ["Activate", 0],
   ["Activate", 2],
+  ["Retire", 0],
   ["Retire", 3],
 ];
-if (process.env.TESTS_EFFORT === "whole") {
-  DEATHS.push(["Activate", 0], ["Retire", 0]);
-}
 
 test.each(DEATHS)("ChangeSecret_DeviceDies_TheNewSecretFinishesIt: after %s at %i nodes", async (method, count) => {
   const { user, device, line, key } = await enrolled();

@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { create } from "@bufbuild/protobuf";
 import { p256 } from "@noble/curves/nist.js";
 import { beforeAll, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { setTrailerStatus } from "@connectrpc/connect/protocol-grpc-web";
 import { expect, test } from "vitest";
 import { VaultExport, VaultImport } from "../../src/export/index.js";

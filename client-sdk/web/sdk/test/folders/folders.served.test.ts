@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { expect, test } from "vitest";
 import { bytesOf, randomBytes } from "../../src/base/bytes.js";
 import { updates } from "../../src/folders/format.js";

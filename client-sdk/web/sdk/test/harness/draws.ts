@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { SEED } from "./effort.js";
 
 /** Values that look random, and are the same on every run with the same TESTS_SEED. */
 export class Draws {
@@ -7,7 +8,7 @@ export class Draws {
   constructor(private readonly name: string) {}
 
   bytes(length: number): Uint8Array {
-    const seed = `${process.env.TESTS_SEED ?? 1} ${this.name} ${this.#count++}`;
+    const seed = `${SEED} ${this.name} ${this.#count++}`;
     return new Uint8Array(createHash("shake256", { outputLength: length }).update(seed).digest());
   }
 

@@ -1,3 +1,4 @@
+// Stage: web-theft
 import { compactDecrypt, importJWK } from "jose";
 import { expect, test } from "vitest";
 import { PUBLIC_SECRET } from "../../src/custody/secrets/advice.js";

@@ -1,3 +1,4 @@
+// Stage: web-theft
 import { expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
 import { canChangeForgottenSecret, changeForgottenSecret, keepOwnerKey, makeRoot } from "../../src/new-key/index.js";

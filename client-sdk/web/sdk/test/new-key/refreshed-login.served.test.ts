@@ -1,3 +1,4 @@
+// Stage: web-theft
 /** A lock-out at real servers, where the provider gives the client refresh tokens. */
 import { expect, test } from "vitest";
 import { CustodianClient, CustodianSet } from "../../src/custody/index.js";

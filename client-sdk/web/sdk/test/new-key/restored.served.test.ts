@@ -1,3 +1,4 @@
+// Stage: web-theft
 /** A new key, and then the vault is again under a former one. A client cannot tell a restored backup from a forgery. */
 import { expect, test } from "vitest";
 import { makeRoot, opensVault } from "../../src/new-key/index.js";

@@ -1,3 +1,4 @@
+// Stage: web-theft
 import { expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
 import { canChangeForgottenSecret, lockOut, makeRoot } from "../../src/new-key/index.js";
@@ -139,7 +140,7 @@ test("Theft_WhoseNewRecordDoesNotStandAlone_OffersTheNewKey", async () => {
   await finish(owner, "new");
 });
 
-// walk.whole.served.test.ts has the other points.
+// walk.served.test.ts has the other points.
 test.each([
   ["Change 2", 1, "former"],
   ["Deposit", realm.set.threshold, "new"],

@@ -1,3 +1,4 @@
+// Stage: web-sheets
 import { fromBinary, toBinary } from "@bufbuild/protobuf";
 import { expect, test, vi } from "vitest";
 import { RecordHeaderSchema, SheetState } from "../../src/generated/custodian/v1/messages_pb.js";

@@ -1,3 +1,4 @@
+// Stage: web-sheets
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";

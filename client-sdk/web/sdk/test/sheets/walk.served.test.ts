@@ -1,3 +1,4 @@
+// Stage: web-sheets
 import { expect, test } from "vitest";
 import { makeRoot } from "../../src/new-key/index.js";
 import { listSheets, type OwnSheet } from "../../src/sheets/index.js";

@@ -1,3 +1,4 @@
+// Stage: web-sheets
 /** Sheets and addresses while custodians leave. */
 import { expect, test } from "vitest";
 import { CustodianAccount } from "../../src/account/index.js";

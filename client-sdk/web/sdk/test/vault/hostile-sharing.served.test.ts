@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** The vault is real, and the line changes its answers about contacts, grants and asks. */
 import { create, fromBinary } from "@bufbuild/protobuf";
 import { afterEach, beforeAll, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** The vault is real, and the line changes its answers. */
 import { beforeAll, expect, test } from "vitest";
 import { bytesOf, concat, labelled, u32, u8, unshared } from "../../src/base/bytes.js";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { expect, test } from "vitest";
 import { bytesOf } from "../../src/base/bytes.js";
 import { type Introduction, introductions } from "../../src/vault/formats/introduction.js";

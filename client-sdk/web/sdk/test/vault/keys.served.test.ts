@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
 import { VaultClient } from "../../src/vault/index.js";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { expect, test } from "vitest";
 import { open } from "../../src/vault/flows/opening.js";
 import { writeConsent } from "../../src/vault/formats/consent.js";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { setTrailerStatus } from "@connectrpc/connect/protocol-grpc-web";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";

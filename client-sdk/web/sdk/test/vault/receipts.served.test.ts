@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Stage: web-demo
 /** The first program of docs/apps/browser.md, unchanged, with the files that the demo prints. */
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";

@@ -1,3 +1,4 @@
+// Stage: web-theft
 import { setTimeout } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { EnrollmentRefusedError } from "../../src/custody/index.js";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 import { expect, test } from "vitest";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** The real `custody`, with an RSA reading key, is on the other side. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

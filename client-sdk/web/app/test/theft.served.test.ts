@@ -1,4 +1,6 @@
+// Stage: web-theft
 import { expect, test } from "vitest";
+import { turn } from "../../sdk/test/harness/effort.js";
 import { NEW_SECRET, Owner, THIRD_SECRET } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
@@ -12,7 +14,7 @@ const app = useApp();
 
 const CHANGING = [ADD_ROOT, "Deposit", "Activate", "Evaluate", SETTLE, REPLACE_KEYS, "Retire"];
 
-test.each(CHANGING)("Walk_InABrowserBrokenOffAt %s_EndsAfterAReload", async (point) => {
+test.each(turn(CHANGING))("Walk_InABrowserBrokenOffAt %s_EndsAfterAReload", async (point) => {
   const owner = await Owner.at("custodians");
   const tab = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");
   await typeSecret(tab, SECRET);

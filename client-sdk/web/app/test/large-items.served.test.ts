@@ -1,3 +1,4 @@
+// Stage: web-large
 import { createHash, randomBytes } from "node:crypto";
 import { appendFile, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,5 +1,7 @@
+// Stage: web-moves
 import { expect, test } from "vitest";
 import { VaultClient } from "../../sdk/src/vault/index.js";
+import { turn } from "../../sdk/test/harness/effort.js";
 import { NEW_SECRET, Owner } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
@@ -42,7 +44,7 @@ async function askForFile(tab: Tab, { holder }: Owner): Promise<Uint8Array> {
   return root;
 }
 
-test.each([ADD_ROOT, "Prepare", "Deposit"])("MoveToCustodians_BrokenOffAt %s_BeginsAgainInAFreshProfile", async (point) => {
+test.each(turn([ADD_ROOT, "Prepare", "Deposit"]))("MoveToCustodians_BrokenOffAt %s_BeginsAgainInAFreshProfile", async (point) => {
   const mover = await diesOnTheWayToCustodians(point);
 
   const tab = await enterAs(mover, await app.newDevice(), "#/protection/move");
@@ -57,7 +59,7 @@ test.each([ADD_ROOT, "Prepare", "Deposit"])("MoveToCustodians_BrokenOffAt %s_Beg
   expect(await recordAt(mover.person.service())).toBeUndefined();
 });
 
-test.each(["Activate", "Evaluate", SETTLE, REPLACE_KEYS, "Delete"])(
+test.each(turn(["Activate", "Evaluate", SETTLE, REPLACE_KEYS, "Delete"]))(
   "MoveToCustodians_BrokenOffAt %s_GoesOnInAFreshProfile",
   async (point) => {
     const mover = await diesOnTheWayToCustodians(point);
@@ -129,7 +131,7 @@ const TO_FILE = (["service", "custodians"] as const).flatMap((level) =>
   [ADD_ROOT, SETTLE, REPLACE_KEYS, "Delete"].map((point) => [level, point] as const),
 );
 
-test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile", async (level, point) => {
+test.each(turn(TO_FILE))("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile", async (level, point) => {
   const mover = await Owner.at(level);
   const first = await enterAs(mover, await app.newDevice(), "#/protection/move");
   let root = await askForFile(first, mover);
@@ -171,7 +173,9 @@ test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile"
 /** This walk has no question, so the Change that ends the sharing counts too. */
 const SETTLE_AFTER_THEFT = "Change 3";
 
-test.each([undefined, "Deposit", SETTLE_AFTER_THEFT, "Retire"])("Theft_AtTheService_GivesItANewKey; broken off at %s", async (point) => {
+const THEFT_POINTS = [undefined, ...turn(["Deposit", SETTLE_AFTER_THEFT, "Retire"])];
+
+test.each(THEFT_POINTS)("Theft_AtTheService_GivesItANewKey; broken off at %s", async (point) => {
   const mover = await Owner.at("service");
   let tab = await enterAs(mover, await app.newDevice(), "#/protection/stolen");
   await tab.sees(SERVICE_LINE);

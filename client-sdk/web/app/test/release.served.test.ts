@@ -1,3 +1,4 @@
+// Stage: web-release
 /** The app and the servers of a release fill a browser's profile, PostgreSQL and S3. This version must go on with all of it. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Stage: web-demo
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";

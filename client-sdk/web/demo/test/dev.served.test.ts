@@ -1,3 +1,4 @@
+// Stage: web-demo
 /** `npm run dev`, with a copy of the app's sources. Other tests read the real ones meanwhile. */
 import { existsSync } from "node:fs";
 import { cp, mkdtemp, readFile, symlink, writeFile } from "node:fs/promises";

@@ -1,3 +1,4 @@
+// Stage: web-browsers
 import { createHash, randomBytes } from "node:crypto";
 import { mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Stage: years
 /** The stage years runs this with the clients of a release, too. */
 import { test } from "vitest";
 import { liveThrough } from "./story.js";

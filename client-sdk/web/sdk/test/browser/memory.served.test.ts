@@ -1,3 +1,4 @@
+// Stage: web-large
 import { expect, onTestFinished, test } from "vitest";
 import { startBrowser } from "../harness/browser.js";
 import { memoryOf } from "../harness/memory.js";

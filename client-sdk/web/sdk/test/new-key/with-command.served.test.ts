@@ -1,3 +1,4 @@
+// Stage: web-theft
 /** The walk after a theft is broken off in one client, and goes on in the other. The stage web-release runs this with the released `custody`, too. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+// Stage: web-rest
 /** Takes the main path of the app's help. If SCREENSHOTS names a folder, it gets the pictures of docs/images. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";

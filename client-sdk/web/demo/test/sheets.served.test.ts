@@ -1,3 +1,4 @@
+// Stage: web-release
 /** Five stories of recovery sheets and theft in deploy/demo.sh, as a new user tries them. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";

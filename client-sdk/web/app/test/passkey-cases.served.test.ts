@@ -1,3 +1,4 @@
+// Stage: web-entrance
 import { expect, test } from "vitest";
 import { canChangeForgottenSecret, makeRoot } from "../../sdk/src/new-key/index.js";
 import { findSlots } from "../../sdk/src/vault/index.js";
