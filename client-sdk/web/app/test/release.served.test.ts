@@ -69,7 +69,7 @@ test("Release_FilledABrowserAndPostgres_ThisVersionGoesOnWithBoth", async () => 
   await fresh.sees("later.txt");
   await open(fresh, "passport.png");
   expect((await downloaded(fresh, "Download")).content).toEqual(PASSPORT);
-}, 600_000);
+});
 
 test("Release_AppAtTodaysVault_BearsASuspension_AndReadsItsHistory", async () => {
   const { account } = await ownVault(app, "suspending", [APP]);

@@ -78,7 +78,7 @@ test("Demo_NewUser_MakesAVaultAndOpensItAgainWithoutTwoCustodians", async () => 
   await demo.custodian("start", demo.custodians[1]!);
   await guide.page.reload();
   await guide.sees("Running: 5 of 5");
-}, 600_000);
+});
 
 test("Demo_LinkOfTheBank_ReachesTheAppAndItsAnswerOpensAnAccount", async () => {
   const tab = await openOnNewDevice(demo.bank);
@@ -101,7 +101,7 @@ test("Demo_LinkOfTheBank_ReachesTheAppAndItsAnswerOpensAnAccount", async () => {
   const { data } = await vault.get(items[2]!.id);
   expect(Buffer.from(await data.arrayBuffer()).equals(passport)).toBe(true);
   expect((await vault.history()).isSigned).toBe(true);
-}, 600_000);
+});
 
 test("Demo_PortOfAnotherDemo_IsNamed", async () => {
   const { port } = new URL(demo.app);

@@ -66,7 +66,7 @@ test("Dev_EditedTextAndComponent_ShowInTheOpenVault", async () => {
   await tab.seesHeading("My treasures");
   expect(complaints).toEqual([]);
   expect(loaded).toContainEqual(expect.stringContaining("/sdk/src/login/index.ts"));
-}, 600_000);
+});
 
 test("Dev_CtrlCWithAnOpenPage_LeavesNoProcessAndNoFile", async () => {
   expect(await demo.interrupt()).toBe(130);

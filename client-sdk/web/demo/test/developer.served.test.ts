@@ -40,7 +40,7 @@ test("FirstProgram_AtTheOriginThatTheDemoAdmits_EnrolsAndRecovers", async () => 
 
   expect(await visitOnNewDevice(profile.browser()!)).toContain("Your key is kept");
   expect(await visitOnNewDevice(profile.browser()!)).toBe("Your key is back. Items: 1. Warnings: none");
-}, 600_000);
+});
 
 test("Demo_WithADevelopersOrigin_AdmitsItAndTheAppAndNoOther", async () => {
   const [vault, { nodes }] = [JSON.parse(files["src/vault.json"]!), JSON.parse(files["src/custodians.json"]!)];

@@ -55,7 +55,6 @@ const today = () => new Date().toISOString().slice(0, 10);
 
 test.concurrent.for(PEOPLE)(
   "Demo_FourWrongSecretsAndAReset_BringMailsInTheLanguageOfTheApp: $language",
-  { timeout: 900_000 },
   async ({ language, t, name, address, words, subjects }, { expect }) => {
     const [day, { page: inbox }] = [today(), await open(demo.inbox, language)];
     async function signIn(): Promise<Tab> {
