@@ -51,7 +51,9 @@ test("BankLink_OfSomebodyWithoutAnAccount_OpensOneThereUntilTheyWithdraw", async
   await question(tab, "Passport").getByText("This still needs an answer").waitFor();
   await tab.inspect("request-new");
   await question(tab, "Passport").locator("input[type=file]").setInputFiles(PASSPORT);
-  await tab.press("Agree and share");
+  // Each look at a page counts as the person's touch. After a touch, the form that the bank's script sends adds a step to the history.
+  const codeSent = tab.page.waitForRequest((request) => request.isNavigationRequest() && request.method() === "POST");
+  await Promise.all([codeSent, tab.press("Agree and share")]);
   await tab.seesHeading("Welcome, Anna Lindqvist");
 
   const staff = await app.beside(tab);
