@@ -250,6 +250,13 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         Assert.False(await theft.IsSharedAsync());
 
         DeviceWithVault device = isFresh ? second : first;
+        if (point == "Deposit 2")
+        {
+            // Two shares cannot open the interrupted record, and their nodes protect it for a minute.
+            AssertSays(ExitCode.Conflict, "hint: try again in", await Theft.RunAsync(device));
+            Device.Custodians.Set.OutwaitPending();
+        }
+
         AssertSays(ExitCode.Done, "have a new key", await Theft.RunAsync(device));
 
         Assert.Equal(await File.ReadAllTextAsync(Device.Folder["private.pem"]), await File.ReadAllTextAsync(device.Folder["former-key"]));
