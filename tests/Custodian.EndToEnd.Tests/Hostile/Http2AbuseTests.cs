@@ -36,14 +36,15 @@ public sealed class Http2AbuseTests(AttackedNode attacked, ITestOutputHelper out
         using var ending = new CancellationTokenSource();
         Task[] attackers = [.. Enumerable.Range(0, Attackers).Select(_ => Task.Run(() => Floods.All[name](floods, ending.Token)))];
 
-        // The user recovers while the flood arrives, and again when the node has all of it. The long run also floods for a fixed time.
+        // The user recovers while the flood arrives, and again when the node has all of it. In a stage, floods take turns to last 30 s.
+        bool lasts = Effort.IsLong && Effort.Turn(Floods.All.Keys).Contains(name);
         long started = Stopwatch.GetTimestamp();
         int recoveries = 0;
         do
         {
             await attacked.RecoverAsync();
             recoveries++;
-        } while (Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(Effort.Times(0, 30)));
+        } while (lasts && Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(30));
 
         await Eventually.HoldsAsync(() => attackers.Count(a => a.IsCompleted) + floods.Holding == Attackers);
         await attacked.RecoverAsync();
