@@ -4,9 +4,8 @@ using Xunit.Abstractions;
 namespace Custodian.EndToEnd.Tests.Hostile;
 
 /// <summary>Sends changed versions of valid messages to every call of a real node.</summary>
-[Collection(AttackedNode.Collection)]
 [Trait("Stage", "endtoend-hostile")]
-public sealed class MutatedCallsTests(AttackedNode attacked, ITestOutputHelper output)
+public sealed class MutatedCallsTests(AttackedNode attacked, ITestOutputHelper output) : IClassFixture<AttackedNode>
 {
     public static TheoryData<string> Names => [.. ValidCall.Names];
 
@@ -14,25 +13,29 @@ public sealed class MutatedCallsTests(AttackedNode attacked, ITestOutputHelper o
     [MemberData(nameof(Names))]
     public async Task Call_MutatedMessage_IsAnsweredOrRefusedAsDocumented(string name)
     {
-        using RawCaller caller = attacked.CallerFor($"a mutant of {name}");
-        using SoloRecord record = await SoloRecord.EnrolAsync(
-            caller,
-            attacked.Realm.SetId,
-            attacked.Node.NodeId,
-            attacked.Realm.Issuer.Name,
-            caller.Subject!
-        );
-        IMessage valid = ValidCall.Of(name, record, attacked.Realm.SetId);
+        // A limit on the rate would keep most messages from the node's checks.
+        (Realm realm, NodeProcess node) = (attacked.Realm, attacked.Node);
+        node.SetEnvironment("CUSTODIAN_LIMITS__ADDRESS_RATE", "0");
+        await node.KillAsync();
+        await node.StartAsync();
         var mutator = new Mutator(new Draws($"hostile/{name}"));
-        IEnumerable<Mutation> mutations = Effort.Rounds(60, 5000).Select(_ => mutator.Mutate(valid));
         var reasons = new ConcurrentDictionary<string, int>();
 
-        await Parallel.ForEachAsync(mutations, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (mutation, _) =>
-            reasons.AddOrUpdate(await SendAsync(caller, name, mutation), 1, (_, n) => n + 1)
-        );
+        // Each round stays within the rate of its own account. It also has its own connection, because Kestrel resets new streams while
+        // it waits for the end of 200 refused ones.
+        foreach (int round in Effort.Rounds(1, 84))
+        {
+            using RawCaller caller = attacked.CallerFor($"mutant {round} of {name}");
+            using SoloRecord record = await SoloRecord.EnrolAsync(caller, realm.SetId, node.NodeId, realm.Issuer.Name, caller.Subject!);
+            IEnumerable<Mutation> mutations = Enumerable.Repeat(ValidCall.Of(name, record, realm.SetId), 60).Select(mutator.Mutate);
+            await Parallel.ForEachAsync(mutations, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (mutation, _) =>
+                reasons.AddOrUpdate(await SendAsync(caller, name, mutation), 1, (_, n) => n + 1)
+            );
+        }
 
         output.WriteLine($"seed {Effort.Seed}: {string.Join(", ", reasons.OrderBy(r => r.Key).Select(r => $"{r.Value} {r.Key}"))}");
         Assert.Contains("INVALID_REQUEST", reasons.Keys);
+        Assert.DoesNotContain("OVERLOADED", reasons.Keys);
         await attacked.RecoverAsync();
     }
 
@@ -49,7 +52,7 @@ public sealed class MutatedCallsTests(AttackedNode attacked, ITestOutputHelper o
             return Documented.Refusal(
                 refused.StatusCode,
                 refused.Trailers.GetValueBytes("grpc-status-details-bin"),
-                $"seed {Effort.Seed}, {name}, {mutation}"
+                $"seed {Effort.Seed}, {name}, {mutation}: {refused.Status.Detail}"
             );
         }
     }
