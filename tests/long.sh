@@ -16,6 +16,7 @@ The run ends with a table, and with the command that repeats the stages that hav
 
 tests/passes.txt gets each pass on committed code. The stages whose inputs have changed since their pass are due first, and among them the
 oldest. The first one runs even if it takes longer than MINUTES. A stage without a seed is never due while its inputs are unchanged.
+MINUTES leaves out the build. A stage without a recorded time counts as 20 minutes.
 
   STAGE              a name from --list. Its first word, such as web, stands for all stages that begin with it
   --full             runs every case, and the gate's slow tests too. Without it, the cases of the largest searches take turns
@@ -72,7 +73,7 @@ while [ $# -gt 0 ]; do
   case "$1" in
     --no-build) builds= ;;
     --due)
-      [[ ${2:-} =~ ^[1-9][0-9]{0,5}$ ]] || refuse "--due needs a number of minutes"
+      [[ ${2:-} =~ ^[1-9][0-9]{0,5}$ ]] || refuse "--due needs a whole number of minutes"
       mapfile -t -O ${#chosen[@]} chosen < <(due_within "$2")
       shift
       ;;
@@ -106,6 +107,9 @@ for stage in "${chosen[@]}"; do
   [[ -n $builds && -z ${TESTS_SEARCH_S:-}${TESTS_RECORD:-} ]] || continue
   ! has_inputs_of "$stage" "$commit" || is_committed[$stage]=yes
 done
+for stage in "${chosen[@]}"; do echo "$stage ($(minutes_of "$stage") min)"; done | say_stages "these stages will run"
+for stage in "${chosen[@]}"; do [ -n "${is_committed[$stage]:-}" ] || echo "$stage"; done |
+  say_stages "warning: commit first, and leave out --no-build, TESTS_SEARCH_S and TESTS_RECORD, or no pass is noted for"
 
 # Runs a stage, and notes its result. A stage that cannot run here ends with the status 77, and its last line says why.
 run_stage() {
@@ -130,7 +134,7 @@ run_stage() {
   if [ -n "${is_committed[$stage]:-}" ] && has_inputs_of "$stage" "$commit"; then
     note_pass "$stage" "$commit" $(((seconds[$stage] + 59) / 60)) "$seed" "$stage_size"
   else
-    echo "  tests/passes.txt does not get this pass, because the run did not build a commit, or had its own settings"
+    echo "  tests/passes.txt does not get this pass, because the run did not build and test a commit with the usual settings"
   fi
 }
 
