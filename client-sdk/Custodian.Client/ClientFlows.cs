@@ -16,10 +16,14 @@ internal sealed class ClientFlows(ClientCore core)
     internal Task<RecoverySession> PrepareAsync(GuardedProgress progress, CancellationToken cancellation) =>
         RecoverySession.PrepareAsync(new Operation(core, progress), isShown: true, cancellation);
 
-    internal async Task<AccountDescription> DescribeAsync(GuardedProgress progress, CancellationToken cancellation)
+    internal async Task<AccountDescription> DescribeAsync(
+        RecoverResult? recovered,
+        GuardedProgress progress,
+        CancellationToken cancellation
+    )
     {
         Operation operation = new(core, progress);
-        return Leftovers.Describe(operation, await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false));
+        return Leftovers.Describe(operation, await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false), recovered);
     }
 
     internal Task<AccountHistory> ReadHistoryAsync(GuardedProgress progress, CancellationToken cancellation) =>
@@ -49,6 +53,11 @@ internal sealed class ClientFlows(ClientCore core)
         using OwnerKeyRing owners = OwnerKeyRing.None();
         EnrolmentFlow enrolment = new(operation, view, owners, opened: null, change: null);
         ThrowIfEnrolled(view, enrolment.HasEnoughNodes, key.Options);
+        if (core.Options.IsOfAccount && enrolment.IsKeptOut)
+        {
+            throw new SeveralKeysException(view.Outcomes);
+        }
+
         try
         {
             return await enrolment.RunAsync(key, utf8, cancellation).ConfigureAwait(false);

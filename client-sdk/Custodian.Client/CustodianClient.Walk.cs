@@ -10,21 +10,23 @@ public sealed partial class CustodianClient
 {
     internal CustodianClientOptions Options => _core.Options;
 
-    /// <summary>A client for an account's first key or a fresh start, over the same connections. Dispose it first.</summary>
-    internal CustodianClient ForAccount(int start, bool allowWeakSecret)
+    /// <summary>A client with other options, for the first key or a fresh start, over the same connections. Dispose it first.</summary>
+    internal CustodianClient With(Action<CustodianClientOptions> change, int start = 0)
     {
         CustodianClientOptions options = Options.Checked();
-        (options.AllowWeakSecret, options.IsOfAccount) = (allowWeakSecret, true);
+        change(options);
         return new(start == 0 ? new ClientCore(_core, Custodians, options) : FreshStartCore(start, options));
     }
 
+    /// <summary>Asks what the nodes hold, and uses what a recovery has proved about the records.</summary>
+    internal Task<AccountDescription> DescribeAfterAsync(RecoverResult? recovered, CancellationToken cancellation) =>
+        CallAsync(progress: null, told => _flows.DescribeAsync(recovered, told, cancellation));
+
     /// <summary>Renews a record if the rule allows that unasked. It asks the nodes again before it decides.</summary>
     /// <exception cref="CustodyException">It cannot be made now, and the record stays.</exception>
-    internal async Task RenewUnaskedAsync(RecoverResult recovered, ReadOnlyMemory<char> secret)
+    internal async Task RenewUnaskedAsync(RecoverResult recovered, ReadOnlyMemory<char> secret, bool sawDepositFail = false)
     {
-        CustodianClientOptions options = Options.Checked();
-        options.IsUnasked = true;
-        using CustodianClient unasked = new(new ClientCore(_core, Custodians, options));
+        using CustodianClient unasked = With(options => (options.IsUnasked, options.SawDepositFail) = (true, sawDepositFail));
         (await unasked.RenewAsync(recovered, secret.Span).ConfigureAwait(false)).Dispose();
     }
 

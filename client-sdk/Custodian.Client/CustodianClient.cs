@@ -157,7 +157,7 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="TokenRejectedException">The tokens name different users, or none does.</exception>
     public Task<AccountDescription> DescribeAsync(IProgress<CustodyProgress>? progress = null, CancellationToken cancellation = default) =>
-        CallAsync(progress, told => _flows.DescribeAsync(told, cancellation));
+        CallAsync(progress, told => _flows.DescribeAsync(recovered: null, told, cancellation));
 
     /// <summary>
     /// Reads everything that happened to the user's records from the nodes' audit logs, and checks it. Costs no attempt, and throws nothing

@@ -142,6 +142,15 @@ public sealed class CustodianClientOptions
     /// <summary>Whether the client makes only a renewal that the rule allows unasked, and at every present node.</summary>
     internal bool IsUnasked { get; set; }
 
+    /// <summary>For such a renewal: whether this device knows that a node has missed the record.</summary>
+    internal bool SawDepositFail { get; set; }
+
+    /// <summary>Gets each new record, and the present nodes that have not stored it.</summary>
+    internal Action<RecordId, ImmutableArray<NodeId>>? OnStored { get; set; }
+
+    /// <summary>The user whom the tokens of all operations must name; null if each operation may have another.</summary>
+    internal Access.SingleUser? User { get; set; }
+
     /// <summary>Stretches a secret. Tests exchange it, for a device with little memory.</summary>
     internal Func<SecretBytes, StretchParameters, CancellationToken, SecretBytes> Stretch { get; set; } = UserSecret.Stretch;
 

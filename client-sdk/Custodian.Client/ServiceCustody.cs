@@ -29,6 +29,9 @@ public sealed class ServiceCustody : IAsyncDisposable
         _client = new CustodianClient(service, own);
     }
 
+    /// <summary>Takes over a client that was made from <see cref="Client"/>.</summary>
+    internal ServiceCustody(CustodianClient client) => _client = client;
+
     /// <summary>The client of the service's nodes. It takes the public secret.</summary>
     internal CustodianClient Client => _client;
 

@@ -19,6 +19,7 @@ public sealed partial class CustodianAccount
     /// </param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="AccountException"><see cref="AccountProblem.NotNew"/> or <see cref="AccountProblem.ShortKey"/>.</exception>
+    /// <exception cref="SeveralKeysException">The remains of a former record are in the way. Choose one of the free starts.</exception>
     public Task<UnlockedAccount> CreateAsync(
         ReadOnlySpan<char> secret,
         SecretBytes? key = null,
@@ -97,7 +98,7 @@ public sealed partial class CustodianAccount
             using SheetHolder holder = new(_device.Custodians(0).Custodians, parsed, _device.Custodians(0).Options);
             using OpenedSheet sheet = await holder.OpenAsync(cancellation).ConfigureAwait(false);
             bool isOwn = _device.HasVault
-                ? await _device.Servers.MayBecomeRootAsync(sheet, cancellation).ConfigureAwait(false)
+                ? await _device.ServersAt(0).MayBecomeRootAsync(sheet, cancellation).ConfigureAwait(false)
                 : sheet.IsOwn;
             AccountException.ThrowIf(!isOwn, AccountProblem.OtherSheet);
             return await EnterWithKeyAsync(sheet.PrivateKey, isFile: false, cancellation).ConfigureAwait(false);
@@ -129,7 +130,7 @@ public sealed partial class CustodianAccount
         _device.RememberStart(start);
         UnlockedAccount account = new(_device, recovery.Result.PrivateKey, RootHolder.Custodians, isFromLevel: true);
         account.Keep(recovery);
-        account.RenewLater(secret);
+        account.RenewLater(secret, isNewRecord: beginsVault);
 
         // A record that is only PENDING answers a recovery, and its enrolment can still withdraw it.
         beginsVault = beginsVault && (await recovery.Result.Settlement.ConfigureAwait(false)).IsInEffect;

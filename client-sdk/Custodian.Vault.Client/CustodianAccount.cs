@@ -20,16 +20,18 @@ namespace Custodian.Vault;
 public sealed partial class CustodianAccount : IAsyncDisposable
 {
     private readonly AccountDevice _device;
+    private readonly UserServers _servers;
 
     /// <summary>For an app that makes and disposes the clients itself. Pass none of <see cref="CustodianClient.ForRestart"/>.</summary>
     /// <exception cref="ArgumentException">There are neither custodians nor a vault, or the service has the custodians' set_id.</exception>
-    public CustodianAccount(UserServers servers, AccountOptions? options = null) => _device = new(servers, options ?? new());
+    public CustodianAccount(UserServers servers, AccountOptions? options = null) =>
+        (_device, _servers) = (new(servers, options ?? new()), servers);
 
     /// <summary>
     /// Reads those of the operator's files that the folder has: <c>custodians.json</c>, <c>service.json</c>, <c>vault.json</c>,
     /// <c>log-keys.json</c> and <c>vault-keys.json</c>. It connects to nothing yet.
     /// </summary>
-    /// <param name="folder">Ship it with the app: whoever can change these files can take the keys of new users.</param>
+    /// <param name="folder">Ship it with the app: whoever can change these files can take the keys of all users.</param>
     /// <param name="token">Gives the user's access token for a node or for the vault, by its name.</param>
     /// <param name="options">Null for the defaults.</param>
     /// <exception cref="FormatException">The message names the file and its wrong field.</exception>
@@ -85,7 +87,7 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _device.DisposeAsync().ConfigureAwait(false);
-        UserServers owned = OwnsClients ? _device.Servers : new();
+        UserServers owned = OwnsClients ? _servers : new();
         await (owned.Custodians?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false);
         await (owned.Service?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false);
     }

@@ -10,25 +10,33 @@ public sealed partial class UnlockedAccount
     private SettlementReport? _beforeRenewal;
 
     /// <summary>Renews the record that this secret has just recovered, if that is due. It keeps a copy of the secret until then.</summary>
-    internal void RenewLater(TypedSecret secret) => StepQueue.Later(TypedSecret.UseLater(secret.Span, RenewIfDueAsync));
+    internal void RenewLater(TypedSecret secret, bool isNewRecord = false) =>
+        StepQueue.Later(TypedSecret.UseLater(secret.Span, copy => RenewIfDueAsync(copy, isNewRecord)));
 
-    private async Task<bool> RenewIfDueAsync(TypedSecret secret)
+    private async Task<bool> RenewIfDueAsync(TypedSecret secret, bool isNewRecord)
     {
         SettlementReport settled = await Recovered.Settlement.ConfigureAwait(false);
         bool isVaultInWalk = _vault is { IsRootChanging: true } or { HasFormerKeys: true } or { IsFromBeforeNewKey: true };
 
         // A closed vault would miss the new owner key, and could hide a walk.
-        if (
-            !settled.MayRenewalBeDue
-            || VaultError is not null
-            || isVaultInWalk
-            || await FindTheftAsync(CancellationToken.None).ConfigureAwait(false)
-        )
+        if (VaultError is not null || isVaultInWalk)
         {
             return false;
         }
 
-        await Custodians.RenewUnaskedAsync(Recovered, secret.Memory).ConfigureAwait(false);
+        bool sawDepositFail = !isNewRecord && await HasTryForMissedNodesAsync().ConfigureAwait(false);
+        bool mayBeDue = settled.MayRenewalBeDue || sawDepositFail;
+        if (!mayBeDue || await FindTheftAsync(CancellationToken.None).ConfigureAwait(false))
+        {
+            return false;
+        }
+
+        if (sawDepositFail && Device.Notes.Read().Missed is { } missed)
+        {
+            Device.Notes.Change(notes => notes with { Missed = missed with { IsTried = true } });
+        }
+
+        await Custodians.RenewUnaskedAsync(Recovered, secret.Memory, sawDepositFail).ConfigureAwait(false);
         _beforeRenewal = settled;
 
         // If the next recovery fails, a change must ask for the secret: the former recovery is of a destroyed record.
@@ -39,4 +47,10 @@ public sealed partial class UnlockedAccount
         await RecoverAgainAsync(secret, progress: null, CancellationToken.None).ConfigureAwait(false);
         return true;
     }
+
+    /// <summary>The device that saw a Deposit fail has one try for a renewal. It keeps that try until every present node answers.</summary>
+    private async Task<bool> HasTryForMissedNodesAsync() =>
+        Device.Notes.Read().Missed is { IsTried: false } missed
+        && missed.Record == $"{Recovered.Record.Id}"
+        && HasEveryAnswer((await Custodians.DescribeAsync().ConfigureAwait(false)).Nodes);
 }

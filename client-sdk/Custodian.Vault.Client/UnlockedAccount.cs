@@ -81,7 +81,9 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
             {
                 SettlementReport? settled = _recovered is null ? null : await _recovered.Settlement.ConfigureAwait(false);
                 bool asksForKey = Device.HasCustodians && Level != RootHolder.Service;
-                AccountDescription? kept = asksForKey ? await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false) : null;
+                AccountDescription? kept = asksForKey
+                    ? await Custodians.DescribeAfterAsync(_recovered, cancellation).ConfigureAwait(false)
+                    : null;
                 SheetOverview? sheets = Device.HasCustodians
                     ? await Device.ServersAt(0).SheetsAsync(Key, cancellation).ConfigureAwait(false)
                     : null;
@@ -103,6 +105,9 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                 {
                     IsTheftUnfinished = await FindTheftAsync(cancellation).ConfigureAwait(false),
                     Custody = kept,
+                    Custodians = Device.Servers.Custodians?.Custodians.Nodes ?? [],
+                    Missed = Device.Notes.Read().Missed,
+                    IsRenewalUnchecked = _beforeRenewal is not null && _recovered is null,
                     SameKey = [.. (settled?.Leftovers ?? []).Where(o => o.Reason == LeftoverReason.SameKey).Select(o => o.Record.Id)],
                     ForeignAttempts = attempts.SelectMany(counts => counts?.Values ?? []).Append(0).Max(),
                     Faulty = [.. (settled?.Faulty ?? []).Union(_beforeRenewal?.Faulty ?? [])],

@@ -143,4 +143,7 @@ public sealed record VaultOptions
             RetryDelay = RetryDelay,
             TimeProvider = TimeProvider,
         }.Checked();
+
+    /// <summary>The user whom the tokens of all clients with these options must name; null if each client may have another.</summary>
+    internal Client.Access.SingleUser? User { get; init; }
 }

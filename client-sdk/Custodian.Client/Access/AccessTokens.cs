@@ -42,6 +42,11 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
             throw new NoTokenException($"no token: the application's token must have the aud {audience} and no other");
         }
 
+        if (options.User?.Accepts(claims) == false)
+        {
+            throw new NoTokenException("no token: this one names another user than before");
+        }
+
         Name(claims);
         _tokens[node] = CachedToken.Of(token, claims, options.TimeProvider);
         return token;

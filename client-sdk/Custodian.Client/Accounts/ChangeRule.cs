@@ -22,6 +22,35 @@ internal static class ChangeRule
         return answered < enoughToSeeAll ? Explain(enoughToSeeAll, answered, nodes) : null;
     }
 
+    /// <summary>
+    /// The nodes at which a record is in the way that only their operator can remove. A thief of the login can enrol one wherever the user
+    /// has no record.
+    /// </summary>
+    /// <param name="set">The device's set.</param>
+    /// <param name="view">The account.</param>
+    /// <param name="isOwned">Tells whether the client has a record's owner key; null if it has no owner keys.</param>
+    internal static ImmutableArray<NodeId> Blocked(CustodianSet set, AccountView view, Func<Header, bool>? isOwned)
+    {
+        return [.. set.Nodes.Where(IsBlocked).Select(node => node.Id).Order()];
+
+        bool IsBlocked(CustodianNode node)
+        {
+            ImmutableArray<ReportedRecord> live = view.At(node.Id)?.Live ?? [];
+            if (view.IsStray(node.Id) || DescribeAnswerCheck.HasLowThreshold(view.Outcomes[node.Id]))
+            {
+                // Beside the user's record, the unknown record is a change by a device with a newer set.
+                return !live.Any(s => MayBeUsers(s.Header)) && (!node.Retired || view.CouldHideWholeRecord);
+            }
+
+            // Without owner keys, a former record of the user looks the same.
+            bool hasSettledRecord = live.Any(s => s.State != Protocol.Wire.RecordState.Pending);
+            return isOwned is not null && !node.Retired && hasSettledRecord && !live.Any(s => MayBeUsers(s.Header));
+        }
+
+        bool MayBeUsers(Header record) =>
+            isOwned?.Invoke(record) == true || RecordChoice.Shown(view.Nodes).Any(r => r.Header.IsSameAs(record) && view.CouldBeHeld(r));
+    }
+
     private static CustodyException Explain(int needed, int answered, IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
         answered + nodes.Values.Count(MissingRecordReason.IsTokenTrouble) >= needed
             ? new TokenRejectedException("too few nodes take the access tokens", nodes)

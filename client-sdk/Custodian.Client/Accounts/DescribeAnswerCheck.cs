@@ -11,6 +11,11 @@ internal static class DescribeAnswerCheck
     /// </summary>
     private static readonly TimeSpan LongestWait = TimeSpan.FromDays(366);
 
+    private const string LowThreshold = "it shows a header with a threshold below the set's lowest";
+
+    /// <summary>An honest node can have this fault, because a thief of the login can enrol a record with any threshold.</summary>
+    internal static bool HasLowThreshold(NodeOutcome outcome) => outcome == NodeOutcome.Faulty(LowThreshold);
+
     /// <summary>Reads a node's answer. Returns false, with the node's outcome, if the answer cannot be used.</summary>
     internal static bool TryRead(
         Wire.DescribeResponse response,
@@ -101,7 +106,7 @@ internal static class DescribeAnswerCheck
 
         return !status.RecordId.IsEmpty && !status.RecordId.Span.SequenceEqual(header.RecordId.ToArray())
                 ? "it shows a record_id that is not the header's"
-            : header.Threshold < minThreshold ? $"it shows a header with threshold {header.Threshold}, below the set's lowest"
+            : header.Threshold < minThreshold ? LowThreshold
             : status.Generation != 0 && status.Generation != header.Generation ? "it shows a generation that is not the header's"
             : null;
     }

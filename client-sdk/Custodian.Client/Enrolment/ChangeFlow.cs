@@ -44,7 +44,8 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
         AccountView shown = await query.JudgeAsync(cancellation).ConfigureAwait(false);
         RetirementFacts now = Read(await InEffectAsync(shown, cancellation).ConfigureAwait(false), recovered.Tries);
         CustodianClientOptions options = operation.Core.Options;
-        if (options.IsUnasked && RenewalRule.Decide(operation.Set, now, options.TimeProvider.GetUtcNow()).When != RenewalTime.Now)
+        DateTimeOffset time = options.TimeProvider.GetUtcNow();
+        if (options.IsUnasked && RenewalRule.Decide(operation.Set, now, time, options.SawDepositFail).When != RenewalTime.Now)
         {
             throw Refused(now.View);
         }

@@ -50,6 +50,9 @@ internal sealed class EnrolmentFlow
     /// <summary>Whether so many nodes answered, and can take the record, that the enrolment can go on.</summary>
     internal bool HasEnoughNodes => _nodes.Count(IsUsable) >= Needed;
 
+    /// <summary>Whether records with unknown owner keys leave too few nodes, however many answer.</summary>
+    internal bool IsKeptOut => _nodes.Count(node => !IsLockedIn(node)) < Needed;
+
     private int Needed => _options.NodesNeeded(_operation.Set);
 
     /// <exception cref="CustodyException"><see cref="HasEnoughNodes"/> is false, or the set file is out of date.</exception>
@@ -94,6 +97,7 @@ internal sealed class EnrolmentFlow
         ThrowIfDisplaced([.. asked.Where(n => active.Contains(n) || _deposits.MayHold(n))]);
         ImmutableArray<NodeId> stored = [.. asked.Where(n => took.Contains(n) || active.Contains(n))];
         Header header = record.Header;
+        _options.OnStored?.Invoke(header.RecordId, _nodes.RemoveRange(stored));
         ClientLog.Enrolled(_operation.Core.Log, header.RecordId.ToString(), header.Generation, stored.Length, active.Length);
         ImmutableArray<NodeId> mayHold = [.. asked.Where(n => stored.Contains(n) || _deposits.MayHold(n))];
         ImmutableArray<NodeId> left = await new ReplacedRecordCleanup(_operation, _view, _owners, _outcomes)

@@ -1,3 +1,5 @@
+using Custodian.Client.Accounts;
+using Custodian.Client.Enrolment;
 using Custodian.Client.Secrets;
 
 namespace Custodian.Client;
@@ -14,6 +16,19 @@ public sealed class EnrollmentRefusedException : CustodyException
 
     private EnrollmentRefusedException(string message, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
         : base(message, nodes) => IsOfReplacedRecord = true;
+
+    /// <inheritdoc cref="AccountDescription.BlockedAt"/>
+    public ImmutableArray<NodeId> BlockedAt =>
+        [
+            .. Nodes
+                .Where(n =>
+                    n.Value == EnrolmentFlow.OtherOwner
+                    || n.Value.Condition == NodeCondition.OutdatedSet
+                    || DescribeAnswerCheck.HasLowThreshold(n.Value)
+                )
+                .Select(n => n.Key)
+                .Order(),
+        ];
 
     /// <summary>
     /// Whether this was the old secret: an earlier change to a new secret took effect, but was interrupted before it was finished. Some

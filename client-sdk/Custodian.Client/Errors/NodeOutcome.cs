@@ -33,7 +33,10 @@ public sealed record NodeOutcome(NodeCondition Condition, string Explanation, No
     internal static NodeOutcome Faulty(string why) => new(NodeCondition.Faulty, $"faulty: {why}");
 
     internal static NodeOutcome OutdatedSet(NodeId unknown) =>
-        new(NodeCondition.OutdatedSet, $"its record names {unknown}, which this device's set file lacks: the file may be too old");
+        new(
+            NodeCondition.OutdatedSet,
+            $"its record names {unknown}, which this device's set file lacks: the file may be too old, or the record planted"
+        );
 
     internal static NodeOutcome Refused(NodeRefusal refusal) => new(NodeCondition.Refused, $"refused: {refusal}", refusal);
 }

@@ -166,6 +166,11 @@ public sealed class SeveralKeysException : CustodyException
             nodes
         ) => (Count, Leftovers) = (count, leftovers);
 
+    /// <summary>For an account's first enrolment.</summary>
+    internal SeveralKeysException(IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
+        : base("the remains of a former record keep a new one out: make a fresh start under a free number", nodes) =>
+        (Count, Leftovers) = (1, []);
+
     /// <summary>How many keys the secret opens; 1 if the other record has another secret, or was not tried.</summary>
     public int Count { get; }
 

@@ -51,6 +51,9 @@ public sealed record AccountDescription
     /// <summary>The nodes for which a renewal is due. It is empty while a present node is silent.</summary>
     public ImmutableArray<NodeId> RenewalFor { get; init; } = [];
 
+    /// <summary>Nodes with a record in the way that only their operator can remove. A thief of the login may have planted it.</summary>
+    public ImmutableArray<NodeId> BlockedAt { get; init; } = [];
+
     /// <summary>Participants that the set lacks: the set file is out of date. A recovery works, and no change does.</summary>
     public ImmutableArray<NodeId> UnknownNodes { get; init; } = [];
 
@@ -59,6 +62,9 @@ public sealed record AccountDescription
     /// it was the user on another device.
     /// </summary>
     public required IReadOnlyDictionary<NodeId, int> ForeignAttempts { get; init; }
+
+    /// <summary>Whether the renewal that is due is made only on the user's request.</summary>
+    internal bool RenewalNeedsRequest { get; init; }
 
     /// <summary>Whether ceil((n+t)/2) nodes show the record as ACTIVE.</summary>
     internal bool IsInEffect { get; init; }

@@ -1,4 +1,5 @@
 using Custodian.Client.Accounts;
+using Custodian.Client.Enrolment;
 using Custodian.Client.Operations;
 
 namespace Custodian.Client.Retirement;
@@ -6,8 +7,8 @@ namespace Custodian.Client.Retirement;
 /// <summary>Tells the caller which records stay beside the present one, and why.</summary>
 internal static class Leftovers
 {
-    /// <summary>The account without a secret, with the records beside the chosen one.</summary>
-    internal static AccountDescription Describe(Operation operation, AccountView view)
+    /// <summary>The account with the records beside the chosen one. A recovery, if there is one, tells which are the user's.</summary>
+    internal static AccountDescription Describe(Operation operation, AccountView view, RecoverResult? recovered = null)
     {
         AccountDescription account = AccountReading.Describe(operation, view);
         if (view.Choice.Chosen is not { } chosen)
@@ -16,11 +17,18 @@ internal static class Leftovers
         }
 
         RetirementFacts now = new RetirementFacts(RetirementGoal.Recovery, view, chosen.Header).ActiveAsShown();
-        Renewal renewal = RenewalRule.Decide(operation.Set, now, operation.Core.Options.TimeProvider.GetUtcNow());
+
+        // Another device may have replaced the recovered record since.
+        RecoverResult? valid = recovered is not null && view.ToTry.Any(r => r.Header.IsSameAs(recovered.Header)) ? recovered : null;
+        using OwnerKeyRing? owners = valid?.Owners();
+        RetirementFacts known = valid is null ? now : new(RetirementGoal.Recovery, view, valid.Header) { Tries = valid.Tries };
+        Renewal renewal = RenewalRule.Decide(operation.Set, known, operation.Core.Options.TimeProvider.GetUtcNow());
         return account with
         {
             Leftovers = After(now, []),
             RenewalFor = renewal.When is RenewalTime.Now or RenewalTime.OnRequest ? renewal.Nodes : [],
+            RenewalNeedsRequest = renewal.When == RenewalTime.OnRequest,
+            BlockedAt = ChangeRule.Blocked(operation.Set, view, owners is null ? null : owners.Has),
             IsInEffect = now.IsInEffect,
         };
     }

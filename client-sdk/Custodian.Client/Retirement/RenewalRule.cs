@@ -20,10 +20,17 @@ internal sealed record Renewal(RenewalTime When, ImmutableArray<NodeId> Nodes);
 /// <summary>When a record needs a renewal, and whether a client makes it unasked (protocol.md section 14, "Renew"). Pure.</summary>
 internal static class RenewalRule
 {
+    /// <summary>A liar can keep each renewal from retiring the former record, and each record gives a thief more guesses.</summary>
+    internal const int MostRecordsForWords = 3;
+
     /// <summary>A liar must not cause a renewal, and its mails, at each unlock.</summary>
     private static readonly TimeSpan s_ageForOneWord = TimeSpan.FromDays(30);
 
-    internal static Renewal Decide(CustodianSet set, RetirementFacts now, DateTimeOffset time)
+    /// <param name="set">The device's set.</param>
+    /// <param name="now">The account after a recovery.</param>
+    /// <param name="time">The device's time.</param>
+    /// <param name="sawDepositFail">Whether this device made the record, and so knows that a node has missed it.</param>
+    internal static Renewal Decide(CustodianSet set, RetirementFacts now, DateTimeOffset time, bool sawDepositFail = false)
     {
         (AccountView view, Header present) = (now.View, now.Present);
         NodeId[] participants = [.. present.Participants.Select(p => p.Node)];
@@ -44,7 +51,7 @@ internal static class RenewalRule
         // The device that made the record may have had a wrong clock.
         bool isOld = Math.Abs((double)time.ToUnixTimeMilliseconds() - present.CreatedUnixMs) > s_ageForOneWord.TotalMilliseconds;
         bool hasSetChanged = changes.Length > 0;
-        bool hasEnoughWords = words.Count >= (isOld ? 1 : 2);
+        bool hasEnoughWords = words.Count >= (isOld || sawDepositFail ? 1 : 2);
         if (!hasSetChanged && !hasEnoughWords)
         {
             return new(RenewalTime.Never, []);
@@ -66,9 +73,12 @@ internal static class RenewalRule
         // The remains of an interrupted renewal are PENDING. They must not stop the next one.
         bool destroysWhatGoneNodesComplete = others.Any(r => view.CouldBeHeldWithGone(r) && !r.IsOnlyPending);
         bool leavesNodeOut = ChangeRule.Hindrance(set, view, presentNodes.Length) is not null;
-
-        // If no node has left, the set file is probably older than the record.
-        bool lowersThreshold = set.Threshold < present.Threshold && left.Length == 0;
-        return new(destroysWhatGoneNodesComplete || leavesNodeOut || lowersThreshold ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
+        bool isCrowded = !hasSetChanged && view.Nodes.Count(node => node.Live.Length >= MostRecordsForWords) >= set.Threshold;
+        bool needsRequest = destroysWhatGoneNodesComplete || leavesNodeOut || isCrowded || IsLargeChange(set, present);
+        return new(needsRequest ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
     }
+
+    /// <summary>Whether fewer nodes than before, or the new nodes alone, could guess the secret. The set file may be wrong.</summary>
+    private static bool IsLargeChange(CustodianSet set, Header present) =>
+        set.Threshold < present.Threshold || set.Participants.Count(node => !present.TryGetIndex(node.Id, out _)) >= set.Threshold;
 }

@@ -28,6 +28,11 @@ internal static class RetirementRule
             return new Verdict(kept, IsRefused: true, Calls: []);
         }
 
+        if (now.Goal == RetirementGoal.Recovery)
+        {
+            return new Verdict(kept, IsRefused: false, [.. CallsOfRecovery(now)]);
+        }
+
         // Nothing goes while another enrolment could still displace the record that is to stay.
         return new Verdict(kept, IsRefused: false, now.IsInEffect ? [.. Calls(now)] : []);
     }
@@ -56,11 +61,45 @@ internal static class RetirementRule
         where namesUnknownNode || mayBeNeeded
         select record;
 
+    private static IEnumerable<DestructiveCall> CallsOfRecovery(RetirementFacts now)
+    {
+        bool isSettled = now.IsInEffect && !now.Present.Participants.Any(p => MayLackPresentRecord(now, p.Node));
+        HeldRecord[] candidates = isSettled ? [.. now.Others] : Redundant(now);
+        return Retires(now, h => candidates.Any(r => r.Header.IsSameAs(h)) && !Spared(now).Any(r => Needs(now, r, h)));
+    }
+
+    /// <summary>
+    /// The former records that may go although some participants have not confirmed the present record. Otherwise one liar could keep the
+    /// honest nodes full for ever.
+    /// </summary>
+    private static HeldRecord[] Redundant(RetirementFacts now)
+    {
+        // Where the present record is only PENDING, its enrolment can still withdraw it.
+        if (now.Active.Length < now.Present.Threshold)
+        {
+            return [];
+        }
+
+        IEnumerable<RecordId> sameKey = now.Tries.Where(t => t.Record.IsSameAs(now.Present)).SelectMany(t => t.Names);
+        HeldRecord[] former = [.. now.Others.Where(r => sameKey.Contains(r.Header.RecordId))];
+        HeldRecord[] redundant = [.. former.Where(r => IsRedundant(now, r))];
+
+        // If a liar could choose which records stay, it could cause a renewal at every unlock. So all go or none, unless a node needs room.
+        bool isFull = now.Active.Any(node => now.View.At(node)?.Live.Length >= Limits.MaxLiveRecords);
+        return redundant.Length == former.Length || isFull ? redundant : [];
+    }
+
+    /// <summary>Whether every group of honest nodes that gives a former record back also gives the present record back.</summary>
+    private static bool IsRedundant(RetirementFacts now, HeldRecord former)
+    {
+        IEnumerable<NodeId> unconfirmed = former.Header.Participants.Select(p => p.Node).Except(now.Active);
+        bool mayBeElsewhere = unconfirmed.Any(node => now.View.IsSilent(node) || former.Reports.Any(s => s.Node == node));
+        return !mayBeElsewhere && former.Header.Threshold >= now.Present.Threshold;
+    }
+
     private static IEnumerable<DestructiveCall> Calls(RetirementFacts now) =>
         now.Goal switch
         {
-            RetirementGoal.Recovery when now.Present.Participants.Any(p => MayLackPresentRecord(now, p.Node)) => [],
-            RetirementGoal.Recovery => Retires(now, h => h.RecordId != now.Present.RecordId && !Spared(now).Any(r => Needs(now, r, h))),
             RetirementGoal.Removal => Retires(now, h => h.RecordId != now.Present.RecordId && now.GivenUp.Contains(h.RecordId)),
             _ => Retires(now, h => !IsFormerToKeep(now, h)).Concat(LeftOut(now).SelectMany(node => DeletesOfChange(now, node))),
         };

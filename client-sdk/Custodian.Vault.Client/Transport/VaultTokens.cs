@@ -8,6 +8,7 @@ namespace Custodian.Vault.Transport;
 /// </summary>
 internal sealed class VaultTokens(VaultOptions options)
 {
+    private readonly SingleUser _user = options.User ?? new();
     private volatile CachedToken? _token;
     private volatile VaultAccount? _account;
     private volatile TokenClaims? _claims;
@@ -42,8 +43,12 @@ internal sealed class VaultTokens(VaultOptions options)
             throw VaultException.NoToken($"its aud is not {audience} alone");
         }
 
-        var account = new VaultAccount(options.Vault, claims.Issuer, claims.Subject);
-        _account = _account is null || _account == account ? account : throw VaultException.NoToken("it names another user than before");
+        if (!_user.Accepts(claims))
+        {
+            throw VaultException.NoToken("it names another user than before");
+        }
+
+        _account = new VaultAccount(options.Vault, claims.Issuer, claims.Subject);
         (_claims, _token) = (claims, CachedToken.Of(token, claims, options.TimeProvider));
         return token;
     }

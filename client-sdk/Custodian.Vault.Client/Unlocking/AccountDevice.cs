@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Custodian.Client;
+using Custodian.Client.Access;
+using Custodian.Client.Retirement;
 using Custodian.Client.Secrets;
 using Custodian.Vault.NewKeys;
 using Custodian.Vault.Transport;
@@ -11,6 +13,7 @@ namespace Custodian.Vault.Unlocking;
 internal sealed class AccountDevice : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<int, CustodianClient> _clients = [];
+    private readonly SingleUser _user = new();
     private readonly bool _allowsWeakSecret;
 
     internal AccountDevice(UserServers servers, AccountOptions options)
@@ -22,7 +25,16 @@ internal sealed class AccountDevice : IAsyncDisposable
         bool isSameSet =
             servers is { Custodians: { } own, Service: { } service } && own.Custodians.OwnId == service.Client.Custodians.OwnId;
         UserServers.Require(!isSameSet, "the set_id of the service should differ from that of the custodians");
-        (Servers, Notes, _allowsWeakSecret) = (servers, new(options.Store("notes.json")), options.AllowWeakSecret);
+        (Notes, _allowsWeakSecret) = (new(options.Store("notes.json")), options.AllowWeakSecret);
+
+        // Custodians, service and vault may each know the user under another name.
+        Servers = new()
+        {
+            Custodians = servers.Custodians,
+            Service = servers.Service is null ? null : new(servers.Service.Client.With(client => client.User = new())),
+            Vault = servers.Vault is null ? null : servers.Vault with { User = new() },
+            Progress = servers.Progress,
+        };
     }
 
     internal UserServers Servers { get; }
@@ -49,8 +61,7 @@ internal sealed class AccountDevice : IAsyncDisposable
 
     internal CustodianClient Custodians(int start) =>
         _clients.GetOrAdd(start, number =>
-            Servers.Custodians?.ForAccount(number, _allowsWeakSecret)
-            ?? throw new InvalidOperationException("the account has no custodians")
+            Servers.Custodians?.With(Configure, number) ?? throw new InvalidOperationException("the account has no custodians")
         );
 
     internal UserServers ServersAt(int start, bool withCustodians = true, bool withService = true) =>
@@ -125,11 +136,16 @@ internal sealed class AccountDevice : IAsyncDisposable
     internal async Task RenewAtServiceAsync(RecoverResult recovered)
     {
         using RecoverResult owned = recovered;
-        if ((await owned.Settlement.ConfigureAwait(false)).MayRenewalBeDue)
+        SettlementReport settled = await owned.Settlement.ConfigureAwait(false);
+
+        // Nobody could be asked about a large change, and the service has the key anyway.
+        bool haveNodesLeft = owned.Record.Participants.Except(Service.Client.Custodians.Participants.Select(node => node.Id)).Any();
+        bool isCrowded = 1 + settled.Leftovers.Length >= RenewalRule.MostRecordsForWords;
+        if (settled.MayRenewalBeDue && !haveNodesLeft)
         {
             await Service.Client.RenewUnaskedAsync(owned, NewSecret.Public.AsMemory()).ConfigureAwait(false);
         }
-        else if (!owned.MissingAt.IsEmpty)
+        else if (haveNodesLeft || (!owned.MissingAt.IsEmpty && !isCrowded))
         {
             (await Service.Client.RenewAsync(owned, NewSecret.Public).ConfigureAwait(false)).Dispose();
         }
@@ -150,6 +166,18 @@ internal sealed class AccountDevice : IAsyncDisposable
         return shown is null or { Present: [] } || fitting?.FixedTimeEquals(key) == true;
     }
 
-    public async ValueTask DisposeAsync() =>
+    public async ValueTask DisposeAsync()
+    {
         await Task.WhenAll(_clients.Values.Select(client => client.DisposeAsync().AsTask())).ConfigureAwait(false);
+        await (Servers.Service?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false);
+    }
+
+    private void Configure(CustodianClientOptions options)
+    {
+        options.IsOfAccount = true;
+        options.AllowWeakSecret = _allowsWeakSecret;
+        options.User = _user;
+        options.OnStored = (record, missed) =>
+            Notes.Change(notes => notes with { Missed = missed.IsEmpty ? null : new($"{record}", [.. missed.Select(node => node.Value)]) });
+    }
 }

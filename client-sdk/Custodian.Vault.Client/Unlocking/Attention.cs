@@ -2,7 +2,7 @@ using Custodian.Client;
 
 namespace Custodian.Vault;
 
-/// <summary>What the user must know, from the most urgent to the least. More may be added.</summary>
+/// <summary>What the user must know. More may be added.</summary>
 public enum AttentionKind
 {
     /// <summary>No secret would bring the key back. This device may have the only copy.</summary>
@@ -41,7 +41,10 @@ public enum AttentionKind
     /// <summary>The key is with these nodes, which the app's set lacks. No change works until the app has the present set.</summary>
     OutdatedSet,
 
-    /// <summary>These nodes lack the key, or have left. The account could not renew by itself: ask for the secret once.</summary>
+    /// <summary>
+    /// These nodes lack the key, or have left, and the account has not renewed by itself. Name the custodians, who would get a share for
+    /// the first time, and ask for the secret once.
+    /// </summary>
     RenewalDue,
 
     /// <summary>The sheet gives the key, but opens no vault: the vault lacks its pass. If there is an error, it says why.</summary>
@@ -58,6 +61,15 @@ public enum AttentionKind
 
     /// <summary>Servers did not answer, so the list may lack entries.</summary>
     Unchecked,
+
+    /// <summary>The account has renewed, and the key has not come back from the new record. This device may have the only copy.</summary>
+    RenewalUnchecked,
+
+    /// <summary>The custodians keep a record that the user cannot replace. The user must ask their operators to destroy it.</summary>
+    ForeignRecord,
+
+    /// <summary>The custodians did not store the key when this device sent it. The count says how many others may still close.</summary>
+    SmallMargin,
 }
 
 /// <summary>The step that helps. More may be added.</summary>
@@ -127,4 +139,8 @@ public sealed record Attention(
     int? Count = null,
     IReadOnlyList<NodeId>? Nodes = null,
     Exception? Error = null
-);
+)
+{
+    /// <summary>The custodians whose operators the user should hear of.</summary>
+    public IReadOnlyList<CustodianNode> Custodians { get; init; } = [];
+}

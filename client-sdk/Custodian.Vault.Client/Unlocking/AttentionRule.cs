@@ -23,6 +23,13 @@ internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool Is
 
     internal AccountDescription? Custody { get; init; }
 
+    /// <summary>The present and retired nodes of the set.</summary>
+    internal IReadOnlyList<CustodianNode> Custodians { get; init; } = [];
+
+    internal MissedDeposit? Missed { get; init; }
+
+    internal bool IsRenewalUnchecked { get; init; }
+
     /// <summary>The records that the last recovery has proved to hold the same key.</summary>
     internal IReadOnlyList<RecordId> SameKey { get; init; } = [];
 
@@ -61,6 +68,10 @@ internal static class AttentionRule
         [
             walk,
             found.Custody is { } kept ? OfCustody(found, kept, isWalking: walk is not null) : null,
+            found.IsRenewalUnchecked ? new(RenewalUnchecked, NextStep.Confirm) : null,
+            found is { Level: RootHolder.Custodians, Custody: { BlockedAt: [_, ..] blocked, UnknownNodes: [] } }
+                ? new(ForeignRecord, NextStep.TellOperator, Nodes: blocked) { Custodians = Named(found, blocked) }
+                : null,
             .. found.Sheets.SelectMany(OfSheet),
             // A vault that does not open has its own entry, and that step comes first.
             .. (error is null ? found.WithoutPass : []).Select(sheet => OfMissingPass(sheet, found.PassError)),
@@ -75,8 +86,21 @@ internal static class AttentionRule
                 : null,
             isUnchecked ? new(Unchecked, NextStep.AskAgain) : null,
         ];
-        return [.. all.OfType<Attention>().OrderBy(entry => entry.Kind)];
+        return [.. all.OfType<Attention>().OrderBy(entry => Urgency(entry.Kind))];
     }
+
+    /// <summary>Released kinds keep their numbers. So a later kind ranks with an earlier one.</summary>
+    private static AttentionKind Urgency(AttentionKind kind) =>
+        kind switch
+        {
+            RenewalUnchecked => KeyNotKept,
+            ForeignRecord => OutdatedSet,
+            SmallMargin => RenewalDue,
+            _ => kind,
+        };
+
+    private static CustodianNode[] Named(AccountFindings found, IEnumerable<NodeId> nodes) =>
+        [.. found.Custodians.Where(node => nodes.Contains(node.Id))];
 
     private static Attention? OfWalk(AccountFindings found) =>
         found switch
@@ -92,8 +116,9 @@ internal static class AttentionRule
     {
         bool isLost = kept.Record is null || kept.IsExhausted;
 
-        // An interrupted renewal leaves a second record of this key until every node is back. The user's secret would not end that sooner.
-        IReadOnlyList<RecordId> waiting = kept.Nodes.Values.All(node => node.HasAnswered) ? [] : found.SameKey;
+        // An interrupted renewal leaves a second record of this key. The secret alone ends that only if no node is down or holds it up.
+        bool canSecretFinish = kept.Nodes.Values.All(node => node.HasAnswered) && !kept.RenewalNeedsRequest;
+        IReadOnlyList<RecordId> waiting = canSecretFinish ? [] : found.SameKey;
         return found switch
         {
             _ when !kept.UnknownNodes.IsEmpty => new(OutdatedSet, NextStep.UpdateApp, Nodes: kept.UnknownNodes),
@@ -103,9 +128,33 @@ internal static class AttentionRule
             _ when isLost || isWalking => null,
             { Level: RootHolder.Own } => new(FormerKey, NextStep.DestroyFormerKey),
             _ when kept.Leftovers.Any(other => other.IsHeld && !waiting.Contains(other.Record.Id)) => new(Leftover, NextStep.Confirm),
-            _ when !kept.RenewalFor.IsEmpty => new(RenewalDue, NextStep.Renew, Nodes: kept.RenewalFor),
-            _ => null,
+            _ when kept.RenewalFor.Except(kept.BlockedAt).Any() => new(RenewalDue, NextStep.Renew, Nodes: kept.RenewalFor)
+            {
+                Custodians = [.. found.Custodians.Where(node => !node.Retired && !kept.Record!.Participants.Contains(node.Id))],
+            },
+            _ => OfMissedNodes(found, kept, kept.Record!),
         };
+    }
+
+    private static Attention? OfMissedNodes(AccountFindings found, AccountDescription kept, RecordSummary record)
+    {
+        if (found.Missed is not { Nodes: { } names } noted || noted.Record != $"{record.Id}")
+        {
+            return null;
+        }
+
+        // Gone nodes have no outcome. A node whose answer to the Deposit was lost shows the record.
+        NodeId[] asked = [.. record.Participants.Where(kept.Nodes.ContainsKey)];
+        NodeId[] silent = [.. asked.Where(node => !kept.Nodes[node].HasAnswered)];
+        NodeId[] missed = [.. kept.MissingAt.Union(silent).Where(node => names.Contains(node.Value))];
+        if (missed.All(kept.BlockedAt.Contains))
+        {
+            return null;
+        }
+
+        int margin = asked.Except(missed).Except(kept.MissingAt).Count() - record.Threshold;
+        NextStep next = silent.Length == 0 ? NextStep.Renew : NextStep.AskAgain;
+        return new(SmallMargin, next, Count: margin, Nodes: missed) { Custodians = Named(found, missed) };
     }
 
     /// <summary>A claim counts also for a sheet of another key, which may open a former vault.</summary>

@@ -9,13 +9,18 @@ namespace Custodian.Vault.Unlocking;
 /// <param name="Stolen">Names the keys that the user has reported as stolen: the vault's invitation, or the record's id.</param>
 /// <param name="DeclinedNodes">The custodians to which the user has declined to give their addresses.</param>
 /// <param name="LoginsToEnd">The nodes that were down after a theft, and may still take the thief's login.</param>
+/// <param name="Missed">Null unless nodes have missed the last record that this device made.</param>
 internal sealed record DeviceNotes(
     RootHolder? Level = null,
     int? Start = null,
     string? Stolen = null,
     string[]? DeclinedNodes = null,
-    string[]? LoginsToEnd = null
+    string[]? LoginsToEnd = null,
+    MissedDeposit? Missed = null
 );
+
+/// <summary>A record, the nodes that have not stored it, and whether this device has tried a renewal for them.</summary>
+internal sealed record MissedDeposit(string? Record, string[]? Nodes, bool IsTried = false);
 
 [JsonSerializable(typeof(DeviceNotes))]
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]

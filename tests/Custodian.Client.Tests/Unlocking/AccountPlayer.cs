@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Custodian.Vault;
@@ -11,8 +12,8 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
     private static readonly byte[] s_content = "1990-04-17"u8.ToArray();
 
     private readonly Stack<IAsyncDisposable> _made = [];
-    private readonly HashSet<(int Node, string? Call)> _silenced = [];
-    private readonly HashSet<int> _unavailable = [];
+    private readonly ScenarioServers _servers = new(custodians, vault);
+    private StrongBox<string> _login = null!;
     private CustodianClient _client = null!;
     private CustodianAccount _account = null!;
     private UnlockedAccount _unlocked = null!;
@@ -42,31 +43,23 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
     {
         string[] names = scenario["servers"]?.Deserialize<string[]>() ?? ["custodians", "service", "vault"];
         CustodianClientOptions options = TestCustodians.OptionsFor(_user);
+        StrongBox<string> login = _login = new(_user);
+        options.Token = (node, cancellation) => TestCustodians.OptionsFor(login.Value!).Token!(node, cancellation);
         options.MaxAttempts = (int?)scenario["maxAttempts"] ?? options.MaxAttempts;
-        var nodes = custodians
-            .Set.Nodes.Select(
-                (node, at) =>
-                    Names(step, "gone", at)
-                        ? node with
-                        {
-                            Retired = true,
-                            Address = new($"https://{node.Id}.invalid"),
-                        }
-                        : node with
-                        {
-                            Retired = Names(step, "retired", at),
-                        }
-            )
-            .Where((_, at) => !Names(step, "dropped", at));
-        int threshold = (int?)step?["threshold"] ?? custodians.Set.Threshold;
-        var set = CustodianSet.Create(custodians.Set.Id, threshold, nodes, new() { MinThreshold = (int?)step?["minThreshold"] });
         _account = Own(
             new CustodianAccount(
                 new UserServers
                 {
-                    Custodians = _client = Own(new CustodianClient(set, options)),
-                    Service = names.Contains("service") ? Own(new ServiceCustody(service.Set, options)) : null,
-                    Vault = names.Contains("vault") ? vault.OptionsFor(_user) : null,
+                    Custodians = _client = Own(new CustodianClient(_servers.SetOf(step), options)),
+                    Service = names.Contains("service")
+                        ? Own(new ServiceCustody(step?["serviceShrinks"] is null ? service.Set : Shrunk(service.Set), options))
+                        : null,
+                    Vault = names.Contains("vault")
+                        ? vault.OptionsFor(_user) with
+                        {
+                            Token = cancellation => vault.OptionsFor(login.Value!).Token(cancellation),
+                        }
+                        : null,
                 }
             )
         );
@@ -80,7 +73,13 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
         }
     }
 
-    private static bool Names(JsonNode? step, string list, int at) => step?[list]?.Deserialize<int[]>()!.Contains(at + 1) == true;
+    private static CustodianSet Shrunk(CustodianSet set) =>
+        CustodianSet.Create(
+            set.Id,
+            1,
+            set.Nodes.Select((node, at) => node with { Retired = at > 0 }),
+            new() { AllowDominantOperator = true }
+        );
 
     private static string Name(object? value) => JsonNamingPolicy.CamelCase.ConvertName($"{value}");
 
@@ -123,9 +122,11 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
                 _unlocked.Vault.PutAsync(new MemoryStream(s_content), new VaultCard("Date of birth", "text/plain"))
             ),
             "read" => await ReadAsync(),
-            "silence" => await SilenceAsync(step),
-            "keptAt" => Describe(await _unlocked.Servers.Custodians!.DescribeAsync()),
-            "attention" => (await _unlocked.AttentionAsync()).Select(entry => $"{Name(entry.Kind)} {Name(entry.Next)}").ToArray(),
+            "silence" or "loseAnswers" => await SilenceAsync(step),
+            "keptAt" or "records" or "generation" => ScenarioServers.Read(step, await _unlocked.Servers.Custodians!.DescribeAsync()),
+            "serviceThreshold" => (await _unlocked.Servers.Service!.DescribeAsync()).Record!.Threshold,
+            "unlockAndLock" => await NothingAsync((await _account.UnlockAsync(secret)).DisposeAsync().AsTask()),
+            "attention" => (await _unlocked.AttentionAsync()).Select(Describe).ToArray(),
             "confirm" => await NothingAsync(_unlocked.ConfirmAsync(secret)),
             "changeSecret" => await _unlocked.ChangeSecretAsync(secret),
             "renew" => await NothingAsync(_unlocked.RenewAsync(secret)),
@@ -177,47 +178,15 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             case "saveKey":
                 _saved = _unlocked.Key.Span.ToArray();
                 break;
-            case "silence":
-                vault.Script.IsOverloaded |= step["vault"] is not null;
-                _silenced.UnionWith((step["nodes"]?.Deserialize<int[]>() ?? []).Select(node => (node, (string?)step["call"])));
-                ScriptNodes();
-                break;
-            case "cannotEvaluate":
-                _unavailable.UnionWith(step["nodes"]!.Deserialize<int[]>()!);
-                ScriptNodes();
-                break;
-            case "mend":
-                _unavailable.Clear();
-                vault.Script.IsOverloaded = false;
-                _silenced.Clear();
-                ScriptNodes();
+            case "otherLogin":
+                _login.Value += "+";
                 break;
             default:
-                throw new NotSupportedException(step.ToJsonString());
+                _servers.Arrange(step);
+                break;
         }
 
         return null;
-    }
-
-    /// <summary>A proxy in front of a node that is gone answers like this. A stopped node would stay lost to a client for 3 s.</summary>
-    private void ScriptNodes()
-    {
-        foreach ((int at, TestNode node) in custodians.Nodes.Index())
-        {
-            string?[] calls = [.. _silenced.Where(cut => cut.Node == at + 1).Select(cut => cut.Call)];
-            bool isUnavailable = _unavailable.Contains(at + 1);
-            node.Scripted.Script.Describe = answer =>
-            {
-                foreach (var record in answer.Records.Where(_ => isUnavailable))
-                {
-                    (record.Unavailable, record.RetryAfterMs) = (true, 30_000);
-                }
-            };
-            node.Scripted.Script.Before = (call, _) =>
-                calls.Contains(null) || calls.Contains(call)
-                    ? throw new Grpc.Core.RpcException(new(Grpc.Core.StatusCode.Unavailable, "silent"))
-                    : Task.CompletedTask;
-        }
     }
 
     private static string Describe(AccountState state) =>
@@ -229,12 +198,8 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             ]
         );
 
-    private static string Describe(AccountDescription kept) =>
-        $"{string.Concat(kept.Record!.Participants)}{(kept.MissingAt.IsEmpty ? "" : " without ")}{string.Concat(kept.MissingAt)}".Replace(
-            "node-",
-            "",
-            StringComparison.Ordinal
-        );
+    private static string Describe(Attention entry) =>
+        $"{Name(entry.Kind)} {Name(entry.Next)} {ScenarioServers.Numbers(entry.Custodians.Select(node => node.Id))}".Trim();
 
     private T Own<T>(T made)
         where T : IAsyncDisposable

@@ -12,7 +12,9 @@ public sealed class AccountScenarioTests
             .OfType<JsonNode>(),
     ];
 
-    public static TheoryData<string> FurtherNames => [.. s_scenarios.Skip(1).Select(scenario => (string)scenario["name"]!)];
+    /// <summary>The gate leaves out the third that it plays in TypeScript.</summary>
+    public static TheoryData<string> FurtherNames =>
+        [.. s_scenarios.Skip(1).Except(Effort.IsLong ? [] : Effort.Turn(s_scenarios)).Select(scenario => (string)scenario["name"]!)];
 
     [Fact]
     public Task Account_FirstScenario_GivesWhatEachStepExpects() => PlayAsync(s_scenarios[0]);

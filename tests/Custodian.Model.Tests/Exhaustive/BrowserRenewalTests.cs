@@ -48,7 +48,7 @@ public sealed class BrowserRenewalTests
 
         Assert.Equal((string?)expect["found"], NameOf(present));
         Assert.Equal((bool)expect["evaluates"]!, chosen.CanBeTried);
-        Assert.Equal((string?)expect["retires"], string.Concat(calls.Select(c => NameOf(c.Record)).Distinct()));
+        Assert.Equal((string?)expect["retires"], string.Concat(calls.Select(c => NameOf(c.Record)).Distinct().Order()));
         Assert.Equal((string?)expect["renewal"], when.ToString(), ignoreCase: true);
         Assert.Equal((string?)expect["for"], string.Concat(nodes));
         Assert.Equal(

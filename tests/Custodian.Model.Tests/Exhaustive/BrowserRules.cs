@@ -25,6 +25,9 @@ internal static class BrowserRules
         : LacksAnswers(view, needed) || view.Takers.Count() < needed ? "tooFewNodes"
         : null;
 
+    internal static bool CanEnrolAt(BrowserView view, int needed) =>
+        view.Present.Count(node => view.LiveAt(node).All(s => s.State != RecordState.Active)) >= needed;
+
     internal static IEnumerable<HeldRecord> Obstacles(
         BrowserView view,
         Header? present,
@@ -51,9 +54,9 @@ internal static class BrowserRules
         ];
         bool Stays(Header record) =>
             kept.Any(k => k.Header.IsSameAs(record) || (view.IsCredible(k) && k.Header.Generation < record.Generation));
-        return present.Participants.All(p => active.Contains(p.Node))
-            ? Retire(view.Beside(present).Where(r => !Stays(r.Header)), active)
-            : [];
+        bool isSettled = present.Participants.All(p => active.Contains(p.Node));
+        IEnumerable<HeldRecord> candidates = isSettled ? view.Beside(present) : Redundant(view, present, isDispensable, active);
+        return Retire(candidates.Where(r => !Stays(r.Header)), active);
     }
 
     internal static IEnumerable<DestructiveCall> OnRequest(
@@ -126,8 +129,25 @@ internal static class BrowserRules
 
         bool destroysWhatGoneNodesComplete = others.Any(r => view.CouldBeHeldWithGone(r) && !BrowserView.IsOnlyPending(r));
         bool leavesNodeOut = view.Takers.Count() < all;
-        bool lowersThreshold = view.Set.Threshold < present.Threshold && left.Length == 0;
-        return (destroysWhatGoneNodesComplete || leavesNodeOut || lowersThreshold ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
+        int crowded = view.Nodes.Count(node => node.Live.Length >= RenewalRule.MostRecordsForWords);
+        bool isCrowded = changed.Length == 0 && crowded >= view.Set.Threshold;
+        bool isLargeChange = view.Set.Threshold < present.Threshold || view.Present.Except(participants).Count() >= view.Set.Threshold;
+        return (
+            destroysWhatGoneNodesComplete || leavesNodeOut || isCrowded || isLargeChange ? RenewalTime.OnRequest : RenewalTime.Now,
+            nodes
+        );
+    }
+
+    private static HeldRecord[] Redundant(BrowserView view, Header present, Func<Header, bool> hasSameKey, ImmutableArray<NodeId> active)
+    {
+        bool MayBeAt(HeldRecord record, NodeId node) =>
+            !view.Set.IsGone(node) && (view.IsSilent(node) || record.Reports.Any(s => s.Node == node));
+        bool IsRedundant(HeldRecord record) =>
+            record.Header.Threshold >= present.Threshold
+            && record.Header.Participants.All(p => active.Contains(p.Node) || !MayBeAt(record, p.Node));
+        HeldRecord[] former = [.. view.Beside(present).Where(r => hasSameKey(r.Header))];
+        bool isFull = active.Any(node => view.LiveAt(node).Length >= Limits.MaxLiveRecords);
+        return active.Length >= present.Threshold && (former.All(IsRedundant) || isFull) ? [.. former.Where(IsRedundant)] : [];
     }
 
     private static IEnumerable<DestructiveCall> Retire(IEnumerable<HeldRecord> records, ImmutableArray<NodeId> active) =>

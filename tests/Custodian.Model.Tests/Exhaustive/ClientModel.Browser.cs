@@ -75,11 +75,13 @@ internal sealed partial class ClientModel
             other => rules.RetiresOtherKeys || HasSameKey(stage, other),
             NodesWhere(at, m => m.Active)
         );
-        return Destroy(stage with { Step = Step.RetiringAfterRecovery }, at, new Verdict([], false, [.. calls]), stage.Given);
+        return Destroy(stage with { Step = Step.RetiringAfterRecovery }, at, AfterRecovery(at, calls), stage.Given);
     }
 
-    private (Stage Stage, Memory[] At) UnlockedInBrowser(Stage stage, Memory[] at) =>
-        Unlocked(stage, at, BrowserRules.RenewalOf(Seen(at), stage.Given!.Header, other => HasSameKey(stage, other), Now).When);
+    private (Stage Stage, Memory[] At) UnlockedInBrowser(Stage stage, Memory[] at) => Unlocked(stage, at, RenewalDueInBrowser(stage, at));
+
+    private RenewalTime RenewalDueInBrowser(Stage stage, Memory[] at) =>
+        BrowserRules.RenewalOf(Seen(at), stage.Given!.Header, other => HasSameKey(stage, other), Now).When;
 
     /// <summary>Mirrors removal.ts, for all other records.</summary>
     private (Stage Stage, Memory[] At) RetireInBrowser(Stage stage, Memory[] at)
@@ -102,7 +104,8 @@ internal sealed partial class ClientModel
             stage.Operation == Operation.Delete
                 ? BrowserRules.LacksAnswers(view, Nodes)
                 : BrowserRules.HindranceToChange(view, NeededInBrowser(stage)) is not null;
-        if (isHindered || BrowserRules.Obstacles(view, stage.Given?.Header, h => givesUp || HasSameKey(stage, h), rules.IsPartial).Any())
+        bool canPassRemains = rules.IsPartial && (stage.Given is not null || BrowserRules.CanEnrolAt(view, NeededInBrowser(stage)));
+        if (isHindered || BrowserRules.Obstacles(view, stage.Given?.Header, h => givesUp || HasSameKey(stage, h), canPassRemains).Any())
         {
             return Fail(stage, at);
         }
@@ -119,6 +122,7 @@ internal sealed partial class ClientModel
 
         ImmutableArray<NodeId> pending = view.Showing(stage.Given.Header, RecordState.Pending);
         return view.Find(stage.Given.Header) is not { } shown || !view.IsHeld(shown) ? Fail(stage, at)
+            : pending.IsEmpty && stage.Operation == Operation.Renew && !MayRenew(RenewalDueInBrowser(stage, at)) ? Fail(stage, at)
             : pending.IsEmpty ? PlanInBrowser(stage, at)
             : stage.Step == Step.SecondQuery ? Fail(stage, at)
             : BringForward(stage, at);

@@ -18,8 +18,8 @@ namespace Custodian.Model.Tests.Exhaustive;
 /// </summary>
 /// <remarks>
 /// The model omits three details. It sends no Prepare if every node is needed, because a Prepare changes nothing and a failed one ends the
-/// enrolment. It has no timeouts, because a late node behaves as a lost one. And no node lies: a false evaluation makes a try
-/// fail as lost answers do, and a failed try is no input to any decision.
+/// enrolment. It has no timeouts, because a late node behaves as a lost one. And no node evaluates falsely: that makes a try fail as lost
+/// answers do, and a failed try is no input to any decision. <see cref="LiarWalk"/> adds other lies.
 /// </remarks>
 /// <param name="world">The nodes.</param>
 /// <param name="rules">The kind of client.</param>
@@ -224,8 +224,11 @@ internal sealed partial class ClientModel(World world, ClientRules rules, int er
         Verdict verdict = RetirementRule.Decide(rules.RetiresOtherKeys ? now.NamingTheKey() : now);
         bool needsTries = stage.Operation is Operation.Change or Operation.Unlock;
         Stage retiring = stage with { Step = Step.RetiringAfterRecovery, Opened = needsTries ? stage.Opened : [] };
-        return Destroy(retiring, at, verdict, stage.Given);
+        return Destroy(retiring, at, AfterRecovery(at, verdict.Calls), stage.Given);
     }
+
+    private Verdict AfterRecovery(Memory[] at, IEnumerable<DestructiveCall> calls) =>
+        new([], IsRefused: false, rules.LacksCure && at.Count(m => m.Active) < Majority.ToRetire(Nodes, Threshold) ? [] : [.. calls]);
 
     private RenewalTime RenewalDue(Stage stage, Memory[] at) =>
         RenewalRule.Decide(Set, SituationOf(RetirementGoal.Recovery, stage, at), Now).When;

@@ -24,6 +24,9 @@ internal sealed record ClientRules
     /// <summary>Whether an unlock also makes the renewal that only the user may ask for.</summary>
     internal bool RenewsWithoutRequest { get; init; }
 
+    /// <summary>Whether a recovery retires nothing below the quorum.</summary>
+    internal bool LacksCure { get; init; }
+
     /// <summary>Whether a C# change goes on while the record that it replaces is PENDING at some node.</summary>
     internal bool DisplacesPresent { get; init; }
 

@@ -76,12 +76,13 @@ internal sealed class Promises(World world, ClientModel client)
         return isTolerant ? null : $"with {lost} nodes lost, no secret recovers";
     }
 
-    /// <summary>Runs an operation without faults, except that one node may be silent throughout.</summary>
+    /// <summary>Runs an operation without faults, except that one node may be silent throughout, and some calls may be lost.</summary>
     internal (int[] Accounts, Stage Stage) RunWithoutFaults(
         int[] accounts,
         DeviceOperation deviceOperation,
         Action<int, Call>? called = null,
-        int? silent = null
+        int? silent = null,
+        Func<int, Call, bool>? isLost = null
     )
     {
         int[] now = [.. accounts];
@@ -93,7 +94,8 @@ internal sealed class Promises(World world, ClientModel client)
                 while (!at[i].Todo.IsEmpty)
                 {
                     called?.Invoke(i, at[i].Todo[0]);
-                    (now[i], Reply? reply) = i == silent ? (now[i], (Reply?)null) : world.Apply(now[i], at[i].Todo[0], late: true);
+                    bool fails = i == silent || isLost?.Invoke(i, at[i].Todo[0]) == true;
+                    (now[i], Reply? reply) = fails ? (now[i], (Reply?)null) : world.Apply(now[i], at[i].Todo[0], late: true);
                     at[i] = client.Hear(stage, at[i], reply);
                 }
             }

@@ -77,6 +77,43 @@ public sealed class RenewalStateTests(ITestOutputHelper output)
     public void Unlocks_BrowserStaysWithASupersededRecord_IsCaught() =>
         AssertCaught(RenewalPromises.NotFinished, RulesOf(Browser) with { NeedsEveryLink = true }, "Retired", Operation.Recover);
 
+    [Theory]
+    [InlineData(Browser, 3, 2, 1)]
+    [InlineData(CSharp, 3, 2, 1)]
+    [LongData(Browser, 5, 3, 1)]
+    [LongData(CSharp, 5, 3, 1)]
+    [LongData(Browser, 5, 3, 2)]
+    [LongData(CSharp, 5, 3, 2)]
+    public void Unlocks_BesideLiars_KeepTheKeyAndAtMostThreeRecords(string client, int n, int t, int liars) =>
+        AssertKept(
+            new LiarWalk(n, t, liars, RulesOf(client)) { MostRecordsWithFaults = Effort.IsLong && n == 3 ? 2 : 0 },
+            liars == n - t ? 3 : 1
+        );
+
+    [Theory]
+    [Trait("Stage", "model-rest")]
+    [InlineData(Browser, 3, 2, 1)]
+    [InlineData(CSharp, 3, 2, 1)]
+    [InlineData(Browser, 5, 3, 1)]
+    [InlineData(CSharp, 5, 3, 1)]
+    [InlineData(Browser, 5, 3, 2)]
+    [InlineData(CSharp, 5, 3, 2)]
+    public void Unlock_LiarsHaveFilledTheAccountAndAreGone_EndsWithOneRecord(string client, int n, int t, int liars) =>
+        AssertKept(new LiarWalk(n, t, liars, RulesOf(client)) { HasRequests = true }, Limits.MaxLiveRecords);
+
+    [Theory]
+    [Trait("Stage", "model-rest")]
+    [InlineData(Browser)]
+    [InlineData(CSharp)]
+    public void Unlocks_BesideALiarWithoutTheBrakeOrTheCure_AreCaught(string client)
+    {
+        LiarWalk unbraked = new(3, 2, 1, RulesOf(client) with { RenewsWithoutRequest = true });
+        LiarWalk uncured = new(3, 2, 1, RulesOf(client) with { LacksCure = true }) { HasRequests = true };
+
+        Assert.StartsWith(LiarWalk.Grows, unbraked.Run().Broken, StringComparison.Ordinal);
+        Assert.StartsWith(LiarWalk.Frozen, uncured.Run().Broken, StringComparison.Ordinal);
+    }
+
     private static ClientRules RulesOf(string client) =>
         new()
         {
@@ -103,6 +140,13 @@ public sealed class RenewalStateTests(ITestOutputHelper output)
     {
         Assert.True(walk.Broken.Count == 0, Words(walk.Broken));
         Assert.NotEqual(0, walk.Renewals);
+    }
+
+    private void AssertKept(LiarWalk walk, int mostRecords)
+    {
+        output.WriteLine($"{walk.Run().States} states");
+        Assert.True(walk.Broken is null, walk.Broken);
+        Assert.Equal(mostRecords, walk.MostRecords);
     }
 
     private void AssertCaught(string promise, ClientRules rules, string changes, Operation first)

@@ -1,17 +1,20 @@
 /** What the user must know about an unlocked account, and what helps. Pure. */
 import type { AccountDescription, RecordId } from "../custody/results.js";
-import type { NodeId } from "../custody/set.js";
+import type { CustodianNode, NodeId } from "../custody/set.js";
 import type { RootHolder } from "../new-key/roots.js";
 import type { SheetError } from "../sheets/errors.js";
 import type { OwnSheet, TidiedSheets } from "../sheets/results.js";
 import type { VaultClient } from "../vault/client.js";
 import type { VaultError } from "../vault/errors.js";
+import type { AccountNotes } from "./notes.js";
 import { doubtIn } from "./state.js";
 
 /** From the most urgent to the least. */
 const KINDS = [
   /** No secret would bring the key back. This device may have the only copy. */
   "keyNotKept",
+  /** The account has renewed, and the key has not come back from the new record. This device may have the only copy. */
+  "renewalUnchecked",
   /** Somebody has claimed the `sheet`. It opens at its `until`. */
   "claim",
   /** Somebody has asked the vault for a reset. It sets the vault aside at `time`. */
@@ -34,8 +37,15 @@ const KINDS = [
   "faultyNodes",
   /** The key is with these `nodes`, which the app's set lacks. No change works until the app has the present set. */
   "outdatedSet",
-  /** These `nodes` lack the key, or have left. The account could not renew by itself, as after a passkey: ask for the secret once. */
+  /** The `custodians` keep a record that the user cannot replace. The user must ask their operators to destroy it. */
+  "foreignRecord",
+  /**
+   * These `nodes` lack the key, or have left, and the account has not renewed by itself. Name the `custodians`, who would get a share for
+   * the first time, and ask for the secret once.
+   */
   "renewalDue",
+  /** The `custodians` did not store the key when this device sent it. `count` others may still close. */
+  "smallMargin",
   /** The `sheet` gives the key, but opens no vault: the vault lacks its pass. If there is an `error`, it says why. */
   "sheetWithoutPass",
   /** The `sheet` has lost custodians. */
@@ -84,6 +94,7 @@ export interface Attention {
   readonly time?: Date;
   readonly count?: number;
   readonly nodes?: readonly NodeId[];
+  readonly custodians?: readonly CustodianNode[];
   readonly error?: Error;
 }
 
@@ -98,6 +109,10 @@ export interface Findings {
   readonly isRenewing: boolean;
   /** What the custodians show now. Undefined if they were not asked. */
   readonly custody: AccountDescription | undefined;
+  /** The present and retired nodes of the set. */
+  readonly custodians: readonly CustodianNode[];
+  readonly missed?: AccountNotes["missed"];
+  readonly isRenewalUnchecked: boolean;
   /** The records that the last recovery has proved to hold the same key. */
   readonly sameKey: readonly RecordId[];
   /** The counts of each node, from the last recovery and from now. One attempt goes to every node, so the highest counts. */
@@ -126,6 +141,8 @@ export function attentionOf(found: Findings): Attention[] {
   const all: (Attention | false | undefined)[] = [
     walk,
     ofCustody(found, walk !== undefined),
+    found.isRenewalUnchecked && { kind: "renewalUnchecked", next: "confirm" },
+    ofBlockedNodes(found),
     ...found.sheets.flatMap(ofSheet),
     // A vault that does not open has its own entry, and that step comes first.
     ...(vaultError || !tidied ? [] : ofMissingPasses(tidied)),
@@ -155,8 +172,9 @@ function ofWalk({ vault, isTheftUnfinished }: Findings): Attention | undefined {
 }
 
 /** Only the first thing to do. A renewal needs a record that stands alone, and a walk ends with one. */
-function ofCustody({ custody, level, hasSecret, isEndangered, isRenewing, sameKey }: Findings, isWalking: boolean): Attention | undefined {
-  if (!custody || isRenewing) {
+function ofCustody(found: Findings, isWalking: boolean): Attention | undefined {
+  const { custody, level, hasSecret, isEndangered, isRenewing, sameKey } = found;
+  if (!custody) {
     return undefined;
   }
   const { record, isExhausted, leftovers, unknownNodes, renewalFor } = custody;
@@ -172,18 +190,46 @@ function ofCustody({ custody, level, hasSecret, isEndangered, isRenewing, sameKe
   if (!record || isExhausted) {
     return hasSecret ? { kind: "keyNotKept", next: "changeForgottenSecret" } : undefined;
   }
-  if (isWalking) {
+  if (isWalking || isRenewing) {
     return undefined;
   }
   if (level === "own") {
     return { kind: "formerKey", next: "destroyFormerKey" };
   }
-  // An interrupted renewal leaves a second record of this key until every node is back. The user's secret would not end that sooner.
-  const waiting = [...custody.nodes.values()].some(({ condition }) => condition !== "answered") ? sameKey : [];
+  // An interrupted renewal leaves a second record of this key. The secret alone ends that only if no node is down or holds it up.
+  const canSecretFinish = [...custody.nodes.values()].every(({ condition }) => condition === "answered") && !custody.renewalNeedsRequest;
+  const waiting = canSecretFinish ? [] : sameKey;
   if (leftovers.some(({ nodes, record }) => nodes.length >= record.threshold && !waiting.includes(record.id))) {
     return { kind: "leftover", next: "confirm" };
   }
-  return renewalFor.length > 0 ? { kind: "renewalDue", next: "renew", nodes: renewalFor } : undefined;
+  if (renewalFor.some((node) => !custody.blockedAt.includes(node))) {
+    const custodians = found.custodians.filter(({ id, retired }) => !retired && !record.participants.includes(id));
+    return { kind: "renewalDue", next: "renew", nodes: renewalFor, custodians };
+  }
+  return ofMissedNodes(found, custody);
+}
+
+function ofBlockedNodes({ level, custody, custodians, isRenewing }: Findings): Attention | undefined {
+  const nodes = level === "custodians" && !isRenewing && custody?.unknownNodes.length === 0 ? custody.blockedAt : [];
+  const named = custodians.filter(({ id }) => nodes.includes(id));
+  return nodes.length > 0 ? { kind: "foreignRecord", next: "tellOperator", nodes, custodians: named } : undefined;
+}
+
+function ofMissedNodes({ missed, custodians }: Findings, custody: AccountDescription): Attention | undefined {
+  const { record, missingAt, blockedAt, nodes: outcomes } = custody;
+  if (!missed || missed.record !== record?.id) {
+    return undefined;
+  }
+  // Gone nodes have no outcome. A node whose answer to the Deposit was lost shows the record.
+  const asked = record.participants.filter((node) => outcomes.has(node));
+  const silent = asked.filter((node) => outcomes.get(node)?.condition !== "answered");
+  const nodes = missed.nodes.filter((node) => missingAt.includes(node) || silent.includes(node));
+  if (nodes.every((node) => blockedAt.includes(node))) {
+    return undefined;
+  }
+  const count = asked.filter((node) => !nodes.includes(node) && !missingAt.includes(node)).length - record.threshold;
+  const next = silent.length === 0 ? "renew" : "askAgain";
+  return { kind: "smallMargin", next, count, nodes, custodians: custodians.filter(({ id }) => nodes.includes(id)) };
 }
 
 /** A claim counts also for a sheet of another key, which may open a former vault. */

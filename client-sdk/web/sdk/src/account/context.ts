@@ -2,7 +2,7 @@ import { ownNameOf } from "../cryptography/set-names.js";
 import type { CustodianClient } from "../custody/client.js";
 import type { CallOptions } from "../custody/options.js";
 import type { AccountDescription } from "../custody/results.js";
-import type { ServiceCustody } from "../custody/service-custody.js";
+import { ServiceCustody } from "../custody/service-custody.js";
 import type { UserServers } from "../new-key/options.js";
 import { SHORTEST_ROOT } from "../vault/formats/root.js";
 import type { VaultOptions } from "../vault/options.js";
@@ -24,6 +24,7 @@ export async function vaultCode(): Promise<typeof VaultCode> {
  * @internal
  */
 export class Context {
+  readonly servers: UserServers;
   readonly notes: NoteStore;
   readonly inTurn: NonNullable<AccountOptions["inTurn"]>;
   /** For the steps that the user waits for. */
@@ -32,7 +33,7 @@ export class Context {
   chosenStart: number | undefined;
 
   constructor(
-    readonly servers: UserServers,
+    servers: UserServers,
     readonly options: AccountOptions,
   ) {
     const { custodians, service, vault, progress, signal } = servers;
@@ -43,6 +44,13 @@ export class Context {
     if (service && custodians && ownNameOf(service.custodians.id) === ownNameOf(custodians.custodians.id)) {
       throw new RangeError("the set_id of service should differ from that of custodians");
     }
+    // The app may log in somebody else later. This user's secret and key must never go to that account.
+    this.servers = {
+      ...servers,
+      custodians: custodians?.with({ login: {} }),
+      service: service && new ServiceCustody(service.custodians, service.client.with({ login: {} }).settings),
+      vault: vault && { ...vault, login: {} },
+    };
     this.notes = options.notes ?? notesInMemory();
     this.inTurn = options.inTurn ?? ((change) => change());
     this.reporting = { progress, signal };
@@ -58,7 +66,10 @@ export class Context {
 
   custodians(start: number): CustodianClient {
     const client = given(this.servers.custodians, "custodians");
-    const first = client.with({ allowPartial: client.settings.allowPartial ?? true });
+    const first = client.with({
+      allowPartial: client.settings.allowPartial ?? true,
+      onStored: async (record, nodes) => (nodes.length > 0 ? this.note({ missed: { record, nodes } }) : undefined),
+    });
     return start ? first.forRestart(start) : first;
   }
 

@@ -116,9 +116,11 @@ export class CustodianAccount {
         throw new AccountError("shortKey");
       }
       // Another device may have been faster.
-      const { status, level, start } = await this.#finder.find();
+      const { status, level, loss, start } = await this.#finder.find();
+      // The remains of a lost key stay, because a gone node may come back. That user makes a fresh start.
+      const hasOwnKey = level === "own" && loss !== "certain";
       // Custodians would add nothing to a key that the service knows.
-      const isKeyOfVault = level === "own" && key !== undefined && madeFor(root) !== "service" && (await context.fitsVault(root));
+      const isKeyOfVault = hasOwnKey && key !== undefined && madeFor(root) !== "service" && (await context.fitsVault(root));
       if (status !== "new" && !isKeyOfVault) {
         throw new AccountError("notNew");
       }

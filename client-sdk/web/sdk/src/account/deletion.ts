@@ -1,6 +1,7 @@
 /** Deletes the recovery sheets and the vault, and then the key. Any other order could leave what nobody can open or delete. */
 import { SeveralKeysError, TooFewNodesError } from "../custody/errors.js";
 import type { RemovalResult } from "../custody/results.js";
+import type { CustodianSet } from "../custody/set.js";
 import { deleteSheets } from "../sheets/deletion.js";
 import type { SheetsDeletion } from "../sheets/results.js";
 import { type Context, vaultCode } from "./context.js";
@@ -76,20 +77,22 @@ async function deleteKey(held: HeldKey): Promise<void> {
     return deleteAtService(context).catch(ofService);
   }
   held.isBeingDeleted = true;
-  requireComplete(await held.custodians.delete(held.recoveredOrThrow, context.reporting));
+  requireComplete(await held.custodians.delete(held.recoveredOrThrow, context.reporting), held.custodians.custodians);
 }
 
 async function deleteAtService(context: Context): Promise<void> {
   const { record, isExhausted } = await context.describeService();
   // A thief of the login can lock the record. Then nobody can open or delete it.
   if (record && !isExhausted) {
-    requireComplete(await context.service.delete());
+    requireComplete(await context.service.delete(), context.service.custodians);
   }
 }
 
-/** A node that has answered keeps only remains that no owner key reaches. They open nothing, and no repeat would remove them. */
-function requireComplete({ isComplete, remaining, nodes }: RemovalResult): void {
-  if (!isComplete && remaining.some((node) => nodes.get(node)?.condition !== "answered")) {
+function requireComplete({ isComplete, remaining, nodes }: RemovalResult, { minThreshold }: CustodianSet): void {
+  // No owner key reaches what these nodes keep, so no repeat would remove it. If they are few, it opens nothing.
+  const outOfReach = remaining.filter((node) => nodes.get(node)?.condition === "answered");
+  const isHarmless = outOfReach.length === remaining.length && outOfReach.length < minThreshold;
+  if (!isComplete && !isHarmless) {
     throw new TooFewNodesError(nodes.size, nodes.size - remaining.length, nodes);
   }
 }

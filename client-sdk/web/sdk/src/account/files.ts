@@ -13,7 +13,7 @@ import { IndexedDbVaultStore } from "../vault/indexed-db-store.js";
 import { VaultPlace } from "../vault/options.js";
 import { IndexedDbNoteStore, type NoteStore } from "./notes.js";
 
-/** Each is a file's text, or its parsed JSON. Ship them with the app: whoever can change them can take the keys of new users. */
+/** Each is a file's text, or its parsed JSON. Ship them with the app: whoever can change them can take the keys of all users. */
 export interface PublishedFiles {
   /** `custodians.json` */
   readonly custodians?: string | object;

@@ -1,4 +1,5 @@
 /** Gathers what the rule of the attention list needs to know. It costs no attempt. */
+import type { AccountDescription } from "../custody/results.js";
 import { listSheets } from "../sheets/listing.js";
 import type { Findings } from "./attention.js";
 import type { HeldKey } from "./held-key.js";
@@ -14,7 +15,7 @@ export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: Acco
   const question = new AccountNotices(held).toConfirm().catch(() => undefined);
   const settled = await recovered?.settlement;
   const [found, list, isTheftUnfinished, refreshError] = await Promise.all([
-    custodians && level !== "service" ? held.custodians.describe() : undefined,
+    custodians && level !== "service" ? describe(held) : undefined,
     custodians && listSheets(custodians, { key: held.key }),
     held.isTheftUnfinished(),
     vault?.refresh().then(
@@ -30,7 +31,10 @@ export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: Acco
   return {
     ...{ level, hasSecret, isTheftUnfinished, isEndangered: held.isEndangered, mayBeginVault: held.mayBeginVault },
     custody: found,
-    sameKey: recovered?.sameKey ?? [],
+    sameKey: recovered?.facts.sameKey ?? [],
+    custodians: custodians?.custodians.nodes ?? [],
+    missed: (await held.context.notes.read()).missed,
+    isRenewalUnchecked: beforeRenewal !== undefined && recovered === undefined,
     foreignAttempts: attempts.flatMap((report) => [...(report?.foreignAttempts.values() ?? [])]),
     faulty: [...new Set([beforeRenewal, settled].flatMap((report) => report?.faulty ?? []))],
     isRenewing: (await Promise.all([wasPlanned, renewals.isPlanned])).includes(true),
@@ -42,4 +46,10 @@ export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: Acco
     refreshError,
     couldHideClaim,
   };
+}
+
+/** If some nodes answer before a renewal and the others after it, neither record may seem held. A second look shows the new one. */
+async function describe(held: HeldKey): Promise<AccountDescription> {
+  const found = await held.custodians.describeAfter(held.recovered);
+  return found.record || !held.beforeRenewal ? found : held.custodians.describeAfter(held.recovered);
 }

@@ -65,6 +65,10 @@ export class HeldKey {
     return this.#key;
   }
 
+  get isDisposed(): boolean {
+    return !this.#key;
+  }
+
   /** Its description waits for every custodian, and so tells a slow one from one that is down. */
   get custodians(): CustodianClient {
     return this.context.custodians(this.start).patient();
@@ -109,7 +113,7 @@ export class HeldKey {
 
   /** Goes on with the key that a walk has given, and takes it over. The vault must open again. */
   replaceBy(key: Uint8Array, level: RootHolder): void {
-    const isDisposed = !this.#key;
+    const { isDisposed } = this;
     zero(this.#key);
     this.recovered?.dispose();
     [this.recovered, this.beforeRenewal, this.isEndangered] = [undefined, undefined, false];

@@ -1,4 +1,5 @@
 /** The walk to a new key, and its loose ends, for an unlocked account. */
+import { MOST_RECORDS_FOR_WORDS } from "../custody/account/renewal.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { LoginsEnded, NewKeyOptions } from "../new-key/options.js";
 import { type Context, vaultCode } from "./context.js";
@@ -69,8 +70,11 @@ export async function destroyAtService({ context, level, vault }: HeldKey): Prom
  */
 export async function renewAtService(context: Context, recovered: RecoverResult): Promise<void> {
   try {
-    const { missingAt, isRenewalDue } = await recovered.settlement;
-    if (missingAt.length > 0 || isRenewalDue) {
+    const { missingAt, isRenewalDue, leftovers } = await recovered.settlement;
+    // Nobody could be asked about a large change, and the service has the key anyway.
+    const haveNodesLeft = recovered.record.participants.some((node) => context.service.custodians.standingOf(node) !== "present");
+    const isCrowded = 1 + leftovers.filter(({ isHeld }) => isHeld).length >= MOST_RECORDS_FOR_WORDS;
+    if (isRenewalDue || haveNodesLeft || (missingAt.length > 0 && !isCrowded)) {
       await context.inTurn(() => context.service.renew(recovered));
     }
   } finally {

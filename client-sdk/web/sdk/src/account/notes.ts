@@ -14,6 +14,8 @@ export interface AccountNotes {
   readonly declinedNodes?: readonly string[];
   /** The custodians that were down after a theft, and may still take the thief's login. */
   readonly loginsToEnd?: readonly string[];
+  /** The last record that this device made, the nodes that have not stored it, and whether it has tried a renewal for them. */
+  readonly missed?: { readonly record: string; readonly nodes: readonly string[]; readonly isTried?: boolean };
 }
 
 /** Keeps one user's notes on this device. */

@@ -72,7 +72,7 @@ export class UnlockedAccount {
     await Promise.all([context.rememberStart(start), account.#begin({ ...opening, beginsVault })]);
     // A new user may forget their secret before they ever type it again.
     await (opening.beginsVault ? held.ownerKeyStored : undefined);
-    account.#later(account.#renewals.after(secret));
+    account.#later(account.#renewals.after(secret, opening.beginsVault));
     return account;
   }
 
@@ -281,7 +281,7 @@ export class UnlockedAccount {
     return this.#renewals.apart(() => deleteEverything(this.#held));
   }
 
-  /** Zeroes the keys. Steps in the background may fail then, and the next unlocking takes them. */
+  /** Zeroes the keys. A renewal that has begun keeps its copies until {@link idle}. The next unlocking takes the other steps. */
   dispose(): void {
     this.#held.dispose();
   }

@@ -198,6 +198,14 @@ export class CustodianClient {
   }
 
   /**
+   * Asks what the nodes hold, and uses what a recovery has proved about the records.
+   * @internal
+   */
+  async describeAfter(recovered: RecoverResult | undefined): Promise<AccountDescription> {
+    return (await this.#look({}, recovered)).account;
+  }
+
+  /**
    * The same client, but its description waits for slow nodes as long as for one sending.
    * @internal
    */
@@ -232,11 +240,11 @@ export class CustodianClient {
     return new TypedSecret(secret);
   }
 
-  async #look(options: CallOptions): Promise<{ view: AccountView; account: AccountDescription }> {
+  async #look(options: CallOptions, recovered?: RecoverResult): Promise<{ view: AccountView; account: AccountDescription }> {
     const operation = this.begin(options);
     const view = await new AccountQuery(operation).decided(this.#settings.slowNodeGraceMs);
     options.signal?.throwIfAborted();
-    return { view, account: describe(view, await ownAttempts(operation), operation.outcomes, Date.now()) };
+    return { view, account: describe(view, await ownAttempts(operation), operation.outcomes, Date.now(), recovered?.facts) };
   }
 
   /** @param expected The secret is stretched for this record while the nodes tell what they hold now. */

@@ -1,7 +1,7 @@
 import { zero } from "../base/bytes.js";
-import { summaryOf } from "./account/description.js";
+import { type RecoveryFacts, summaryOf } from "./account/description.js";
 import type { OpenedRecord } from "./flows/opened-record.js";
-import type { LeftoverRecord, NodeOutcomes, RecordId, RecordSummary, SettlementReport } from "./results.js";
+import type { LeftoverRecord, NodeOutcomes, RecordSummary, SettlementReport } from "./results.js";
 import type { NodeId } from "./set.js";
 
 type Findings = Pick<RecoverResult, "isAccepted" | "wasLastAttempt" | "leftovers" | "foreignAttempts" | "nodes" | "settlement">;
@@ -17,11 +17,8 @@ export class RecoverResult {
   readonly isAccepted: boolean;
   /** @internal */
   readonly wasLastAttempt: boolean;
-  /**
-   * Earlier records that hold the same key.
-   * @internal
-   */
-  readonly sameKey: readonly RecordId[];
+  /** @internal */
+  readonly facts: RecoveryFacts;
   /** Other records that may hold another key. Warn the user if there are any. */
   readonly leftovers: readonly LeftoverRecord[];
   /** For each node that has some, the attempts that this device did not make. Somebody may have been guessing. */
@@ -43,7 +40,7 @@ export class RecoverResult {
     this.contentType = opened.payload.contentType;
     this.label = opened.payload.label;
     this.record = summaryOf(opened.header);
-    this.sameKey = opened.sameKey;
+    this.facts = { header: opened.header, sameKey: opened.sameKey, isOwned: (header) => opened.ownerOf(header) !== undefined };
     this.isAccepted = findings.isAccepted;
     this.wasLastAttempt = findings.wasLastAttempt;
     this.leftovers = findings.leftovers;

@@ -48,6 +48,13 @@ export interface AccountDescription extends RecordAttempts {
   readonly exhaustedAt: readonly NodeId[];
   /** The nodes for which a renewal is due. It is empty while a present node is silent. */
   readonly renewalFor: readonly NodeId[];
+  /** @internal */
+  readonly renewalNeedsRequest: boolean;
+  /**
+   * Nodes with a record that only their operator can remove.
+   * @internal
+   */
+  readonly blockedAt: readonly NodeId[];
   /** Participants that the set lacks: the set file is out of date. Recovery works, and no change does. */
   readonly unknownNodes: readonly NodeId[];
   /**

@@ -55,14 +55,26 @@ export async function canChangeForgottenSecret(options: ForgottenSecretOptions):
  * @throws {RecordChangedError} The vault has no owner key for the present record, or the custodians keep a second one.
  */
 export async function changeForgottenSecret(options: ForgottenSecretOptions, newSecret: string): Promise<RecoverResult | undefined> {
-  const { custodians, vault, root, progress, signal } = options;
+  const { custodians, root, progress, signal } = options;
   const { owner, refusal } = await findOwner(options);
   if (!owner) {
     throw refusal;
   }
   const { record } = await custodians.replaceAsOwner(owner, root, newSecret, { progress, signal }).finally(() => owner.key.dispose());
-  const recovered = await custodians.recover(newSecret, { progress, record: record.id }).catch(() => undefined);
-  const session = recovered && (await open(root, { ...vault, createAccount: false }).catch(() => undefined));
+  return recoverForOwnerKey(options, newSecret, record.id);
+}
+
+/**
+ * Recovers a new record, and puts its owner key into the vault. Undefined if the recovery fails.
+ * @internal
+ */
+export async function recoverForOwnerKey(
+  { custodians, vault, progress }: Omit<ForgottenSecretOptions, "root">,
+  secret: string,
+  record: string,
+): Promise<RecoverResult | undefined> {
+  const recovered = await custodians.recover(secret, { progress, record }).catch(() => undefined);
+  const session = recovered && (await open(recovered.privateKey, { ...vault, createAccount: false }).catch(() => undefined));
   if (session) {
     await storeOwnerKey(session, recovered).catch(() => undefined);
     session.dispose();

@@ -3,7 +3,7 @@ import { readFile } from "../base/json.js";
 import type { CustodianLogKeys } from "../log/log-keys.js";
 import { addressFields, type TrustOptions } from "../transport/address.js";
 import type { TransportOptions } from "../transport/server.js";
-import type { SubjectClaim } from "../transport/token.js";
+import type { SubjectClaim, User } from "../transport/token.js";
 import type { ReadAhead } from "./account/read-ahead.js";
 import { VaultName } from "./formats/forms.js";
 
@@ -82,6 +82,11 @@ export interface VaultOptions extends TransportOptions {
    * worker of its own if the page's Content-Security-Policy allows only the servers.
    */
   readonly fetchContactFile?: (address: string, signal: AbortSignal) => Promise<SiteReply>;
+  /**
+   * The tokens of all clients with these options must name the user of the first token.
+   * @internal
+   */
+  readonly login?: { user?: User };
 }
 
 export type VaultStage = "encrypting" | "uploading" | "downloading" | "decrypting";

@@ -25,6 +25,7 @@ export class Player {
   #saved = new Uint8Array();
   #kept: UnlockedAccount | undefined;
   #code = "";
+  #login = { user: this.user };
 
   constructor(private readonly scenario: Omit<Scenario, "name" | "steps"> = {}) {}
 
@@ -39,16 +40,20 @@ export class Player {
     }
   }
 
-  async newDevice({ retired = [], gone = [], dropped = [], threshold = 3, minThreshold = threshold }: Partial<Step> = {}): Promise<void> {
+  async newDevice(step: Partial<Step> = {}): Promise<void> {
+    const { retired = [], gone = [], dropped = [], threshold = 3, minThreshold = threshold } = step;
+    const shrunk = { threshold: 1, nodes: realm.service.nodes.map((node, at) => ({ ...node, retired: at > 0 })) };
+    const service = { ...realm.service, ...(step.serviceShrinks && shrunk) };
     const { servers = ["custodians", "service", "vault"], maxAttempts } = this.scenario;
     const nodes = realm.set.nodes
       .map((node, at) => ({ ...node, retired: retired.includes(at + 1) }))
       .map((node, at) => (gone.includes(at + 1) ? { ...node, retired: true, address: `https://${node.node_id}.invalid` } : node))
       .filter((_, at) => !dropped.includes(at + 1));
-    const all = { custodians: { ...realm.set, nodes, threshold, min_threshold: minThreshold }, service: realm.service, vault: realm.vault };
-    const [files, { user }] = [Object.fromEntries(servers.map((name) => [name, all[name]])), this];
+    const all = { custodians: { ...realm.set, nodes, threshold, min_threshold: minThreshold }, service, vault: realm.vault };
+    const files = Object.fromEntries(servers.map((name) => [name, all[name]]));
+    const login = (this.#login = { user: this.user });
     const options = { ...PATIENT, trust: "browser", stretching: CHEAP, maxAttempts, fetch: this.line.fetch } as const;
-    this.account = await CustodianAccount.fromFiles(files, (server) => user.token(server), options);
+    this.account = await CustodianAccount.fromFiles(files, (server) => login.user.token(server), options);
   }
 
   async #run(step: Step): Promise<unknown> {
@@ -60,8 +65,16 @@ export class Player {
         return this.newDevice();
       case "newDevice":
         return this.newDevice(step);
+      case "otherLogin":
+        return void (this.#login.user = new User());
       case "silence":
-        return void this.line.cut(step.vault ? [VAULT] : namesOf(step.nodes), step.call);
+        return this.#silence(step);
+      case "loseAnswers":
+        return void this.line.on(namesOf(step.nodes), step.call, (_, send) => send().then(cut));
+      case "hideOnce": {
+        const hiding = new Set(namesOf(step.nodes));
+        return void this.line.lie([...hiding], "Describe", ({ nodeId, records }) => hiding.delete(nodeId) && records.splice(0));
+      }
       case "cannotEvaluate":
         return void this.line.lie(namesOf(step.nodes), "Describe", ({ records }) =>
           records.forEach((record: object) => Object.assign(record, { unavailable: true, retryAfterMs: 30_000n })),
@@ -96,6 +109,8 @@ export class Player {
         return enter(account[step.do]());
       case "unlock":
         return enter(account.unlock(step.secret));
+      case "unlockAndLock":
+        return this.#unlockAndLock(step.secret);
       case "unlockWithKey":
         return enter(account.unlockWithKey(this.#key(step.key)));
       case "unlockWithSheet":
@@ -111,6 +126,12 @@ export class Player {
         return void (this.#kept = unlocked);
       case "backToKept":
         return void (this.unlocked = this.#kept!);
+      case "serviceThreshold":
+        return (await unlocked.servers.service!.describe()).record!.threshold;
+      case "records":
+        return 1 + (await unlocked.servers.custodians!.describe()).leftovers.length;
+      case "generation":
+        return Number((await unlocked.servers.custodians!.describe()).record!.generation);
       case "saveKey":
         return void (this.#saved = unlocked.key.slice());
       case "isSavedKey":
@@ -122,7 +143,9 @@ export class Player {
         return item !== undefined && (await (await unlocked.vault.get(item.id)).data.text()) === CONTENT;
       }
       case "attention":
-        return (await unlocked.attention()).map(({ kind, next }) => `${kind} ${next}`);
+        return (await unlocked.attention()).map(({ kind, next, custodians = [] }) =>
+          `${kind} ${next} ${custodians.map(({ id }) => id.at(-1)).join("")}`.trim(),
+        );
       case "makeSheet": {
         const draft = await unlocked.sheets.begin({ kind: step.kind });
         this.#code = draft.code.format();
@@ -143,12 +166,26 @@ export class Player {
     }
   }
 
+  #silence({ vault, nodes, call, after }: Step): void {
+    const { line } = this;
+    const before = line.sent(after).length;
+    line.on(vault ? [VAULT] : namesOf(nodes), call, (_, send) => (after && line.sent(after).length === before ? send() : cut()));
+  }
+
+  /** Locks the account when its renewal has begun. */
+  async #unlockAndLock(secret: string): Promise<void> {
+    const unlocking = this.account.unlock(secret);
+    this.line.on(["node-1"], "Prepare", (_, send) => unlocking.then((unlocked) => unlocked.dispose()).then(send));
+    await (await unlocking).idle();
+  }
+
   #key(name: string): Uint8Array {
     const saved = new TextDecoder().decode(this.#saved);
     return { app: randomBytes(32), short: randomBytes(16), saved: this.#saved }[name] ?? bytesOf(saved.replaceAll("\n", "\r\n"));
   }
 }
 
+const cut = () => Promise.reject(new TypeError("the line is cut"));
 const namesOf = (numbers: number[]) => numbers.map((number) => `node-${number}`);
 
 function nameOf(thrown: any): string {

@@ -2,6 +2,7 @@
 /** What the shared scenarios cannot say about outages and the renewal in the background. */
 import { expect, test } from "vitest";
 import { CustodianAccount } from "../../src/account/index.js";
+import { ServiceCustody } from "../../src/custody/index.js";
 import { NEW_SECRET } from "../harness/owner.js";
 import { SECRET } from "../harness/person.js";
 import { NODES } from "../harness/walker.js";
@@ -114,4 +115,20 @@ test.each([
   player.line.cut(NODES.slice(2), method);
 
   await expect(player.account.unlock(SECRET)).rejects.toMatchObject({ name: "TooFewNodesError", ...error });
+});
+
+test("DeleteEverything_WithOwnClientsAfterAnotherLogin_LeavesThatUsersKey", async () => {
+  const [anna, bob] = [new Player(), new Player()];
+  await Promise.all([anna.newDevice(), bob.newDevice()]);
+  await bob.account.servers.service!.enroll(new Uint8Array(32).fill(1));
+  let { user } = anna;
+  const [{ service, vault }, token] = [anna.account.servers, (server: string) => user.token(server)];
+  const servers = { service: new ServiceCustody(service!.custodians, { ...service!.client.settings, token }), vault: { ...vault!, token } };
+  const unlocked = await new CustodianAccount(servers).createWithService();
+  await unlocked.idle();
+  user = bob.user;
+
+  await expect(unlocked.deleteEverything()).rejects.toThrow("another user");
+
+  expect((await bob.account.servers.service!.describe()).record).toBeDefined();
 });

@@ -43,12 +43,14 @@ const RECORD = { threshold: 2, participants: ["a", "b", "c"] };
 const SHEET = { state: "idle", holdsKey: true, canBeHeld: true };
 
 function custody(found: object): object {
-  return { record: RECORD, leftovers: [], renewalFor: [], unknownNodes: [], nodes: new Map(), ...found };
+  return { record: RECORD, leftovers: [], renewalFor: [], unknownNodes: [], blockedAt: [], nodes: new Map(), ...found };
 }
 
 function listFor(changes: object): string[] {
   const usual = { level: "custodians", hasSecret: true, mayBeginVault: true, foreignAttempts: [], faulty: [], sheets: [] };
-  return attentionOf({ ...usual, custody: custody({}), ...changes } as unknown as Findings).map(({ kind, next }) => `${kind} ${next}`);
+  return attentionOf({ ...usual, custodians: [], custody: custody({}), ...changes } as unknown as Findings).map(
+    ({ kind, next }) => `${kind} ${next}`,
+  );
 }
 
 const NO_RECORD = custody({ record: undefined, absence: { name: "RecordNotFoundError" } });
@@ -68,6 +70,11 @@ test.each<[string, object, string[]]>([
   ["one node shows another record", { custody: custody({ leftovers: [{ record: RECORD, nodes: ["a"] }] }) }, []],
   ["a node lacks the key", { custody: custody({ renewalFor: ["c"] }) }, ["renewalDue renew"]],
   ["the account is renewing", { isRenewing: true, custody: custody({ leftovers: [{ record: RECORD, nodes: ["a", "b"] }] }) }, []],
+  [
+    "it renews after the last attempt",
+    { isRenewing: true, isEndangered: true, custody: custody({ isExhausted: true }) },
+    ["keyNotKept renew"],
+  ],
   ["a node has lied", { faulty: ["b"] }, ["faultyNodes tellOperator"]],
   ["a sheet of another key is open", { sheets: [{ state: "open", holdsKey: false, evaluatedByToken: new Date() }] }, ["claim stopSheet"]],
   [

@@ -51,7 +51,7 @@ function play({ set, records = usual_records, shown, same_key = [] }: any): obje
   return {
     found: nameOf(chosen.header),
     evaluates: chosen.free >= chosen.header.threshold,
-    retires: [...new Set(retired.map(({ report }) => nameOf(report.header)))].join(""),
+    retires: [...new Set(retired.map(({ report }) => nameOf(report.header)))].sort().join(""),
     renewal: when,
     for: nodes.join(""),
     change: hindranceToChange(view, quorumOf(view.set)) ?? (obstacles(situation, true).length > 0 ? "severalKeys" : "goesOn"),

@@ -2,20 +2,35 @@
 import { type Header, nodesOf } from "../../cryptography/header.js";
 import { isTokenTrouble } from "../../transport/outcome.js";
 import { type CustodyError, RecordLostError, RecordNotFoundError, TokenRejectedError, TooFewNodesError } from "../errors.js";
-import type { AccountDescription, LeftoverRecord, NodeOutcomes, RecordSummary } from "../results.js";
+import type { AccountDescription, LeftoverRecord, NodeOutcomes, RecordId, RecordSummary } from "../results.js";
 import type { NodeId } from "../set.js";
 import type { AccountView, ShownRecord } from "./account-view.js";
 import { chosenRecord } from "./choice.js";
-import { quorumOf } from "./destroying.js";
+import { blockedNodes, quorumOf } from "./destroying.js";
 import { renewalOf } from "./renewal.js";
+
+/** What a recovery has proved about the records. It holds no secret. */
+export interface RecoveryFacts {
+  readonly header: Header;
+  readonly sameKey: readonly RecordId[];
+  readonly isOwned: (header: Header) => boolean;
+}
 
 /**
  * @param ownAttempts The digests of this device's attempts.
  * @param now In Unix ms.
  */
-export function describe(view: AccountView, ownAttempts: ReadonlySet<string>, nodes: NodeOutcomes, now: number): AccountDescription {
+export function describe(
+  view: AccountView,
+  ownAttempts: ReadonlySet<string>,
+  nodes: NodeOutcomes,
+  now: number,
+  recovery?: RecoveryFacts,
+): AccountDescription {
   const chosen = chosenRecord(view);
-  const renewal = chosen && renewalOf(view, chosen.header, [], now);
+  // Another device may have replaced the recovered record since.
+  const known = recovery && view.find(recovery.header)?.isHeld ? recovery : undefined;
+  const renewal = chosen && renewalOf(view, (known ?? chosen).header, known?.sameKey ?? [], now);
   return {
     record: chosen && summaryOf(chosen.header),
     absence: chosen ? undefined : absence(view, nodes),
@@ -24,6 +39,8 @@ export function describe(view: AccountView, ownAttempts: ReadonlySet<string>, no
     missingAt: chosen ? view.lacking(chosen.header) : [],
     exhaustedAt: chosen ? view.exhausted(chosen.header) : [],
     renewalFor: renewal?.when === "now" || renewal?.when === "onRequest" ? renewal.nodes : [],
+    renewalNeedsRequest: renewal?.when === "onRequest",
+    blockedAt: chosen ? blockedNodes(view, nodes, known?.isOwned) : [],
     unknownNodes: view.unknown,
     isInEffect: chosen !== undefined && view.active(chosen.header).length >= quorumOf(chosen.header),
     foreignAttempts: foreignAttempts(view, ownAttempts),

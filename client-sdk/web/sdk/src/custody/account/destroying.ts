@@ -1,13 +1,13 @@
 /**
  * When this client destroys a record. It follows the rules of protocol.md, section 14, and is stricter: it changes only an account in a
- * usual state, and a recovery retires a record only when every participant has the present one in effect.
+ * usual state, and a recovery retires only redundant records until every participant has the present one in effect.
  */
 import { type Header, nodesOf } from "../../cryptography/header.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
-import type { RecordId } from "../results.js";
+import type { NodeOutcomes, RecordId } from "../results.js";
 import type { NodeId } from "../set.js";
 import type { AccountView, Destruction, ShownRecord } from "./account-view.js";
-import type { Report } from "./node-view.js";
+import { hasLowThreshold, MOST_LIVE_RECORDS, type Report } from "./node-view.js";
 
 export interface RetirementFacts {
   readonly view: AccountView;
@@ -45,6 +45,25 @@ export function canEnrolAt(view: AccountView, needed: number): boolean {
 }
 
 /**
+ * The nodes at which a record is in the way that only their operator can remove. A thief of the login can enrol one wherever the user has
+ * no record.
+ * @param isOwned Undefined if the client has no owner keys.
+ */
+export function blockedNodes(view: AccountView, outcomes: NodeOutcomes, isOwned?: (header: Header) => boolean): NodeId[] {
+  const mayBeUsers = ({ header }: Report): boolean => isOwned?.(header) === true || view.find(header)?.couldBeHeld === true;
+  const blocked = view.set.nodes.filter(({ id, retired }) => {
+    const live = view.liveAt(id);
+    if (view.strays.includes(id) || hasLowThreshold(outcomes.get(id))) {
+      // Beside the user's record, the unknown record is a change by a device with a newer set.
+      return !live.some(mayBeUsers) && (!retired || view.couldHideWholeRecord);
+    }
+    // Without owner keys, a former record of the user looks the same.
+    return isOwned !== undefined && !retired && live.some(({ state }) => state !== RecordState.PENDING) && !live.some(mayBeUsers);
+  });
+  return blocked.map(({ id }) => id).sort();
+}
+
+/**
  * The records that forbid an enrolment, a change or a deletion.
  * @param allowPartial A node that has missed a change keeps a former record, which opens nothing. That record is then no obstacle.
  */
@@ -64,8 +83,31 @@ export function afterRecovery(situation: RetirementFacts & { present: Header }, 
   // A record between a kept one and the present one stays too: its signature links them.
   const isLink = ({ header }: ShownRecord): boolean =>
     kept.some((older) => view.isCredible(older) && older.header.generation < header.generation);
-  const going = view.beside(present).filter((record) => record.header.id !== present.id && !kept.includes(record) && !isLink(record));
-  return nodesOf(present).every((node) => active.includes(node)) ? retire(going, active) : [];
+  const isSettled = nodesOf(present).every((node) => active.includes(node));
+  const candidates = isSettled ? view.beside(present) : redundantRecords(situation, active);
+  const going = candidates.filter((record) => record.header.id !== present.id && !kept.includes(record) && !isLink(record));
+  return retire(going, active);
+}
+
+/**
+ * The former records that may go although some participants have not confirmed the present record. Otherwise one liar could keep the
+ * honest nodes full for ever.
+ */
+function redundantRecords({ view, present, dispensable }: RetirementFacts & { present: Header }, active: readonly NodeId[]): ShownRecord[] {
+  // Where the present record is only PENDING, its enrolment can still withdraw it.
+  if (active.length < present.threshold) {
+    return [];
+  }
+  // Every group of honest nodes that gives such a record back also gives the present record back.
+  const isRedundant = ({ header, reports, gone }: ShownRecord): boolean => {
+    const unconfirmed = nodesOf(header).filter((node) => !active.includes(node) && !gone.includes(node));
+    const mayBeElsewhere = unconfirmed.some((node) => view.isSilent(node) || reports.some((report) => report.node === node));
+    return !mayBeElsewhere && header.threshold >= present.threshold;
+  };
+  const former = view.beside(present).filter(({ header }) => dispensable.includes(header.id));
+  // If a liar could choose which records stay, it could cause a renewal at every unlock. So all go or none, unless a node needs room.
+  const isFull = active.some((node) => view.liveAt(node).length >= MOST_LIVE_RECORDS);
+  return former.every(isRedundant) || isFull ? former.filter(isRedundant) : [];
 }
 
 /**

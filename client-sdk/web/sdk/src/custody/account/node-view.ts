@@ -30,7 +30,8 @@ export interface NodeView {
   readonly highestGeneration: bigint;
 }
 
-const MOST_LIVE_RECORDS = 8;
+export const MOST_LIVE_RECORDS = 8;
+const LOWEST_THRESHOLD = "at least the set's lowest";
 const LONGEST_DELAY_MS = 366 * 24 * 3600 * 1000;
 
 /** The node's view, or why its answer cannot be used. */
@@ -67,6 +68,11 @@ export function troubleIn({ live }: NodeView, set: CustodianSet): NodeOutcome | 
     : undefined;
 }
 
+/** An honest node can have this fault, because a thief of the login can enrol a record with any threshold. */
+export function hasLowThreshold(outcome: NodeOutcome | undefined): boolean {
+  return outcome?.condition === "faulty" && outcome.explanation.endsWith(LOWEST_THRESHOLD);
+}
+
 export function isTombstone({ state, header, recordId }: RecordStatus): boolean {
   return state === RecordState.DESTROYED && header.length === 0 && recordId.length === RECORD_ID_SIZE;
 }
@@ -77,7 +83,7 @@ function readReport(status: RecordStatus, node: NodeId, set: CustodianSet, accou
   const header = parseHeader(status.header);
   demand(header.setId === set.id && equalBytes(header.accountId, accountId), "header", "of this user in this set");
   demand(nodesOf(header).includes(node), "header.participants", "a list with this node");
-  demand(header.threshold >= set.minThreshold, "header.threshold", "at least the set's lowest");
+  demand(header.threshold >= set.minThreshold, "header.threshold", LOWEST_THRESHOLD);
   demand(status.recordId.length === 0 || equalBytes(status.recordId, header.recordId), "record_id", "the header's");
   demand(status.generation === 0n || status.generation === header.generation, "generation", "the header's");
   demand(attemptsRemaining <= Math.max(0, header.maxAttempts - attemptsUsed), "attempts_remaining", "no more than the record allows");

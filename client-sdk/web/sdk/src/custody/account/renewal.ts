@@ -8,6 +8,9 @@ import { hindranceToChange, lacksAnswers, quorumOf } from "./destroying.js";
 /** A liar must not cause a renewal, and its mails, at each unlock. */
 const AGE_FOR_ONE_WORD_MS = 30 * 24 * 3600 * 1000;
 
+/** A liar can keep each renewal from retiring the former record, and each record gives a thief more guesses. */
+export const MOST_RECORDS_FOR_WORDS = 3;
+
 export interface Renewal {
   /** `later`: it is due, and cannot be made now. `onRequest`: it has a price, so the user must ask for it. */
   readonly when: "never" | "later" | "onRequest" | "now";
@@ -18,8 +21,9 @@ export interface Renewal {
 /**
  * @param sameKey The other records that provably hold the same key.
  * @param now In Unix ms.
+ * @param sawDepositFail Whether this device made the record, and so knows that a node has missed it.
  */
-export function renewalOf(view: AccountView, present: Header, sameKey: readonly RecordId[], now: number): Renewal {
+export function renewalOf(view: AccountView, present: Header, sameKey: readonly RecordId[], now: number, sawDepositFail = false): Renewal {
   const { set } = view;
   const participants = nodesOf(present);
   const left = participants.filter((node) => set.standingOf(node) !== "present");
@@ -36,7 +40,7 @@ export function renewalOf(view: AccountView, present: Header, sameKey: readonly 
   // The device that made the record may have had a wrong clock.
   const isOld = Math.abs(now - Number(present.createdUnixMs)) > AGE_FOR_ONE_WORD_MS;
   const hasSetChanged = left.length + joined.length + weaker.length > 0;
-  const hasEnoughWords = words.size >= (isOld ? 1 : 2);
+  const hasEnoughWords = words.size >= (isOld || sawDepositFail ? 1 : 2);
   if (!hasSetChanged && !hasEnoughWords) {
     return { when: "never", nodes: [] };
   }
@@ -51,7 +55,8 @@ export function renewalOf(view: AccountView, present: Header, sameKey: readonly 
   // The remains of an interrupted renewal are PENDING. They must not stop the next one.
   const destroysWhatGoneNodesComplete = others.some((record) => record.couldBeHeldWithGone && !record.isOnlyPending);
   const leavesNodeOut = view.takers.length < set.participants.length;
-  // If no node has left, the set file is probably older than the record.
-  const lowersThreshold = set.threshold < present.threshold && left.length === 0;
-  return { when: destroysWhatGoneNodesComplete || leavesNodeOut || lowersThreshold ? "onRequest" : "now", nodes };
+  const isCrowded = !hasSetChanged && view.nodes.filter(({ live }) => live.length >= MOST_RECORDS_FOR_WORDS).length >= set.threshold;
+  // Fewer nodes than before, or the new nodes alone, could guess the secret. The set file may be wrong.
+  const isLargeChange = set.threshold < present.threshold || joined.length >= set.threshold;
+  return { when: destroysWhatGoneNodesComplete || leavesNodeOut || isCrowded || isLargeChange ? "onRequest" : "now", nodes };
 }

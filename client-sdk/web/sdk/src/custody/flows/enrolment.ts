@@ -1,4 +1,4 @@
-import type { Header } from "../../cryptography/header.js";
+import { type Header, nodesOf } from "../../cryptography/header.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import { RecordState, type SecretPayload } from "../../generated/custodian/v1/messages_pb.js";
 import { isTokenTrouble } from "../../transport/outcome.js";
@@ -128,6 +128,8 @@ export class Enrolment {
     if (stored.length - displaced.length < header.threshold) {
       throw new EnrollmentRefusedError(undefined, operation.outcomes);
     }
+    const missed = nodesOf(header).filter((node) => !stored.includes(node));
+    await operation.settings.onStored?.(header.id, missed);
 
     const kept = replaced?.isKept ? replaced.record.header : undefined;
     const calls = afterChange(

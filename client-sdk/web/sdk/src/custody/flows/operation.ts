@@ -6,7 +6,7 @@ import { checkToken, noToken, type User } from "../../transport/token.js";
 import { quorumOf } from "../account/destroying.js";
 import type { AttemptStore } from "../attempt-store.js";
 import type { CallOptions, CustodianClientOptions } from "../options.js";
-import type { CustodyProgress, CustodyStage, NodeOutcomes } from "../results.js";
+import type { CustodyProgress, CustodyStage, NodeOutcomes, RecordId } from "../results.js";
 import type { CustodianSet, NodeId } from "../set.js";
 
 /** A client's options, with the defaults that the flows need. */
@@ -18,8 +18,12 @@ export interface Settings extends CustodianClientOptions {
   readonly patienceMs: number;
   /** `token` signs with a sheet's claim key. Its tokens name no user. */
   readonly isBySheet?: true;
-  /** A new record must reach every present node, in spite of `allowPartial`. */
-  readonly needsEveryNode?: true;
+  /** The client makes only a renewal that the rule allows unasked, and at every present node. */
+  readonly unasked?: { readonly sawDepositFail: boolean };
+  /** Gets each new record, and the present nodes that have not stored it. */
+  readonly onStored?: (record: RecordId, missed: NodeId[]) => Promise<void>;
+  /** The tokens of all operations must name the user of the first token. */
+  readonly login?: { user?: User };
 }
 
 /** Makes the calls of one operation of one user, and notes how each node fared. */
@@ -55,7 +59,7 @@ export class Operation {
 
   /** How many nodes must store a new record. */
   get needed(): number {
-    return this.settings.needsEveryNode ? this.set.participants.length : this.neededActive(this.set);
+    return this.settings.unasked ? this.set.participants.length : this.neededActive(this.set);
   }
 
   /** At how many nodes a record must be ACTIVE before those that it replaces may go. */
@@ -139,12 +143,13 @@ export class Operation {
   }
 
   async #tokenFor(node: NodeId): Promise<string | undefined> {
-    const { token, audience, subjectClaim = "sub" } = this.settings;
+    const { token, audience, subjectClaim = "sub", login = {} } = this.settings;
     try {
       if (this.settings.isBySheet) {
         return await token(node);
       }
-      const checked = checkToken(await token(node), audience?.(node) ?? node, subjectClaim, this.#user);
+      const checked = checkToken(await token(node), audience?.(node) ?? node, subjectClaim, this.#user ?? login.user);
+      login.user ??= { issuer: checked.issuer, subject: checked.subject };
       this.#user ??= checked;
       return checked.text;
     } catch (cause) {

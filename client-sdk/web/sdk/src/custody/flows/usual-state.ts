@@ -6,6 +6,7 @@ import type { AccountView } from "../account/account-view.js";
 import { chosenRecord } from "../account/choice.js";
 import { leftoversOf, shortageForChange, summaryOf } from "../account/description.js";
 import { canEnrolAt, hindranceToChange, lacksAnswers, obstacles } from "../account/destroying.js";
+import { renewalOf } from "../account/renewal.js";
 import { AlreadyEnrolledError, EnrollmentRefusedError, OutdatedSetError, RecordChangedError, SeveralKeysError } from "../errors.js";
 import type { RecordId } from "../results.js";
 import type { NodeId } from "../set.js";
@@ -64,7 +65,10 @@ export async function stateForChange(operation: Operation, present: OpenedRecord
   if (!view.find(present.header)?.isHeld) {
     throw new RecordChangedError(operation.outcomes);
   }
-  if (pendingAt(view, present.header).length > 0) {
+  // The nodes may show something else by now than they did at the recovery.
+  const { unasked } = operation.settings;
+  const isAllowed = !unasked || renewalOf(view, present.header, present.sameKey, Date.now(), unasked.sawDepositFail).when === "now";
+  if (!isAllowed || pendingAt(view, present.header).length > 0) {
     throw new EnrollmentRefusedError(undefined, operation.outcomes);
   }
   return view;

@@ -71,9 +71,10 @@ export class Calls {
   }
 
   async #token(): Promise<CheckedToken> {
-    const { vault, token, audience = vault.audience, subjectClaim = vault.subjectClaim } = this.options;
+    const { vault, token, audience = vault.audience, subjectClaim = vault.subjectClaim, login = {} } = this.options;
     try {
-      const checked = checkToken(await token(vault.id), audience, subjectClaim, this.#user);
+      const checked = checkToken(await token(vault.id), audience, subjectClaim, this.#user ?? login.user);
+      login.user ??= { issuer: checked.issuer, subject: checked.subject };
       this.#user ??= checked;
       return checked;
     } catch (cause) {
