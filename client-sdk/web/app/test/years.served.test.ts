@@ -1,6 +1,7 @@
 // Stage: web-demo
 /** Custodians come and go. The settings say who is present, retired or gone, and the same five servers play all of them. */
 import { expect, test } from "vitest";
+import { CustodianClient, CustodianSet } from "../../sdk/src/custody/index.js";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
 import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
@@ -38,6 +39,8 @@ test("Years_CustodiansAreDownRetireAndClose_ThePersonKeepsTheKeyAndIsToldTheTrut
   await tab.chooseSecret(SECRET, "Create my vault");
   await addPasskey(tab);
   await tab.sees("Enough custodians answer to unlock");
+  await tab.sees(`(${fifth.region}) did not get a part. For now, only 1 of the others may close`);
+  await tab.inspect("small-margin");
   expect((await described()).missingAt).toEqual([fifth.node_id]);
   await profile.unrouteAll();
 
@@ -67,6 +70,7 @@ test("Years_CustodiansAreDownRetireAndClose_ThePersonKeepsTheKeyAndIsToldTheTrut
   await tab.inspect("renewal-due");
   await tab.press("Type it now");
   await tab.sees("You have 10 attempts");
+  await tab.sees(`These custodians are new: ${fourth.operator} (${fourth.region})`);
   await tab.control("I forgot my secret").waitFor();
   await tab.inspect("renew");
   await tab.trySecret(SECRET, "Renew the key");
@@ -104,6 +108,25 @@ test("Years_CustodiansAreDownRetireAndClose_ThePersonKeepsTheKeyAndIsToldTheTrut
   await tab.press("Use my secret instead");
   await tab.sees("Type the secret of fresh start 1");
   await tab.unlock(NEW_SECRET);
+});
+
+test("Years_AThiefHasPlantedARecordAtANewCustodian_TheAppNamesItsOperator", async () => {
+  const [person, tab] = [new Person(), await app.newDevice()];
+  const setOf = (...list: object[]) => ({ ...NAMED_CUSTODIANS.custodians, threshold: 2, nodes: list });
+  app.settings.custodians = setOf(first, second, third);
+  await tab.visit();
+  await tab.signIn(person);
+  await tab.chooseSecret(SECRET, "Create my vault");
+  await tab.press("Protection");
+  const thief = new CustodianClient(CustodianSet.parse(setOf(fourth, fifth), { trust: "browser" }), (await person.custody()).settings);
+  await thief.enroll(makeRoot("custodians"), NEW_SECRET);
+
+  app.settings.custodians = setOf(retired(first), second, third, fourth);
+  await tab.page.reload();
+  await tab.unlock();
+
+  await tab.sees(`Ask ${fourth.operator} (${fourth.region}) to remove a foreign key`);
+  await tab.inspect("foreign-record");
 });
 
 test("Years_AllOfThePersonsCustodiansHaveClosed_TheyAreNotNewAndTheKeyFileLeadsToANewSecret", async () => {

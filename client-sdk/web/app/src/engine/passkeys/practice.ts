@@ -7,9 +7,10 @@ import { isPracticeDue } from "./rules.js";
 
 /**
  * `due`: the person should practise it. `renewalDue`: a renewal needs it. `lost`: no secret would bring the key back. `closed`: the same,
- * because custodians have closed. `outdatedSet`: it works, and the app cannot change or renew the key.
+ * because custodians have closed. `outdatedSet`: it works, and the app cannot change or renew the key. `renewalUnchecked`: the key has not
+ * come back since a renewal.
  */
-export type SecretStatus = "fine" | "due" | "renewalDue" | "lost" | "closed" | "outdatedSet";
+export type SecretStatus = "fine" | "due" | "renewalDue" | "renewalUnchecked" | "lost" | "closed" | "outdatedSet";
 
 /** Keeps the secret alive, above all for a person who does not type it. Each `now` is the page's time. */
 export class SecretPractice {
@@ -31,6 +32,9 @@ export class SecretPractice {
     }
     if (kinds.includes("outdatedSet")) {
       return "outdatedSet";
+    }
+    if (kinds.includes("renewalUnchecked")) {
+      return "renewalUnchecked";
     }
     // An interrupted renewal leaves two records. The secret finishes it.
     if (kinds.includes("renewalDue") || (kinds.includes("leftover") && !isFromHolder)) {

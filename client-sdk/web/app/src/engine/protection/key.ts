@@ -1,3 +1,4 @@
+import type { Attention } from "@custodian/client/account";
 import { madeFor } from "@custodian/client/new-key";
 import { ProblemError } from "../../bridge/problem.js";
 import { type LockedStage, lockedStage } from "../../bridge/stage.js";
@@ -15,6 +16,11 @@ export class KeyActions {
     const { custody, unlocked } = this.key;
     await unlocked.idle();
     return custodyStatusOf(custody.custodians, await custody.describe(), unlocked.record);
+  }
+
+  /** The warnings that name custodians. They cost no attempt. */
+  async warnings(): Promise<Attention[]> {
+    return (await this.key.attention()).filter(({ custodians = [] }) => custodians.length > 0);
   }
 
   /** The attempts and the wait as they are now. */

@@ -5,6 +5,7 @@ import { useAction, useReading } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
+import { NewCustodians } from "./custodian-banners.js";
 
 const OUTDATED = { kind: "custody.outdatedSet", detail: "the key is with a custodian that settings.json lacks" } as const;
 
@@ -28,7 +29,13 @@ export function SecretBanner(): ReactNode {
     case "renewalDue":
       return (
         <Notice tone="warning" title={t.renew} actions={<LinkButton href="#/protection/renew">{t.practise}</LinkButton>}>
-          {t.renewWhy}
+          {t.renewWhy} <NewCustodians />
+        </Notice>
+      );
+    case "renewalUnchecked":
+      return (
+        <Notice tone="danger" title={t.check} actions={<LinkButton href="#/protection/practise">{t.practise}</LinkButton>}>
+          {t.checkWhy}
         </Notice>
       );
     case "due": {

@@ -9,6 +9,7 @@ import { Request } from "../request/request.js";
 import { Arrivals } from "../shared/arrivals.js";
 import { Transfers } from "../items/transfers.js";
 import { Banners } from "./banners.js";
+import { CustodianBanners } from "./custodian-banners.js";
 import { Frame } from "./frame.js";
 import { LevelLine } from "./level-line.js";
 import { PasskeyBanners } from "./passkey-banners.js";
@@ -32,6 +33,7 @@ export function VaultScreens(): ReactNode {
       <UnfinishedBanner />
       {/* A task may ask for the secret, so the banner looks again after each one. */}
       {(place !== "protection" || !second) && <SecretBanner />}
+      {(place !== "protection" || !second) && <CustodianBanners />}
       <PasskeyBanners />
     </>
   );

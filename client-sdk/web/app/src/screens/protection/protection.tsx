@@ -16,6 +16,7 @@ import { Row, Rows, Screen, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
 import { LeaveCustodians, Move } from "../new-key/move.js";
 import { Stolen } from "../new-key/stolen.js";
+import { NewCustodians } from "../frame/custodian-banners.js";
 import { DeleteAll } from "./delete-all.js";
 import { DownloadKey } from "./download-key.js";
 import { EmailScreen, EmailSection } from "./email-alerts.js";
@@ -67,6 +68,7 @@ export function Protection(): ReactNode {
     case "renew":
       return (
         <Task key={task} title={t.renew} lead={t.renewWhy}>
+          <NewCustodians />
           <AskSecret label={t.renew} onSecret={renew} />
           <LinkButton look="quiet" href="#/protection/forgot">
             {practice.forgot}

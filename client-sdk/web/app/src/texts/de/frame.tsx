@@ -56,6 +56,26 @@ export const secretBanner: typeof english.secretBanner = {
   renew: "Geben Sie einmal Ihr Geheimnis ein",
   renewWhy:
     "Einige Ihrer Verwahrer haben gewechselt oder brauchen einen frischen Teil Ihres Schlüssels. Die App kann ihn nur mit Ihrem Geheimnis erneuern.",
+  check: "Geben Sie Ihr Geheimnis ein, bevor Sie sperren",
+  checkWhy: "Die App hat Ihren Schlüssel erneuert. Sie konnte aber nicht prüfen, ob Ihre Verwahrer ihn zurückgeben.",
+};
+
+export const custodianBanners: typeof english.custodianBanners = {
+  newcomers: (names) => <>Diese Verwahrer sind neu: {names}. Falls Sie das nicht erwarten, fragen Sie erst einen bisherigen Verwahrer.</>,
+  blocked: "Bitten Sie einen Verwahrer um Hilfe",
+  blockedWhy: (names) => (
+    <>
+      Bitten Sie {names}, einen fremden Schlüssel aus Ihrem Konto zu entfernen. Bis dahin kann dort kein Teil Ihres Schlüssels liegen.
+      Vielleicht hat jemand Ihre Anmeldung benutzt. Ändern Sie deshalb auch deren Passwort.
+    </>
+  ),
+  missed: "Noch nicht jeder Verwahrer hat Ihren Schlüssel",
+  unlockLater: "Entsperren Sie an einem anderen Tag noch einmal in diesem Browser, mit Ihrem Geheimnis.",
+  missedWhy: (names, margin) => (
+    <>
+      Bei {names} fehlt ein Teil. Solange {margin > 1 ? "dürfen" : "darf"} {margin > 0 ? `nur ${margin}` : "keiner"} der anderen schließen.
+    </>
+  ),
 };
 
 export const passkeyBanners: typeof english.passkeyBanners = {

@@ -53,6 +53,26 @@ export const secretBanner = {
   closedWhy: "Choose a new one before you lock. Custodians have closed, and too few of the others have your key. Your items stay.",
   renew: "Type your secret once",
   renewWhy: "Some of your custodians have changed, or need a fresh part of your key. The app can renew it only with your secret.",
+  check: "Type your secret before you lock",
+  checkWhy: "The app has renewed your key, but could not check that your custodians give it back.",
+};
+
+export const custodianBanners = {
+  newcomers: (names: ReactNode) => <>These custodians are new: {names}. If you did not expect them, ask a former custodian first.</>,
+  blocked: "Ask a custodian for help",
+  blockedWhy: (names: ReactNode) => (
+    <>
+      Ask {names} to remove a foreign key from your account. Until then, they cannot keep a part of your key. Somebody may have used your
+      sign-in, so also change its password.
+    </>
+  ),
+  missed: "Not every custodian has your key yet",
+  unlockLater: "Unlock with your secret in this browser again on another day.",
+  missedWhy: (names: ReactNode, margin: number) => (
+    <>
+      {names} did not get a part. For now, {margin > 0 ? `only ${margin}` : "none"} of the others may close.
+    </>
+  ),
 };
 
 export const passkeyBanners = {
