@@ -26,6 +26,9 @@ internal sealed class NodeScript
     /// <summary>The name that it tells without a token; null for its own.</summary>
     internal string? ReportedId { get; set; }
 
+    /// <summary>Its answer to the question which set it follows; null if it does not know the call, as older nodes.</summary>
+    internal string? FollowedSet { get; set; }
+
     /// <summary>The HTTP status that says whether it is ready.</summary>
     internal int ReadyStatus { get; set; } = 200;
 

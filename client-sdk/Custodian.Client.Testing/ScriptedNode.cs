@@ -89,6 +89,7 @@ internal sealed class ScriptedNode : IAsyncDisposable
             response.Headers[Probes.NodeIdHeader] = Script.ReportedId ?? Id.Value;
             return Results.StatusCode(Script.ReadyStatus);
         });
+        _server.MapGet(Protocol.Sets.FollowedSet.Path, () => Script.FollowedSet is { } set ? Results.Text(set) : Results.NotFound());
         Store.NoteStart();
         await _server.StartAsync();
     }

@@ -27,15 +27,15 @@ internal sealed record RecoveryKit(
 )
 {
     /// <summary>Gathers what this device knows.</summary>
-    internal static RecoveryKit Of(SavedSetup setup, StateFolder folder, VaultPlace? vault, DateOnly today)
+    internal static RecoveryKit Of(FoundSet setup, StateFolder folder, VaultPlace? vault, DateOnly today)
     {
-        (CustodianSet set, CustodianLogin? login) = setup.Current.Parse();
+        (CustodianSet set, CustodianLogin? login) = setup.Copy.Parse();
         OpenIdUser? user = SavedLogin.User(folder, login);
         var account = SavedAccount.Last(folder, set.Id, login);
         return new RecoveryKit(
-            new KitContent(SetSource.IsAddress(setup.Source) ? setup.Source : null, setup.Current),
+            new KitContent(SetSource.IsAddress(setup.Source) ? setup.Source : null, setup.Copy),
             set,
-            setup.Current.Fingerprint().OfAll,
+            setup.Copy.Fingerprint().OfAll,
             login?.Issuer,
             user?.Name,
             account?.WayToLogIn,

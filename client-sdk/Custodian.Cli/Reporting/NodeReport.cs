@@ -26,6 +26,10 @@ internal static partial class NodeReport
     /// <summary>The names of some nodes in a sentence.</summary>
     internal static string Join(IEnumerable<NodeId> nodes) => string.Join(", ", nodes.Order());
 
+    /// <summary>The same with each node's operator.</summary>
+    internal static string WithOperators(IEnumerable<CustodianNode> nodes) =>
+        string.Join(", ", nodes.Select(node => $"{node.Id} ({Wording.Line(node.Operator)})"));
+
     [GeneratedRegex("(?<=.)[A-Z]")]
     private static partial Regex Capital();
 }

@@ -22,6 +22,7 @@ public sealed class CustodianSet
 
     private CustodianSet(SetDraft draft)
     {
+        Draft = draft;
         Id = draft.Id!.Value;
         Threshold = draft.Threshold!.Value;
         MinThreshold = draft.MinThreshold ?? Threshold;
@@ -36,6 +37,7 @@ public sealed class CustodianSet
 
     private CustodianSet(CustodianSet original, SetId id)
     {
+        Draft = original.Draft with { Id = id };
         Id = id;
         (Threshold, MinThreshold) = (original.Threshold, original.MinThreshold);
         (Listed, Gone, Nodes, Participants) = (original.Listed, original.Gone, original.Nodes, original.Participants);
@@ -79,8 +81,14 @@ public sealed class CustodianSet
     /// </summary>
     public ImmutableArray<SetMistake> NameVariants { get; }
 
+    /// <summary>The SHA-256 of the set in 64 hexadecimal digits. With it, a node says that it follows this set.</summary>
+    public string Digest => FollowedSet.DigestOf(Draft);
+
     /// <summary>The JSON schema of a set file.</summary>
     public static string Schema => SetSchema.Text;
+
+    /// <summary>The set in the form that nodes read, too.</summary>
+    internal SetDraft Draft { get; }
 
     /// <summary>Every node of the file in its order, gone ones included.</summary>
     internal ImmutableArray<CustodianNode> Listed { get; }

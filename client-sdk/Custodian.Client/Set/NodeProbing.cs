@@ -1,19 +1,58 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using Custodian.Client.Transport;
+using Custodian.Protocol.Sets;
 
 namespace Custodian.Client.Set;
 
-/// <summary>Asks one node whether it is ready, over the connection that every call uses, and notes the certificate that it shows.</summary>
+/// <summary>Asks one node the questions that need no token, over the connection that every call uses.</summary>
 internal static class NodeProbing
 {
     private const int LongestAnswer = 64 * 1024;
 
+    /// <summary>Asks whether a node is ready, and notes the certificate that it shows.</summary>
     internal static async Task<NodeProbe> AskAsync(CustodianNode node, CustodianClientOptions options, CancellationToken cancellation)
     {
         NodeProbe probe = new(node.Id, NodeOutcome.Unanswered);
         NodeDialer dialer = new(node, DeviceNetwork.OfSystem, options.TimeProvider, shown: certificate => probe = With(probe, certificate));
+        Reply<HttpResponseMessage> reply = await GetAsync(dialer, new(node.Address, Probes.ReadyPath), options, cancellation)
+            .ConfigureAwait(false);
+        using HttpResponseMessage? answer = reply.Value;
+        return answer is null ? probe with { Outcome = reply.Outcome } : Read(probe, answer);
+    }
+
+    /// <summary>Asks which set a node follows under a name. See <see cref="FollowedSet"/>. Null if the call fails.</summary>
+    internal static async Task<string?> AskForSetAsync(
+        CustodianNode node,
+        SetId set,
+        CustodianClientOptions options,
+        CancellationToken cancellation
+    )
+    {
+        NodeDialer dialer = new(node, DeviceNetwork.OfSystem, options.TimeProvider);
+        Uri question = new(node.Address, $"{FollowedSet.Path}?{FollowedSet.Parameter}={set}");
+        using HttpResponseMessage? answer = (await GetAsync(dialer, question, options, cancellation).ConfigureAwait(false)).Value;
+        return answer?.StatusCode switch
+        {
+            HttpStatusCode.OK => Encoding
+                .ASCII.GetString(await answer.Content.ReadAsByteArrayAsync(cancellation).ConfigureAwait(false))
+                .Trim(),
+
+            // Nodes before version 1.5 lack the call.
+            HttpStatusCode.NotFound => FollowedSet.None,
+            _ => null,
+        };
+    }
+
+    private static async Task<Reply<HttpResponseMessage>> GetAsync(
+        NodeDialer dialer,
+        Uri address,
+        CustodianClientOptions options,
+        CancellationToken cancellation
+    )
+    {
         using HttpClient http = new(NodeHandler.Create(dialer, options.ConnectTimeout))
         {
             Timeout = Timeout.InfiniteTimeSpan,
@@ -25,17 +64,15 @@ internal static class NodeProbing
         using var end = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellation);
         try
         {
-            using HttpResponseMessage answer = await http.GetAsync(new Uri(node.Address, Probes.ReadyPath), end.Token)
-                .ConfigureAwait(false);
-            return Read(probe, answer);
+            return Reply<HttpResponseMessage>.Of(await http.GetAsync(address, end.Token).ConfigureAwait(false));
         }
         catch (HttpRequestException failure)
         {
-            return probe with { Outcome = OutcomeOf(failure) };
+            return Reply<HttpResponseMessage>.Failed(OutcomeOf(failure));
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            return probe with { Outcome = new NodeOutcome(NodeCondition.TimedOut, "did not answer in time") };
+            return Reply<HttpResponseMessage>.Failed(new NodeOutcome(NodeCondition.TimedOut, "did not answer in time"));
         }
     }
 

@@ -12,24 +12,40 @@ internal static class SetChange
         CustodianLogin? confirmedLogin,
         CustodianSet set,
         CustodianLogin? login
+    ) => HasOtherNodes(confirmed, set) || HasOtherLogin(confirmed, confirmedLogin, set, login);
+
+    /// <summary>The same for a set that the former custodians have installed. They vouch only for its nodes and thresholds.</summary>
+    internal static bool NeedsMoreThanVotes(
+        CustodianSet confirmed,
+        CustodianLogin? confirmedLogin,
+        CustodianSet set,
+        CustodianLogin? login
     ) =>
-        // Under another name, every user has another account. There, a thief of the login may have enrolled a guess.
-        set.Id != confirmed.Id
-        || set.Threshold != confirmed.Threshold
+        HasOtherLogin(confirmed, confirmedLogin, set, login)
+        // This login becomes the confirmed one. Over two changes, a node could otherwise get the audience of another.
+        || confirmedLogin?.Nodes.Any(known => login!.Nodes.TryGetValue(known.Key, out var now) && now.Audience != known.Value.Audience)
+            == true;
+
+    private static bool HasOtherNodes(CustodianSet confirmed, CustodianSet set) =>
+        set.Threshold != confirmed.Threshold
         || set.MinThreshold != confirmed.MinThreshold
-        || login?.Issuer != confirmedLogin?.Issuer
-        || login?.SubjectClaim != confirmedLogin?.SubjectClaim
-        || login?.Continues != confirmedLogin?.Continues
-        // The nodes see the ID token of a bound login. One for another client could log them in at another app.
-        || login?.Bound?.Scope != confirmedLogin?.Bound?.Scope
-        || (login?.IsBound == true && login.ClientId != confirmedLogin?.ClientId)
         // Confirmed nodes may also have been removed or retired. The others alone must be able to recover a new key. As the threshold is a
         // majority, there are fewer than threshold new nodes then, and these cannot guess the secret.
         || set.Participants.Count(node => IsAmong(confirmed.Participants, node)) < set.Threshold
         // Retired nodes get no new shares, but they are asked about a user and get tokens for that.
         || set.Nodes.Count(node => !IsAmong(confirmed.Nodes, node)) >= set.Threshold
         // No Stop goes to a gone node. If that many still ran, a sheet could open there while its owner sees it as stopped.
-        || confirmed.Nodes.Count(node => set.IsGone(node.Id)) >= set.MinThreshold
+        || confirmed.Nodes.Count(node => set.IsGone(node.Id)) >= set.MinThreshold;
+
+    private static bool HasOtherLogin(CustodianSet confirmed, CustodianLogin? confirmedLogin, CustodianSet set, CustodianLogin? login) =>
+        // Under another name, every user has another account. There, a thief of the login may have enrolled a guess.
+        set.Id != confirmed.Id
+        || login?.Issuer != confirmedLogin?.Issuer
+        || login?.SubjectClaim != confirmedLogin?.SubjectClaim
+        || login?.Continues != confirmedLogin?.Continues
+        // The nodes see the ID token of a bound login. One for another client could log them in at another app.
+        || login?.Bound?.Scope != confirmedLogin?.Bound?.Scope
+        || (login?.IsBound == true && login.ClientId != confirmedLogin?.ClientId)
         || (login is not null && set.Nodes.Any(node => GetsOtherTokens(node, login.Nodes[node.Id], confirmedLogin!)));
 
     /// <summary>Whether a node would get tokens that are for another node, or that allow more than custody.</summary>
@@ -37,11 +53,6 @@ internal static class SetChange
         confirmed.Nodes.Any(known => known.Key != node.Id && known.Value.Audience == login.Audience)
         || confirmed.Nodes.Values.All(known => known.Scope != login.Scope);
 
-    private static bool IsAmong(IEnumerable<CustodianNode> confirmed, CustodianNode node) => confirmed.Any(known => IsSame(known, node));
-
-    private static bool IsSame(CustodianNode known, CustodianNode node) =>
-        known.Id == node.Id
-        && known.Address == node.Address
-        && known.Pins.ToHashSet().SetEquals(node.Pins)
-        && known.Authorities.Select(a => a.Thumbprint).ToHashSet().SetEquals(node.Authorities.Select(a => a.Thumbprint));
+    private static bool IsAmong(IEnumerable<CustodianNode> confirmed, CustodianNode node) =>
+        confirmed.Select(NodeDrafts.Of).Any(NodeDrafts.Of(node).IsSameServer);
 }

@@ -1,5 +1,3 @@
-using System.Security.Cryptography.X509Certificates;
-using System.Text;
 using Custodian.Protocol.Sets;
 
 namespace Custodian.Client.Set;
@@ -13,35 +11,13 @@ internal static class SetFingerprint
     /// <summary>The fingerprint, in groups of four characters with hyphens between them.</summary>
     internal static string Of(CustodianSet set, CustodianLogin? login)
     {
-        LengthPrefixed content = new("custodian/v1 fingerprint");
-        Add(content, set);
+        LengthPrefixed content = FollowedSet.Encode(set.Draft);
         if (login is not null)
         {
             Add(content, set, login);
         }
 
         return FingerprintText.Of(content);
-    }
-
-    // A field that a later version adds goes to the end, and only where it is set: the fingerprints of today's files must stay.
-    private static void Add(LengthPrefixed content, CustodianSet set)
-    {
-        content.Lp(set.Id.Value).U32((uint)set.Threshold).U32((uint)set.MinThreshold).U32((uint)set.Listed.Length);
-        foreach (CustodianNode node in set.Listed)
-        {
-            content.Lp(node.Id.Value).Lp(Encoding.UTF8.GetBytes(node.Region)).Lp(Encoding.UTF8.GetBytes(node.Operator));
-            content.Lp(node.Address.AbsoluteUri).U8(node.Retired ? (byte)1 : (byte)0).U32((uint)node.Pins.Length);
-            foreach (string pin in node.Pins)
-            {
-                content.Lp(pin);
-            }
-
-            content.U32((uint)node.Authorities.Length);
-            foreach (X509Certificate2 authority in node.Authorities)
-            {
-                content.Lp(authority.RawData);
-            }
-        }
     }
 
     private static void Add(LengthPrefixed content, CustodianSet set, CustodianLogin login)

@@ -16,6 +16,15 @@ internal sealed record SetDraft
     internal bool AllowDominantOperator { get; init; }
 
     internal ImmutableArray<NodeDraft> Nodes { get; init; } = [];
+
+    /// <summary>The nodes that get new records.</summary>
+    internal IEnumerable<NodeDraft> Present => Nodes.Where(node => !node.Retired);
+
+    /// <summary>The lowest threshold that a record may have.</summary>
+    internal int? LowestThreshold => MinThreshold ?? Threshold;
+
+    /// <summary>This set's entry for a node of another set; null if it lacks that name.</summary>
+    internal NodeDraft? Find(NodeDraft node) => Nodes.FirstOrDefault(own => own.Id == node.Id);
 }
 
 /// <summary>A node of a <see cref="SetDraft"/>.</summary>
@@ -40,6 +49,14 @@ internal sealed record NodeDraft
     internal ImmutableArray<string> Pins { get; init; } = [];
 
     internal ImmutableArray<X509Certificate2> Authorities { get; init; } = [];
+
+    /// <summary>Whether clients reach the same server through both.</summary>
+    internal bool IsSameServer(NodeDraft other) => Id == other.Id && Address == other.Address && HasTrustOf(other);
+
+    /// <summary>Whether clients accept the same certificates from both.</summary>
+    internal bool HasTrustOf(NodeDraft other) =>
+        Pins.ToHashSet().SetEquals(other.Pins)
+        && Authorities.Select(a => a.Thumbprint).ToHashSet().SetEquals(other.Authorities.Select(a => a.Thumbprint));
 }
 
 /// <summary>One mistake in a set.</summary>

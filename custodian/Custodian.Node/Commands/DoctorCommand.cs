@@ -66,13 +66,13 @@ internal static class DoctorCommand
         };
         Option<bool> inMemory = ModeAdvice.Option();
         var trial = new TrialOptions();
-        return common.Build(
-            "doctor",
+        return common.BuildDoctor(
             "Checks whether a node can use the configured HSM, before init or after. Prints what a node needs, what "
                 + "was found, and what that means. Changes nothing in the token: it works with throw-away keys. Tries the PIN once, but never "
                 + "if only one try is left. The node may be serving meanwhile; its sessions then count for the token's limit, too. Also checks "
                 + "each issuer's discovery, keys and client ids, the settings of notices, and what a crash or failover of PostgreSQL could "
-                + "forget, except with --check-proof. Exit status 5: a node cannot serve with this token, the token is no clone, or the database, "
+                + "forget, except with --check-proof. With --override deployment=new.json, it shows what that file changes in the set. "
+                + "Exit status 5: a node cannot serve with this token, the token is no clone, or the database, "
                 + "the file of the deployment, an issuer with client_ids, the mail server or a webhook is unfit.",
             [make, check, inMemory, trial.Mail, trial.Webhook],
             (parsed, configuration, cancellation) =>

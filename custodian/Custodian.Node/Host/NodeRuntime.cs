@@ -194,6 +194,7 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
     {
         app.MapCustodyService();
         app.MapWitness();
+        app.MapFollowedSet(Configuration);
         WitnessMetrics.Measure(app.Services);
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Protocol.Sets;
 using Custodian.Server.Calls;
 using Custodian.Server.Files;
 using Custodian.Server.Settings;
@@ -17,8 +18,11 @@ internal sealed record Deployment(string Path, DeploymentFile? Content, IReadOnl
     private const string NodeLife = "login_life_s";
     private const string VaultLife = "vault_login_life_s";
 
-    /// <summary>Whether the file is there, but has a mistake.</summary>
-    internal bool IsWrong => Content is null && File.Exists(Path);
+    /// <summary>If the operator checks this file before installing it: the sets that the server has now. Else null.</summary>
+    internal IReadOnlyList<SetDraft>? Installed { get; init; }
+
+    /// <summary>Whether the file has a mistake. It may be missing only while nobody has made it yet.</summary>
+    internal bool IsWrong => Content is null && (Installed is not null || File.Exists(Path));
 
     /// <summary>
     /// Reads the file, and adds its issuers and origins to the settings. So this comes before they are read. Null without the setting.

@@ -17,6 +17,9 @@ internal sealed record DeploymentReport(
 {
     private const int ShownDigits = 20;
 
+    /// <summary>What a new file changes in this server's sets, and the risks of that. Empty for the installed file.</summary>
+    public IReadOnlyList<string> Changes { get; init; } = [];
+
     /// <summary>Null if the settings name no such file.</summary>
     internal static DeploymentReport? Of(ServerSettings settings) =>
         settings.Deployment switch
@@ -37,7 +40,10 @@ internal sealed record DeploymentReport(
                         .Distinct(),
                 ],
                 content.Vault?.Value
-            ),
+            )
+            {
+                Changes = [.. content.SetsOf(settings.Name).SelectMany(set => ChangesOf(set, settings))],
+            },
             var unusable => new DeploymentReport(unusable.Path, null, unusable.Problems, [], [], [], null),
         };
 
@@ -51,6 +57,7 @@ internal sealed record DeploymentReport(
             .Concat(Origins.Select(origin => $"origin {origin}"))
             .Concat(Witnesses.Select(node => $"witness {node}"))
             .Concat(Vault is null ? [] : [$"vault {Vault}"])
+            .Concat(Changes)
             .Select(line => string.Concat(line.Select(c => char.IsControl(c) ? '?' : c)));
 
     /// <param name="first">The first column, with its blanks.</param>
@@ -61,6 +68,28 @@ internal sealed record DeploymentReport(
         {
             text.WriteLine($"{new string(' ', first.Length)}{line}");
         }
+    }
+
+    private static IEnumerable<string> ChangesOf(SetDraft set, ServerSettings settings)
+    {
+        if (settings.Deployment!.Installed is not { } installed)
+        {
+            return [];
+        }
+
+        // The deployment's sets come after those of the set files.
+        if (installed.LastOrDefault(own => own.Id == set.Id) is not { } former)
+        {
+            return SetDifferences.Describe(set).Prepend($"change in {set.Id}: this server does not have that set yet");
+        }
+
+        bool isDisputed = FollowedSet.Answer($"{set.Id}", [set.Id!.Value], settings.Witnesses.Sets) == FollowedSet.Other;
+        return
+        [
+            .. SetDifferences.Between(former, set).Select(line => $"change in {set.Id}: {line}").DefaultIfEmpty($"no change in {set.Id}"),
+            .. SetWarnings.Of(former, set).Select(warning => $"warning: {warning.Message}; {warning.Hint}"),
+            .. isDisputed ? [$"warning: witness:set_files has another version of {set.Id}; replace that file, too"] : (string[])[],
+        ];
     }
 
     private static string Describe(IReadOnlyDictionary<string, string> issuer) =>

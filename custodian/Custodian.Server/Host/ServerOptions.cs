@@ -57,6 +57,14 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
         return command;
     }
 
+    /// <summary>Makes the command <c>doctor</c>, which can compare a new file of the deployment with the installed one.</summary>
+    internal Command BuildDoctor(string description, IEnumerable<Option> own, Func<ParseResult, T, CancellationToken, Task<int>> run)
+    {
+        Command doctor = Build("doctor", description, own, run);
+        doctor.SetAction((parsed, cancellation) => RunAsync(parsed, run, LoadWithNewDeployment(parsed), cancellation));
+        return doctor;
+    }
+
     /// <summary>Adds flags to the command <c>init</c>. If none of them is given, the command runs as it did.</summary>
     /// <param name="addTo">Adds the settings that the flags give.</param>
     /// <param name="run">Runs the command with these settings, which are not written yet.</param>
@@ -156,6 +164,36 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
 
     private LoadedConfiguration<T> Load(ParseResult parsed, IReadOnlyList<string> sectionsWithFiles) =>
         ConfigurationLoader.Load(parsed.GetValue(Config)!, parsed.GetValue(Override)!, read, sectionsWithFiles);
+
+    private LoadedConfiguration<T> LoadWithNewDeployment(ParseResult parsed)
+    {
+        const string Prefix = $"{Deployment.Setting}=";
+        var byDeployment = parsed.GetValue(Override)!.ToLookup(one => one.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase));
+        if (byDeployment[true].LastOrDefault()?[Prefix.Length..] is not { Length: > 0 } named)
+        {
+            return Load(parsed, sections);
+        }
+
+        // Other paths are relative to the settings' folder. A file that has just arrived is where the operator works.
+        LoadedConfiguration<T> loaded = LoadWith(Prefix + (File.Exists(named) ? Path.GetFullPath(named) : named));
+        if (loaded.Configuration is not { Deployment: { } proposed } configuration)
+        {
+            return loaded;
+        }
+
+        T? installed = LoadWith().Configuration;
+        if (installed?.Deployment?.Path == proposed.Path)
+        {
+            SettingMistake same = new(Deployment.Setting, $"{proposed.Path} is the installed file; name the new one by its full path");
+            return loaded with { Warnings = [.. loaded.Warnings, same] };
+        }
+
+        Deployment compared = proposed with { Installed = installed?.Witnesses.Sets ?? [] };
+        return loaded with { Configuration = configuration with { Deployment = compared } };
+
+        LoadedConfiguration<T> LoadWith(params string[] more) =>
+            ConfigurationLoader.Load(parsed.GetValue(Config)!, [.. byDeployment[false], .. more], read, sections);
+    }
 
     private async Task<int> RunAsync(
         ParseResult parsed,

@@ -34,8 +34,7 @@ internal static class DoctorCommand
     {
         var options = new VaultOptions();
         var trials = new TrialOptions();
-        return options.Build(
-            "doctor",
+        return options.BuildDoctor(
             """
             Checks whether this machine can run a vault: the data folder, its disk, the certificate, the issuers, and the settings of
             notices. Run it before or after init. It writes a small file into the data folder, or into the folder above it, and
@@ -146,7 +145,7 @@ internal static class DoctorCommand
                     "the file of the deployment",
                     !configuration.Deployment!.IsWrong,
                     report.Summary,
-                    IsSure: report.Sha256 is not null
+                    IsSure: report.Sha256 is not null || configuration.Deployment.IsWrong
                 ),
                 .. report.Lines.Select(line => new Part("from that file", IsGood: true, line)),
             ]

@@ -19,18 +19,26 @@ internal sealed class CustodyAtHome : IDisposable
     /// <summary>The file in which <c>custody setup</c> saves the custodians.</summary>
     internal string SetupFile => Folder["state/custody/setup.json"];
 
-    /// <summary>Writes the set file. The first <paramref name="changed"/> nodes get new addresses.</summary>
-    internal void WriteSet(int changed = 0) =>
-        File.WriteAllText(
-            SetFile,
-            SetJson(nodes =>
+    /// <summary>Writes the set file. The first <paramref name="changed"/> nodes get new addresses. Running nodes install it.</summary>
+    internal void WriteSet(int changed = 0, ScriptedSet? running = null)
+    {
+        ScriptedNode[] servers = [.. running?.Nodes ?? []];
+        string set = SetJson(nodes =>
+        {
+            foreach ((int i, ScriptedNode server) in servers.Index())
             {
-                for (int i = 0; i < changed; i++)
-                {
-                    nodes[i]!["address"] = $"https://127.0.0.1:{i + 20}";
-                }
-            })
-        );
+                nodes[i]!["address"] = server.Address.GetLeftPart(UriPartial.Authority);
+                nodes[i]!["spki_sha256"] = new JsonArray(TestCertificate.Pin(server.Certificate));
+            }
+
+            for (int i = 0; i < changed; i++)
+            {
+                nodes[i]!["address"] = $"https://127.0.0.1:{i + 20}";
+            }
+        });
+        File.WriteAllText(SetFile, set);
+        Array.ForEach(servers, server => server.Script.FollowedSet = CustodianSet.Parse(set).Digest);
+    }
 
     internal void WriteLogin(string issuer, string subjectClaim = "sub")
     {

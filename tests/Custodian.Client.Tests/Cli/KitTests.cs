@@ -53,13 +53,15 @@ public sealed class KitTests : IDisposable
     [Fact]
     public async Task Kit_CustodiansHaveChangedSinceItWasPrinted_StillLeadsToThem()
     {
+        await using ScriptedSet nodes = await ScriptedSet.StartAsync();
+        _home.WriteSet(running: nodes);
         await using TestWebServer web = await TestWebServer.StartAsync();
         string address = $"{web.Address}custodians.json";
         string printed = _home.Fingerprint();
         web.Files["/custodians.json"] = await File.ReadAllTextAsync(_home.SetFile);
         await _home.RunAsync(["setup", address, "--fingerprint", printed], web: web.NewTrustingHandler);
         await _home.RunAsync(["kit", Page]);
-        _home.WriteSet(changed: 2);
+        _home.WriteSet(changed: 2, nodes);
         web.Files["/custodians.json"] = await File.ReadAllTextAsync(_home.SetFile);
 
         var refused = await _newDevice.RunAsync(["setup", address, "--fingerprint", printed], web: web.NewTrustingHandler);

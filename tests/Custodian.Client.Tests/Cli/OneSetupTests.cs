@@ -138,8 +138,10 @@ public sealed class OneSetupTests : IDisposable
     [InlineData(false)]
     public async Task Setup_NewNodeWithNewLogKeys_APersonTypesTheFingerprintOrGoesOnWithoutTheKeys(bool types)
     {
+        await using ScriptedSet nodes = await ScriptedSet.StartAsync();
+        _home.WriteSet(running: nodes);
         await SetUpAsync("--fingerprint", await FingerprintAsync());
-        _home.WriteSet(changed: 1);
+        _home.WriteSet(changed: 1, nodes);
         Swap("log-keys.json");
         using PseudoTerminal terminal = new();
 

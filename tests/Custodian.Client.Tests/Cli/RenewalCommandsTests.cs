@@ -113,6 +113,29 @@ public sealed class RenewalCommandsTests : DeviceWithVaultTests
         AssertSays(ExitCode.Done, "10 attempts left, but none at node-3", await Device.ScriptAsync("secret\n", "check"));
     }
 
+    [Fact]
+    public async Task Commands_ThiefHasPlantedARecordAtANewNode_NameItsOperator()
+    {
+        const string Named = "an earlier enrolment of this account: node-4 (operator-3)";
+        await Device.DoAsync("secret\n", "enroll", Device.Key("private"), "--set", SetOf(1, 2, 3));
+        await Device.DoAsync("guess\n", "enroll", Device.Key("planted"), "--set", SetOf(4, 5));
+        string next = SetOf(-1, 2, 3, 4);
+
+        AssertSays(ExitCode.NeedsYou, Named, await Device.ScriptAsync("", "status", "--check", "--set", next));
+        AssertSays(ExitCode.TooFewNodes, Named, await Device.ScriptAsync("secret\n", "renew", "--set", next));
+        AssertSays(ExitCode.TooFewNodes, Named, await Device.ScriptAsync("secret\nnew\n", "change-secret", "--set", next));
+
+        // A node with a negative number is retired.
+        string SetOf(params int[] numbers)
+        {
+            JsonNode set = JsonNode.Parse(File.ReadAllText(Device.Custodians.Folder["set.json"]))!;
+            Array.ForEach(numbers, number => set["nodes"]![Math.Abs(number) - 1]!["retired"] = number < 0);
+            set["nodes"]!.AsArray().RemoveAll(node => node!["retired"] is null);
+            set["threshold"] = 2;
+            return Device.Folder.Write("some.json", set.ToJsonString());
+        }
+    }
+
     private static void Close(JsonNode node)
     {
         (node["retired"], node["address"]) = (true, $"https://{node["node_id"]}.invalid:443");

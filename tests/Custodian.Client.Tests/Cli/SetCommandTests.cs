@@ -103,7 +103,8 @@ public sealed class SetCommandTests : IDisposable
     [InlineData(3, 6, 0, true)]
     [InlineData(3, 7, 0, true)]
     [InlineData(5, 9, 0, false)]
-    [InlineData(5, 7, 2, false)]
+    [InlineData(5, 6, 1, false)]
+    [InlineData(5, 7, 2, true)]
     [InlineData(5, 8, 3, true)]
     public async Task Make_FromASetInUse_WarnsIfTooManyNodesAreNew(int before, int after, int retired, bool warns)
     {

@@ -88,30 +88,15 @@ public sealed class SetupTests : IDisposable
         );
     }
 
-    /// <summary>Each step changes fewer nodes than the threshold. Together, the changed nodes could guess secrets.</summary>
-    [Fact]
-    public async Task Setup_NodesChangeFewAtATime_AsksOnceThresholdNodesDifferFromTheTypedSet()
-    {
-        await _home.RunAsync(["setup", _home.SetFile, "--fingerprint", _home.Fingerprint()]);
-        _home.WriteSet(changed: 2);
-        var few = await _home.RunAsync(["setup"]);
-        _home.WriteSet(changed: 3);
-        var enough = await _home.RunAsync(["setup"]);
-
-        Assert.Equal(ExitCode.Done, few.Status);
-        Assert.Equal(ExitCode.Usage, enough.Status);
-        Assert.Contains("add the fingerprint with --fingerprint", enough.Messages, StringComparison.Ordinal);
-        Assert.Equal(ExitCode.Done, (await _home.RunAsync(["setup", "--fingerprint", _home.Fingerprint()])).Status);
-        Assert.Equal(ExitCode.Done, (await _home.RunAsync(["setup"])).Status);
-    }
-
     [Fact]
     public async Task Setup_CustodiansHaveChanged_SaysOnceThatThePrintedPageIsOld()
     {
         const string warning = "that page is out of date\nhint: run custody kit kit.html";
+        await using ScriptedSet nodes = await ScriptedSet.StartAsync();
+        _home.WriteSet(running: nodes);
 
         var first = await _home.RunAsync(["setup", _home.SetFile, "--fingerprint", _home.Fingerprint()]);
-        _home.WriteSet(changed: 1);
+        _home.WriteSet(changed: 1, nodes);
         var changed = await _home.RunAsync(["setup"]);
         var same = await _home.RunAsync(["setup"]);
 

@@ -4,7 +4,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Servers that only the flags of <c>init</c> and one <c>servers.json</c> have set up, and their check from outside.</summary>
 [Trait("Stage", "endtoend-node")]
-public sealed class ServersFileTests : IAsyncLifetime, IDisposable
+public sealed partial class ServersFileTests : IAsyncLifetime, IDisposable
 {
     private const string Origin = "https://app.example";
 
@@ -172,6 +172,7 @@ public sealed class ServersFileTests : IAsyncLifetime, IDisposable
 
     private Task<string> StartAsync(Server server)
     {
+        File.Delete(server["address"]);
         _running.Add(server.Start("serve", "--ready-file", server["address"]));
         return _running[^1].ServingAsync(server["address"]);
     }
@@ -179,6 +180,8 @@ public sealed class ServersFileTests : IAsyncLifetime, IDisposable
     private sealed record Server(string Name, TemporaryFolder Parent, bool IsVault)
     {
         internal string Address { get; } = $"https://{NodeProcess.FreeAddress()}";
+
+        internal ChildProcess? Serving { get; set; }
 
         internal string this[string file] => Path.Combine(Parent[Name], file);
 

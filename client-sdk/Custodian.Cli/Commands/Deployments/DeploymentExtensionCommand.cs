@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Custodian.Cli.Commands.Deployments.Checks;
 using Custodian.Cli.Commands.Deployments.Making;
 using Custodian.Cli.State.Setup;
+using Custodian.Protocol.Sets;
 
 namespace Custodian.Cli.Commands.Deployments;
 
@@ -12,6 +13,9 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
         Builds the browser extension from a release of the web app and the published files, as custody deployment make does. So a custodian
         can check it and publish it without trusting the service. Compare the fingerprint with yours, and read the settings that it does not
         cover. The exit status is 1 if the package of --compare differs. See docs/operators/extension.md.
+
+        An update moves people's keys to its custodians. So always name the former version with --from. If the set has changed, the former
+        custodians are asked. If too few have installed the new set, no package is written without the fingerprint.
         """;
 
     private const int MostNamed = 10;
@@ -24,6 +28,12 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
     private readonly Option<string> _app = AppPackage.NewOption();
     private readonly Option<string> _out = new("--out") { Description = "write the packages into this folder", HelpName = "DIR" };
     private readonly Option<string> _compare = new("--compare") { Description = "a .zip, .crx or .xpi to compare", HelpName = "FILE" };
+    private readonly Option<string> _fingerprint = SetConfirmation.FingerprintOption();
+    private readonly Option<string> _from = new("--from")
+    {
+        Description = "the package that people have now, or your copy of its published files",
+        HelpName = "FORMER",
+    };
 
     internal static Command Build(CommandEnvironment environment)
     {
@@ -34,6 +44,8 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
             extension._app,
             extension._out,
             extension._compare,
+            extension._from,
+            extension._fingerprint,
         };
         CommandBody.Attach(command, environment, extension.RunAsync);
         return command;
@@ -50,6 +62,7 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
             throw CommandFailedException.Usage("this release of the app has no extension", "name the operator's release with --app");
         }
 
+        await ConfirmAsync(parsed, reporter, published.Custodians, cancellation);
         ExtensionCheck? check = parsed.GetValue(_compare) is { } file ? ExtensionCheck.Of(file, extensions) : null;
         var archives = extensions.ToDictionary(one => one.ArchiveName, one => one.Zip());
         if (parsed.GetValue(_out) is { } folder)
@@ -59,6 +72,35 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
 
         Report(reporter, fingerprint, published, archives, check);
     }
+
+    private async Task ConfirmAsync(ParseResult parsed, Reporter reporter, SetCopy found, CancellationToken cancellation)
+    {
+        SetCopy? former = parsed.GetValue(_from) is { } path ? await ReadFormerAsync(reporter, path, cancellation) : null;
+        string? given = parsed.GetValue(_fingerprint);
+        bool onlyCompares = parsed.GetValue(_compare) is not null && parsed.GetValue(_out) is null;
+        if (onlyCompares && former is not null)
+        {
+            SetConfirmation.Show(reporter, former.Parse().Set, found.Parse().Set);
+            former = null;
+        }
+
+        if (former is not null || given is not null)
+        {
+            _ = await new SetConfirmation(environment, reporter).RequireAsync(former, found, given, cancellation);
+        }
+        else if (!onlyCompares)
+        {
+            reporter.Warn(
+                "nothing confirms these custodians, and the extension would move everybody's key to them",
+                "add --from with the package that people have now; for the first version, add --fingerprint"
+            );
+        }
+    }
+
+    private async Task<SetCopy> ReadFormerAsync(Reporter reporter, string path, CancellationToken cancellation) =>
+        Path.GetExtension(path).ToUpperInvariant() is ".ZIP" or ".CRX" or ".XPI"
+            ? ExtensionCheck.SetIn(path)
+            : await new SetSource(environment, reporter).ReadFormerAsync(path, cancellation);
 
     private static async Task<(PublishedApp, string Fingerprint)> ReadAsync(SetSource files, string source, CancellationToken cancellation)
     {
@@ -118,6 +160,7 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
         );
         List<string> lines =
         [
+            .. SetDifferences.Describe(published.Custodians.Parse().Set.ToDraft()).Select(Wording.Line),
             $"the published files have the fingerprint {fingerprint}; compare it with yours",
             "it does not cover these settings, nor all fields of the login, so read them:",
             .. uncovered.Select(field => $"  {field.Key}: {Wording.Line(JsonText.Compact(field.Value))}"),
@@ -126,6 +169,7 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
         JsonObject result = new()
         {
             ["fingerprint"] = fingerprint,
+            ["custodians"] = published.Settings()["custodians"]!.DeepClone(),
             ["app"] = uncovered,
             ["sha256"] = hashes,
         };

@@ -118,10 +118,12 @@ internal sealed class DeploymentMakeCommand
             },
             $"""
             wrote {output.Next}, with the fingerprint {fingerprint}
-            1. give {output.Current}/{Deployment.ServersName} to each server, and start or restart it
+            1. give {output.Current}/{Deployment.ServersName} to each server, check it with doctor, and start or restart it
             2. {serve}
             3. run custody deployment check {Path.GetDirectoryName(output.Current)}
-            4. give people the fingerprint{(address is null ? "" : $"; those who use custody run: custody setup {address}")}
+            4. have the custodians give people the fingerprint{(
+                address is null ? "" : $"; those who use custody run: custody setup {address}"
+            )}
 
             """
         );

@@ -12,11 +12,13 @@ internal static class SetupCommand
         where your vault is, and the keys that check your history. Run it once on each device, and again when the makers of the app say so;
         then without an address it reads the last one again.
 
-        The fingerprint is 20 letters and digits that stand for these files. The makers of the app give it to you separately from the
-        address, such as on paper. You type it on the first time, for a new vault or new keys, and whenever so many custodians have changed
-        that false ones could guess your secret.
+        The fingerprint is 20 letters and digits that stand for these files. Get it from one of the custodians, and not from the same place
+        as the address. You type it the first time, and for a new vault or new keys.
 
-        With --json, files names the files for your vault and your history that this device has.
+        If the list has changed, your former custodians are asked. If enough of them have installed it, it needs no fingerprint.
+
+        With --json, files names the files for your vault and your history that this device has. unconfirmed names the new
+        custodians that nobody has confirmed.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -26,11 +28,7 @@ internal static class SetupCommand
             "the https address of the list of custodians, or a file from the app. The file of a recovery kit works, too",
             ArgumentArity.ZeroOrOne
         );
-        Option<string> fingerprint = new("--fingerprint")
-        {
-            Description = "the fingerprint, in place of typing it when asked",
-            HelpName = "TEXT",
-        };
+        Option<string> fingerprint = SetConfirmation.FingerprintOption();
         Option<bool> code = new("--code") { Description = "log in on another device, if this one has no browser" };
         DocumentedCommand command = new("setup", "begin here: tell this device who your custodians are, and log in", Details)
         {
@@ -49,7 +47,7 @@ internal static class SetupCommand
             (CustodianSet set, CustodianLogin? login) = found.Copy.Parse();
             Show(set, reporter);
             SetupChange change = new(former, found);
-            FingerprintCoverage typed = await AskAsync(environment, reporter, change, parsed.GetValue(fingerprint), cancellation);
+            var (typed, isVoted) = await AskAsync(environment, reporter, change, parsed.GetValue(fingerprint), cancellation);
             bool isLoggedIn = SavedLogin.User(folder, login) is not null;
             if (!isLoggedIn)
             {
@@ -63,10 +61,10 @@ internal static class SetupCommand
                 SetupVault.Adopt(environment, reporter, found.Copy.CompanionsOrNone);
             }
 
-            SavedSetup setup = change.Result(typed);
+            SavedSetup setup = change.Result(typed, isVoted);
             setup.Write(folder);
             WarnOfCompanions(reporter, change, setup);
-            WarnOfPage(reporter, former, setup);
+            WarnOfPage(reporter, change, setup);
             Report(reporter, setup);
             if (login is not null && reporter.IsForPerson && !isLoggedIn)
             {
@@ -78,7 +76,7 @@ internal static class SetupCommand
         return command;
     }
 
-    private static async Task<FingerprintCoverage> AskAsync(
+    private static async Task<(FingerprintCoverage Typed, bool IsVoted)> AskAsync(
         CommandEnvironment environment,
         Reporter reporter,
         SetupChange change,
@@ -86,11 +84,15 @@ internal static class SetupCommand
         CancellationToken cancellation
     )
     {
-        FingerprintQuestion question = new(environment, change.Found.Copy.Fingerprint(), change.Former is null, reporter.IsForPerson);
-        return given is not null ? question.Check(given)
-            : change.NeedsFingerprint ? await question.RequireAsync(cancellation)
-            : change.HasNewCompanions ? await question.OfferAsync(cancellation)
-            : FingerprintCoverage.Nothing;
+        SetConfirmation confirmation = new(environment, reporter) { IsOfDevice = true };
+        var (typed, isVoted) = await confirmation.RequireAsync(change.Former?.Confirmed, change.Found.Copy, given, cancellation);
+        if (typed == FingerprintCoverage.Nothing && change.HasNewCompanions)
+        {
+            FingerprintQuestion question = new(environment, change.Found.Copy.Fingerprint(), isFirst: false, reporter.IsForPerson);
+            typed = await question.OfferAsync(cancellation);
+        }
+
+        return (typed, isVoted);
     }
 
     /// <summary>A damaged setup must not stand in the way of a new one. Its fingerprint has to be typed again.</summary>
@@ -143,7 +145,7 @@ internal static class SetupCommand
         {
             reporter.Warn(
                 $"no fingerprint that you typed covers these files, so they were not taken: {string.Join(", ", change.Found.Copy.CompanionsOrNone.Names)}",
-                "your key does not need them; for your vault and your history, get the newest fingerprint from the makers of the app, and "
+                "your key does not need them; for your vault and your history, get the newest fingerprint from a custodian, and "
                     + "run custody setup again"
             );
         }
@@ -158,13 +160,15 @@ internal static class SetupCommand
     /// <summary>
     /// The printed page has the custodians of its day, and their fingerprint. A person may need it when this device is gone.
     /// </summary>
-    private static void WarnOfPage(Reporter reporter, SavedSetup? former, SavedSetup setup)
+    private static void WarnOfPage(Reporter reporter, SetupChange change, SavedSetup setup)
     {
-        if (former is not null && former.Current.Fingerprint() != setup.Current.Fingerprint())
+        if (change.Former is { } former && former.Current.Fingerprint() != setup.Current.Fingerprint())
         {
             reporter.Warn(
                 "the files of your custodians have changed: if you printed a page for the day when this device is lost, that page is out of date",
-                "run custody kit kit.html, and print the new page"
+                // Without the new files, the page would have a fingerprint that its own address does not accept.
+                (change.Differs(setup.Current) ? "first run custody setup with the newest fingerprint; then " : "")
+                    + "run custody kit kit.html, and print the new page"
             );
         }
     }
@@ -181,6 +185,7 @@ internal static class SetupCommand
                 ["threshold"] = set.Threshold,
                 ["source"] = setup.Source,
                 ["fingerprint"] = fingerprint,
+                ["unconfirmed"] = RecordReport.Names([.. setup.Unconfirmed().Select(node => node.Id)]),
                 ["custodians"] = new JsonArray([
                     .. set.Participants.Select(n => new JsonObject
                     {

@@ -72,6 +72,7 @@ internal static class ChangeSecretCommand
         KeyCommandRunner.Attach(command, environment, key.Apply, takesSecret: true, Interrupted, async (call, cancellation) =>
         {
             call.RequireDistinctFiles([newOwnerKey], ownerKey, key.File);
+            await call.AllowDepositAsync(cancellation);
             using PrivateFile? newOwner = call.ClaimForOwnerKey(newOwnerKey, call.Parsed.GetValue(force));
             await call.RequireLoginAsync(cancellation);
             ChangeByOwnerKey blind = new(call, key, call.Parsed.GetValue(replaceKey));
@@ -141,7 +142,8 @@ internal static class ChangeSecretCommand
             }
             catch (EnrollmentRefusedException refused)
             {
-                throw Failures.OfEnrollment(refused, "so your secret is not changed; the old one still works");
+                throw ForeignRecords.Explain(call.Set, refused)
+                    ?? Failures.OfEnrollment(refused, "so your secret is not changed; the old one still works");
             }
             finally
             {

@@ -58,6 +58,7 @@ internal static class EnrollCommand
             work: async (call, cancellation) =>
             {
                 call.RequireDistinctFiles([newKey, ownerKey], key.File);
+                await call.AllowDepositAsync(cancellation);
                 using PrivateFile? ownerKeyFile = call.ClaimForOwnerKey(ownerKey, overwrite: false);
                 EnrollOptions how = key.Beside(call.Parsed) with { ReplacePending = call.Parsed.GetValue(replacePending) };
                 using EnrollResult enrolled = call.Parsed.GetValue(key.File) is null

@@ -41,6 +41,7 @@ internal static class RenewCommand
             async (call, cancellation) =>
             {
                 call.RequireDistinctFiles([newOwnerKey]);
+                await call.AllowDepositAsync(cancellation);
                 using PrivateFile? newOwner = call.ClaimForOwnerKey(newOwnerKey, call.Parsed.GetValue(force));
                 using EnrollResult renewed = await RenewAsync(call, cancellation);
                 call.Report(renewed, NewRecordCause.Renewal, newOwner);

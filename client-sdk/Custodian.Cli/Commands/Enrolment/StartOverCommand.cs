@@ -36,6 +36,7 @@ internal static class StartOverCommand
             async (call, cancellation) =>
             {
                 call.RequireDistinctFiles([ownerKey], key.File);
+                await call.AllowDepositAsync(cancellation);
                 using PrivateFile? ownerKeyFile = call.ClaimForOwnerKey(ownerKey, overwrite: false);
                 int number = await FindPlaceAsync(call, cancellation);
                 using CustodianClient client = call.Client.ForRestart(number);

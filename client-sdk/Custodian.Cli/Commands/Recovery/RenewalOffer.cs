@@ -8,7 +8,7 @@ internal static class RenewalOffer
 {
     private const string Question =
         "your key should move to your present custodians; key and secret stay, and a former owner key file becomes useless\n"
-        + "renew it now? press Enter for yes, or type no: ";
+        + "renew it now? ";
 
     /// <summary>Whether the question may come. Only then does the command keep key and secret while it waits for slow custodians.</summary>
     internal static bool MayCome(KeyCommandContext call, RecoverySession session) =>
@@ -27,8 +27,11 @@ internal static class RenewalOffer
     {
         try
         {
-            string answer = await LeftoverRemoval.AskAsync(call, Question, cancellation);
-            if (answer.Length > 0 && !Wording.IsYes(answer))
+            bool isConfirmed = !call.WarnOfUnconfirmedSet();
+            string choices = isConfirmed ? "press Enter for yes, or type no: " : "type yes, or press Enter for no: ";
+            string answer = await LeftoverRemoval.AskAsync(call, Question + choices, cancellation);
+            bool agrees = answer.Length == 0 ? isConfirmed : Wording.IsYes(answer);
+            if (!agrees)
             {
                 return false;
             }

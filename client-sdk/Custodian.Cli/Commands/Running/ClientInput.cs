@@ -1,6 +1,7 @@
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
 using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Setup;
 using Custodian.Cli.Tokens;
 
 namespace Custodian.Cli.Commands.Running;
@@ -17,6 +18,9 @@ internal sealed record ClientInput(
     CommandState? State
 ) : IAsyncDisposable
 {
+    /// <summary>Null if the command line names a set.</summary>
+    internal SavedSetup? Setup { get; init; }
+
     /// <summary>How a client of these custodians works on this device.</summary>
     internal CustodianClientOptions NewOptions(CommandEnvironment environment, Reporter reporter)
     {

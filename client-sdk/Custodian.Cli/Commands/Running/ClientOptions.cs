@@ -125,7 +125,7 @@ internal sealed class ClientOptions
             saved.Id,
             new OwnerKeyKeeper(folder, reporter)
         );
-        return new ClientInput(saved, login, given ?? SavedLogin.Find(environment, login, reporter), [], state);
+        return new ClientInput(saved, login, given ?? SavedLogin.Find(environment, login, reporter), [], state) { Setup = setup };
     }
 
     /// <summary>Reads a set file.</summary>

@@ -1,6 +1,7 @@
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State.Keys;
 using Custodian.Cli.State.Logins;
+using Custodian.Cli.State.Setup;
 using Custodian.Cli.State.Vaults;
 using Custodian.Cli.Tokens;
 
@@ -140,6 +141,33 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     /// <exception cref="LoginException">It has ended.</exception>
     internal Task RequireLoginAsync(CancellationToken cancellation) =>
         Login is null || Secrets.IsStandardInput ? Task.CompletedTask : Login.RequireAsync(Set.Participants[0].Id, cancellation);
+
+    /// <summary>Warns if nobody has confirmed the set, and names its new nodes. Returns whether it did.</summary>
+    internal bool WarnOfUnconfirmedSet()
+    {
+        if (_input.Setup is not { } setup || setup.IsConfirmed())
+        {
+            return false;
+        }
+
+        string added = setup.Unconfirmed() is [_, ..] nodes
+            ? $"; these would get a part of your key: {NodeReport.WithOperators(nodes)}"
+            : "";
+        Reporter.Warn($"nobody has confirmed the last change of your custodians{added}", SavedSetup.HowToConfirm);
+        return true;
+    }
+
+    /// <summary>The same, and asks a person. Every command that deposits calls this first.</summary>
+    /// <exception cref="CommandFailedException">The person does not agree.</exception>
+    internal async Task AllowDepositAsync(CancellationToken cancellation)
+    {
+        if (WarnOfUnconfirmedSet() && Caller.CanBeAsked)
+        {
+            const string Question = "store your key with this list anyway? type yes, or press Enter for no: ";
+            Progress.Pause();
+            await SetConfirmation.RequireYesAsync(Environment, Question, SavedSetup.HowToConfirm, cancellation);
+        }
+    }
 
     /// <summary>If no secret can be tried now, says so before one is asked for.</summary>
     internal void RefuseLocked(RecoverySession session)

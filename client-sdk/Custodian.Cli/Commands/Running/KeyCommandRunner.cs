@@ -71,6 +71,10 @@ internal static class KeyCommandRunner
         {
             throw Failures.Of(ended);
         }
+        catch (EnrollmentRefusedException refused) when (ForeignRecords.Explain(call.Set, refused) is { } explained)
+        {
+            throw explained;
+        }
         catch (Exception error) when (FreshStartHint.MayExplain(error))
         {
             throw await call.ExplainAsync(error, cancellation);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Cli.Commands.Sets;
 
@@ -8,12 +9,26 @@ internal static class SetCheckCommand
     private const string Details = """
         Asks each node once, without a token: whether it answers at its address, with a certificate that clients take, and under the name
         that the file gives it. Whether it serves the set, and whose tokens it takes, shows only when somebody enrols.
+
+        With --from, it first says what has changed, and asks the former custodians whether they have installed the new set. If too few
+        have, it needs the fingerprint. Run that before you build a new set into an app.
         """;
 
     internal static Command Build(CommandEnvironment environment)
     {
         Argument<string> file = SetCommand.File();
-        DocumentedCommand command = new("check", "ask every node whether it is the one that the set file describes", Details) { file };
+        Option<string> from = new("--from")
+        {
+            Description = "your own copy of the set file that people use now, with its login.json beside it",
+            HelpName = "FORMER",
+        };
+        Option<string> fingerprint = SetConfirmation.FingerprintOption();
+        DocumentedCommand command = new("check", "ask every node whether it is the one that the set file describes", Details)
+        {
+            file,
+            from,
+            fingerprint,
+        };
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
             string path = parsed.GetRequiredValue(file);
@@ -21,6 +36,19 @@ internal static class SetCheckCommand
             foreach (SetMistake variant in set.NameVariants)
             {
                 reporter.Warn(variant.ToString());
+            }
+
+            if (parsed.GetValue(from) is not null || parsed.GetValue(fingerprint) is not null)
+            {
+                SetSource files = new(environment, reporter);
+                SetCopy? former = parsed.GetValue(from) is { } own ? await files.ReadFormerAsync(own, cancellation) : null;
+                SetCopy found = (await files.ReadAsync(path, cancellation)).Copy;
+                _ = await new SetConfirmation(environment, reporter).RequireAsync(
+                    former,
+                    found,
+                    parsed.GetValue(fingerprint),
+                    cancellation
+                );
             }
 
             CustodianClientOptions options = new() { TimeProvider = environment.Time };

@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Custodian.Protocol.Sets;
 
 namespace Custodian.Cli.Commands.Sets;
 
@@ -126,7 +127,7 @@ internal sealed class SetMakeCommand
         bool force = parsed.GetValue(_force);
         string text = json.ToJsonString(s_readable) + "\n";
         reporter.Step(SetFileBuilder.Promise(set, _threshold.Name));
-        foreach (Warning warning in former is null ? [] : SetWarnings.Of(former, set))
+        foreach (Warning warning in former is null ? [] : SetWarnings.Of(former.ToDraft(), set.ToDraft()))
         {
             reporter.Warn(warning.Message, warning.Hint);
         }

@@ -159,7 +159,7 @@ internal sealed class SheetHolderOptions
 
         reporter.Warn(
             "the fingerprint does not cover the vault at this address, so the vault is left out",
-            "to read it, leave --fingerprint out, or get the newest fingerprint from the makers of the app"
+            "to read it, leave --fingerprint out, or get the newest fingerprint from a custodian"
         );
         return null;
     }

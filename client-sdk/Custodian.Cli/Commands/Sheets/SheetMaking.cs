@@ -89,6 +89,7 @@ internal sealed class SheetMaking
         CancellationToken cancellation
     )
     {
+        await call.AllowDepositAsync(cancellation);
         await using VaultForKeyCommand? vault = Owner.FindVault(call);
         using SecretBytes key = await Owner.RequireKeyAsync(call, cancellation);
         await using UserSheetDraft draft = await BeginAsync(call, SheetOwner.Servers(call, vault), key, kind, wait, cancellation);

@@ -70,6 +70,11 @@ internal static class StolenCommand
         {
             ParseResult parsed = call.Parsed;
             call.RequireDistinctFiles([newKey], key.File);
+            if (!parsed.GetValue(loginsOnly))
+            {
+                await call.AllowDepositAsync(cancellation);
+            }
+
             TheftFiles? files = parsed.GetValue(loginsOnly)
                 ? null
                 : new(call, key.IsGiven(parsed.CommandResult) ? key.PathBeside(parsed) : parsed.GetValue(newKey));

@@ -84,8 +84,7 @@ internal static class HistoryReport
     /// <summary>For people: whose signatures were not checked or may be under new keys, and how to get the keys.</summary>
     internal static string Unsigned(AccountHistory history)
     {
-        const string NewKeys =
-            "run custody setup with the newest fingerprint from the makers of the app, or name the keys with --keys FILE\n";
+        const string NewKeys = "run custody setup with the newest fingerprint from a custodian, or name the keys with --keys FILE\n";
         NodeId[] unsigned = [.. With(NodeCondition.Answered).Except(history.SignedBy)];
         return history.SignedBy.IsEmpty ? $"the custodians' signatures were not checked, so events may be missing;\n{NewKeys}"
             : unsigned.Length > 0

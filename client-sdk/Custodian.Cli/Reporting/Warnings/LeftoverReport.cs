@@ -77,7 +77,8 @@ internal static class LeftoverReport
     private static string NextStep(LeftoverRecord leftover) =>
         leftover switch
         {
-            { Reason: LeftoverReason.SameKey } => $"{Content(leftover)}; run custody check again when all custodians answer",
+            { Reason: LeftoverReason.SameKey } =>
+                $"{Content(leftover)}; run custody check again when all custodians answer; if it still stays, run custody renew",
             { Reason: LeftoverReason.Unreadable } => $"{Content(leftover)}; update custody before you change anything",
             { IsNewer: true } => $"{Content(leftover)}; run custody check with your latest secret; if you do not know that, {NameTheKey}",
             _ => $"{Content(leftover)}; if you do not need it, custody check at a terminal offers to remove it, and {NameTheKey}",

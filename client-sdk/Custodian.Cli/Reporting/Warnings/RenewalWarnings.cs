@@ -32,7 +32,7 @@ internal static class RenewalWarnings
             reporter.Warn($"these {what}: {NodeReport.Join(nodes)}", Renew);
         }
 
-        return troubles.Any(trouble => trouble.Nodes.Length > 0);
+        return ForeignRecords.Warn(reporter, set, account) || troubles.Any(trouble => trouble.Nodes.Length > 0);
     }
 
     /// <summary>The same after a recovery. An older record must not be renewed, so it gets no such advice.</summary>

@@ -14,8 +14,8 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
     private const int Tries = 3;
 
     private const string First =
-        "type the fingerprint of these custodians: 20 letters and digits; they are on the page that you printed, or the makers of the app "
-        + "gave them to you separately from the address\n";
+        "type the fingerprint of these custodians: 20 letters and digits; they are on the page that you printed, or you get them from "
+        + "a custodian\n";
 
     private const string OfSheet =
         "type the fingerprint from the sheet: 20 letters and digits. This is not the code yet\nif the sheet has none, press Enter\n";
@@ -27,14 +27,15 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
         + "press Enter to go on, or type it again\n";
 
     private const string Changed =
-        "your custodians have changed much since you last typed their fingerprint; if they are false, they could guess your secret\n"
-        + "type the new fingerprint: 20 letters and digits that the makers of the app gave you\n";
+        "the custodians or the login have changed, and nobody has confirmed that; false custodians could guess your secret\n"
+        + "type the new fingerprint: 20 letters and digits. Get it from a former custodian, and not from the makers of the app\n"
+        + "to keep the former custodians for now, press Enter\n";
 
-    private const string AskFirst = "if all is right, ask the makers of the app before you go on";
+    private const string AskFirst = "if all is right, ask a custodian before you go on";
 
     private const string Offer =
-        "there are new files for your vault or for checking your history; to take them, type the newest fingerprint that the makers of "
-        + "the app gave you\nto go on without them, press Enter\n";
+        "there are new files for your vault or for checking your history; to take them, type the newest fingerprint from a custodian\n"
+        + "to go on without them, press Enter\n";
 
     /// <summary>Whether the fingerprint is from a recovery sheet. Its holder has no setup, and may not know the app.</summary>
     internal bool IsOfSheet { get; init; }
@@ -50,12 +51,18 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
     {
         if (!mayAsk)
         {
-            throw CommandFailedException.Usage("the fingerprint of these custodians is needed", "add it with --fingerprint");
+            throw CommandFailedException.Usage(
+                "the fingerprint of these custodians is needed",
+                "get it from a custodian, and add it with --fingerprint"
+            );
         }
 
-        using Terminal terminal = Terminal.Open(environment.TerminalPath, "add the fingerprint with --fingerprint");
+        using Terminal terminal = Terminal.Open(environment.TerminalPath, "ask a custodian, and add the fingerprint with --fingerprint");
         terminal.Write(isFirst ? First : Changed);
-        return await AskAsync(terminal, maySkip: false, cancellation);
+        FingerprintCoverage covered = await AskAsync(terminal, maySkip: !isFirst, cancellation);
+        return covered != FingerprintCoverage.Nothing
+            ? covered
+            : throw new CommandFailedException(ExitCode.Failed, "unconfirmed_set", "nothing was changed");
     }
 
     /// <summary>Asks for the fingerprint of new companion files or of a sheet, if somebody can be asked. They may go on without.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Custodian.Protocol.Sets;
 
 namespace Custodian.Cli.State.Setup;
 
@@ -6,13 +7,41 @@ namespace Custodian.Cli.State.Setup;
 /// <param name="Source">The address or the full path that the set was read from.</param>
 /// <param name="Current">The set that commands use.</param>
 /// <param name="Confirmed">
-/// The set whose fingerprint was typed last. Newer versions are compared with this set, not with the current one. Otherwise all nodes could
-/// be exchanged unnoticed, a few at a time.
+/// The last set that a fingerprint or its former custodians have confirmed. Newer versions are compared with this set, not with the current
+/// one. Otherwise all nodes could be exchanged unnoticed, a few at a time.
 /// </param>
 internal sealed record SavedSetup(string Source, SetCopy Current, SetCopy Confirmed)
 {
     /// <summary>The name in the state folder.</summary>
     internal const string FileName = "setup.json";
+
+    /// <summary>How a person confirms the current set.</summary>
+    internal const string HowToConfirm =
+        "get the fingerprint from a custodian whom you had before, and run custody setup --fingerprint TEXT";
+
+    internal bool IsConfirmed() => Current.Parse().Set.Digest == Confirmed.Parse().Set.Digest;
+
+    /// <summary>The present nodes that nobody has confirmed.</summary>
+    internal ImmutableArray<CustodianNode> Unconfirmed()
+    {
+        SetDraft confirmed = Confirmed.Parse().Set.ToDraft();
+        return [.. Current.Parse().Set.Participants.Where(node => !confirmed.Present.Any(node.ToDraft().IsSameServer))];
+    }
+
+    /// <summary>The set for a printed page. A new device takes it as confirmed, because its fingerprint stands beside it.</summary>
+    internal SetCopy ForPrinting(Reporter reporter)
+    {
+        if (IsConfirmed())
+        {
+            return Current;
+        }
+
+        reporter.Warn(
+            "the page has your former custodians, because nobody has confirmed the present ones",
+            $"{HowToConfirm}; then print again"
+        );
+        return Confirmed;
+    }
 
     /// <summary>Reads it; null if there is none.</summary>
     /// <exception cref="CommandFailedException">The file is damaged or cannot be read.</exception>

@@ -55,6 +55,17 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
         return new FoundSet(place, copy with { Companions = copy.Companions?.Usable(set, login, LeaveOut) });
     }
 
+    /// <summary>Reads the set of <c>--from</c>: its file, or a folder of published files.</summary>
+    internal async Task<SetCopy> ReadFormerAsync(string path, CancellationToken cancellation)
+    {
+        if (IsAddress(path))
+        {
+            throw CommandFailedException.Usage("--from takes no address, because that server could name any set", "name your own copy");
+        }
+
+        return (await ReadAsync(Directory.Exists(path) ? Path.Combine(path, "custodians.json") : path, cancellation)).Copy;
+    }
+
     private async Task<FoundSet> ReadTextsAsync(string source, CancellationToken cancellation)
     {
         try
@@ -73,7 +84,10 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
     {
         string folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? "";
         string text = await File.ReadAllTextAsync(path, cancellation);
-        if (KitContent.Find(text) is { } kit)
+
+        // A set file could hide a kit in one of its texts, and so show this command another set than apps read.
+        bool isJson = text.AsSpan().TrimStart().StartsWith('{');
+        if (!isJson && KitContent.Find(text) is { } kit)
         {
             return new FoundSet(kit.Source ?? path, kit.Copy);
         }

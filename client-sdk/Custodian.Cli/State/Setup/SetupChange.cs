@@ -5,16 +5,6 @@ namespace Custodian.Cli.State.Setup;
 /// <param name="Found">The files, without companion files that have mistakes.</param>
 internal sealed record SetupChange(SavedSetup? Former, FoundSet Found)
 {
-    /// <summary>Whether the set can only be used after its fingerprint was typed.</summary>
-    internal bool NeedsFingerprint
-    {
-        get
-        {
-            (CustodianSet set, CustodianLogin? login) = Found.Copy.Parse();
-            return Former?.Confirmed.Parse() is not var (known, knownLogin) || CustodianSet.NeedsFingerprint(known, knownLogin, set, login);
-        }
-    }
-
     /// <summary>Whether there are companion files, and they differ from those that this device has.</summary>
     internal bool HasNewCompanions => Found.Copy.CompanionsOrNone != CompanionFiles.None && Differs(WithFormerCompanions);
 
@@ -29,11 +19,12 @@ internal sealed record SetupChange(SavedSetup? Former, FoundSet Found)
     /// The setup to keep. Companion files change only under a fingerprint that covers them. The fingerprint of a set alone does not even
     /// remove them: otherwise a web server could take the log keys from a person who types an old fingerprint.
     /// </summary>
-    /// <param name="typed">What the person has vouched for; something, if <see cref="NeedsFingerprint"/>.</param>
-    internal SavedSetup Result(FingerprintCoverage typed)
+    /// <param name="typed">What the person has vouched for; something, if there is no former setup.</param>
+    /// <param name="isVoted">Whether the former custodians have confirmed the set.</param>
+    internal SavedSetup Result(FingerprintCoverage typed, bool isVoted)
     {
         SetCopy current = TakesCompanions(typed) ? Found.Copy : WithFormerCompanions;
-        return new SavedSetup(Found.Source, current, typed == FingerprintCoverage.Nothing ? Former!.Confirmed : current);
+        return new SavedSetup(Found.Source, current, isVoted || typed != FingerprintCoverage.Nothing ? current : Former!.Confirmed);
     }
 
     /// <summary>Whether the companion files that were read replace those of this device.</summary>

@@ -50,6 +50,31 @@ public sealed class ExtensionTests : IDisposable
     }
 
     [Fact]
+    public async Task Extension_SetDiffersFromTheFormerPackage_IsWrittenOnlyIfItsCustodiansHaveInstalledIt()
+    {
+        await using ScriptedSet nodes = await ScriptedSet.StartAsync();
+        foreach (ScriptedNode node in nodes.Nodes)
+        {
+            _desk.Set("node.address", $"'{node.Address.GetLeftPart(UriPartial.Authority)}'", $"{node.Id}.json");
+            _desk.Set("node.spki_sha256", $"['{TestCertificate.Pin(node.Certificate)}']", $"{node.Id}.json");
+        }
+
+        await _desk.MustMakeAsync();
+        _desk.UseNodes(1, 2, 3, 4, 5);
+        _desk.Set("set.retired", "['node-1', 'node-2', 'node-3']");
+        await _desk.MustMakeAsync();
+        string[] update = ["--from", _desk.Folder["out/1/extension/chromium.zip"], "--out", _desk.Folder["packages"]];
+
+        (_, string unasked) = await RunAsync(_desk.Folder[Published]);
+        Assert.Contains("nothing confirms these custodians", unasked, StringComparison.Ordinal);
+        Assert.Contains("the set acme needs 2 of 2 nodes:\n- node-4 at ", unasked, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.Usage, (await RunAsync(_desk.Folder[Published], update)).Item1);
+        Assert.False(Directory.Exists(_desk.Folder["packages"]));
+        nodes[0].Script.FollowedSet = nodes[1].Script.FollowedSet = _desk.MadeSet().Digest;
+        Assert.Equal(ExitCode.Done, (await RunAsync(_desk.Folder[Published], update)).Item1);
+    }
+
+    [Fact]
     public async Task Make_Again_RaisesTheVersionOnlyAfterAChange()
     {
         _desk.Set("app.extension", "{ 'chromium': 'https://store.example/acme' }");

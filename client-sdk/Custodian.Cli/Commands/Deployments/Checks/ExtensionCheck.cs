@@ -1,4 +1,5 @@
 using Custodian.Cli.Commands.Deployments.Making;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Cli.Commands.Deployments.Checks;
 
@@ -22,7 +23,28 @@ internal sealed record ExtensionCheck(string Browser, ImmutableArray<string> Dif
 
     /// <param name="path">A .zip, .crx or .xpi.</param>
     /// <exception cref="CommandFailedException">It cannot be read.</exception>
-    internal static ExtensionCheck Of(string path, ImmutableArray<Extension> expected)
+    internal static ExtensionCheck Of(string path, ImmutableArray<Extension> expected) =>
+        Read(path, archive =>
+            expected.Select(one => new ExtensionCheck(one.Browser, [.. Compare(archive, one)])).MinBy(one => one.Differences.Length)!
+        );
+
+    /// <summary>The custodians and the login in a package.</summary>
+    /// <exception cref="CommandFailedException">It cannot be read.</exception>
+    internal static SetCopy SetIn(string path)
+    {
+        byte[]? bytes = Read(path, archive => archive.Find(file => file.Name == "settings.json")?.Content(SetSource.MaxBytes));
+        JsonObject? settings = bytes is null ? null : Section.Parse(path, Encoding.UTF8.GetString(bytes)).Json;
+        string set = settings?["custodians"]?.ToJsonString()
+            ?? throw CommandFailedException.Usage($"{path} has no custodians in its settings");
+        return SetInput.CertificateFiles(set).Any()
+            ? throw CommandFailedException.Usage(
+                $"{path} lacks the root certificates of its nodes",
+                "name the published files of that version"
+            )
+            : new SetCopy(set, settings["login"]?.ToJsonString(), []);
+    }
+
+    private static T Read<T>(string path, Func<List<ZippedFile>, T> use)
     {
         try
         {
@@ -30,10 +52,7 @@ internal sealed record ExtensionCheck(string Browser, ImmutableArray<string> Dif
                 new FileInfo(path).Length <= MostBytes
                     ? File.ReadAllBytes(path)
                     : throw new InvalidDataException($"it is larger than {MostBytes / 1024 / 1024} MiB");
-            List<ZippedFile> archive = ZippedFile.ReadAll(package);
-            return expected
-                .Select(one => new ExtensionCheck(one.Browser, [.. Compare(archive, one)]))
-                .MinBy(one => one.Differences.Length)!;
+            return use(ZippedFile.ReadAll(package));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException or InvalidDataException)
         {

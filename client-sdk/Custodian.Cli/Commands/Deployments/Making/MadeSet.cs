@@ -1,3 +1,5 @@
+using Custodian.Protocol.Sets;
+
 namespace Custodian.Cli.Commands.Deployments.Making;
 
 /// <summary>A set of a deployment, joined from its cards and from the set that people use now. Touches no file.</summary>
@@ -21,7 +23,7 @@ internal sealed record MadeSet(CustodianSet Set, JsonObject Json, ImmutableArray
         }
 
         MadeSet made = Join(whole, former);
-        warnings.AddRange(former is null ? [] : SetWarnings.Of(former.Set, made.Set));
+        warnings.AddRange(former is null ? [] : SetWarnings.Of(former.Set.ToDraft(), made.Set.ToDraft()));
         return made;
     }
 

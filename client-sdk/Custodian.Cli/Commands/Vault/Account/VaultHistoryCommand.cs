@@ -31,7 +31,7 @@ internal static class VaultHistoryCommand
             {
                 call.Reporter.Warn(
                     "events may be missing: the vault's signature was not checked",
-                    "run custody setup with the newest fingerprint from the makers of the app, or add --keys FILE with the keys of this vault's log"
+                    "run custody setup with the newest fingerprint from a custodian, or add --keys FILE with the keys of this vault's log"
                 );
             }
 
@@ -64,7 +64,8 @@ internal static class VaultHistoryCommand
                 failure.ExitCode,
                 failure.Code,
                 failure.Message,
-                "if the makers of the app say that the log has new keys, run custody setup with their newest fingerprint; else send them this message"
+                "if the makers of the app say that the log has new keys, run custody setup with the newest fingerprint from a "
+                    + "custodian; else send them this message"
             )
             {
                 Details = failure.Details,

@@ -219,7 +219,7 @@ internal sealed class VaultAccess
                 : saved
                     ?? throw CommandFailedException.Usage(
                         "this device has no vault yet",
-                        "custody setup takes it, with the newest fingerprint from the makers of the app; if they gave you a file for the vault, "
+                        "custody setup takes it, with the newest fingerprint from a custodian; if you got a file for the vault, "
                             + "run custody vault setup FILE, or name it with --vault"
                     );
             SavedVault.RefuseCustodian(caller.Environment, _read.Place);
