@@ -165,6 +165,13 @@ public sealed class RecoverResult : IDisposable
         return null;
     }
 
+    /// <summary>Whether the recovery gave a record's owner key.</summary>
+    internal bool Owns(Header record)
+    {
+        using OwnerKeyRing owners = Owners();
+        return owners.Has(record);
+    }
+
     /// <summary>The keys that can sign for a change of the record, as copies.</summary>
     internal OwnerKeyRing Owners() => OwnerKeyRing.Of(Header, OwnerKey, _formerOwners);
 }

@@ -1,5 +1,4 @@
 using Custodian.Client.Accounts;
-using Custodian.Client.Enrolment;
 using Custodian.Client.Operations;
 
 namespace Custodian.Client.Retirement;
@@ -20,7 +19,6 @@ internal static class Leftovers
 
         // Another device may have replaced the recovered record since.
         RecoverResult? valid = recovered is not null && view.ToTry.Any(r => r.Header.IsSameAs(recovered.Header)) ? recovered : null;
-        using OwnerKeyRing? owners = valid?.Owners();
         RetirementFacts known = valid is null ? now : new(RetirementGoal.Recovery, view, valid.Header) { Tries = valid.Tries };
         Renewal renewal = RenewalRule.Decide(operation.Set, known, operation.Core.Options.TimeProvider.GetUtcNow());
         return account with
@@ -28,7 +26,7 @@ internal static class Leftovers
             Leftovers = After(now, []),
             RenewalFor = renewal.When is RenewalTime.Now or RenewalTime.OnRequest ? renewal.Nodes : [],
             RenewalNeedsRequest = renewal.When == RenewalTime.OnRequest,
-            BlockedAt = ChangeRule.Blocked(operation.Set, view, owners is null ? null : owners.Has),
+            BlockedAt = ChangeRule.Blocked(operation.Set, view, valid is null ? null : valid.Owns),
             IsInEffect = now.IsInEffect,
         };
     }

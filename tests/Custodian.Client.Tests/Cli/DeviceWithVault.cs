@@ -113,7 +113,9 @@ internal sealed class DeviceWithVault : IAsyncDisposable
             tokens["test-vault"] = TestTokens.For("test-vault", "anna");
         }
 
-        string[] options = arguments is ["setup" or "set", ..] or ["kit", _] or ["vault", "setup", ..] ? [] : ["--tokens-env", "TOKENS"];
+        string[] options = arguments is ["setup" or "set", ..] or ["kit", "--out", _] or ["vault", "setup", ..]
+            ? []
+            : ["--tokens-env", "TOKENS"];
         return _home.RunAsync([.. arguments, .. options], terminal, input, variables: ("TOKENS", tokens.ToJsonString()));
     }
 }

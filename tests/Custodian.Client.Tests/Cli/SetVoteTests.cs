@@ -79,7 +79,7 @@ public sealed class SetVoteTests : DeviceWithVaultTests
         PublishNewPins(2);
         await Device.DoAsync("", "setup", Next);
         string kit = Device.Folder["kit.html"];
-        string warning = await Device.DoAsync("", "kit", kit);
+        string warning = await Device.DoAsync("", "kit", "--out", kit);
         string printed = KitContent.Find(await File.ReadAllTextAsync(kit))!.Copy.Fingerprint().OfAll;
         using CustodyAtHome newDevice = new();
         AssertSays(ExitCode.Done, printed, await newDevice.RunAsync(["setup", kit, "--fingerprint", printed]));

@@ -97,10 +97,12 @@ internal sealed class SetConfirmation(CommandEnvironment environment, Reporter r
         }
 
         Show(reporter, former, set);
+        CustodianClientOptions options = new() { TimeProvider = environment.Time };
+        environment.Timeouts.ApplyTo(options);
         SetVote vote;
         using (reporter.Wait("the former custodians"))
         {
-            vote = await SetVote.TakeAsync(former, set, ClientInput.WithoutLogin(environment), cancellation);
+            vote = await SetVote.TakeAsync(former, set, options, cancellation);
         }
 
         Report(former, vote);

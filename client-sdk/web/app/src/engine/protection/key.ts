@@ -20,7 +20,8 @@ export class KeyActions {
 
   /** The warnings that name custodians. They cost no attempt. */
   async warnings(): Promise<Attention[]> {
-    return (await this.key.attention()).filter(({ custodians = [] }) => custodians.length > 0);
+    const all = this.key.unlocked.hasSecret ? await this.key.attention() : [];
+    return all.filter(({ custodians = [] }) => custodians.length > 0);
   }
 
   /** The attempts and the wait as they are now. */
