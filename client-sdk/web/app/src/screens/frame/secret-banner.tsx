@@ -2,10 +2,10 @@ import type { ReactNode } from "react";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useAction, useReading } from "../../page/work.js";
+import { NewCustodians } from "../../parts/secret/custodian-banners.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
-import { NewCustodians } from "./custodian-banners.js";
 
 const OUTDATED = { kind: "custody.outdatedSet", detail: "the key is with a custodian that settings.json lacks" } as const;
 
