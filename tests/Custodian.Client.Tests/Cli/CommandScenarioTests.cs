@@ -77,7 +77,7 @@ public sealed class CommandScenarioTests
                     _set = servers.SetOf(step);
                     return true;
                 case "isSavedKey":
-                    return !File.Exists(folder["back"]) || await File.ReadAllTextAsync(folder["back"]) == SampleKey.Of("private");
+                    return await File.ReadAllTextAsync(folder["back"]) == SampleKey.Of("private");
                 case var name when s_arranging.Contains(name):
                     servers.Arrange(step);
                     return true;
@@ -116,7 +116,8 @@ public sealed class CommandScenarioTests
 
         private async Task<int> RecoverAsync(string secret)
         {
-            int status = await RunAsync(secret, "recover", folder["back"], "--force");
+            File.Delete(folder["back"]);
+            int status = await RunAsync(secret, "recover", folder["back"]);
             if ((bool?)Result["renewal_due"] == true)
             {
                 await RunAsync(secret, "renew");

@@ -36,13 +36,10 @@ public sealed partial class ServersFileTests
         string[] show = ["account", "show", "--set", "acme", "--issuer", issuer, "--subject", "anna"];
         Assert.All(await Task.WhenAll(nodes[3..].Select(node => node.RunAsync(show))), outcome => Expect.ExitCode(3, outcome));
 
-        // A custodian sees what the file would do.
-        Assert.Matches(
-            "UNFIT .*missing.json",
-            Expect.ExitCode(5, await nodes[0].RunAsync("doctor", "--override", "deployment=missing.json")).Output
-        );
-        string relative = Path.GetRelativePath(Environment.CurrentDirectory, _folder["out/current/servers.json"]);
-        ProcessOutcome doctor = await nodes[0].RunAsync("doctor", "--override", $"deployment={relative}");
+        // A custodian sees what the file would do. The file is in the working folder, not beside the settings.
+        ProcessOutcome missing = Expect.ExitCode(5, await nodes[0].RunAsync("doctor", "--override", "deployment=missing.json"));
+        Assert.Matches("UNFIT .*missing.json", missing.Output);
+        ProcessOutcome doctor = await nodes[0].RunAsync("doctor", "--override", "deployment=out/current/servers.json");
         Expect.Says($"change in acme: x at {new Uri(nodes[3].Address).Authority} (Acme) joins", doctor);
         Expect.Says("the threshold changes from 2 of 3 to 2 of 2", doctor);
         Expect.Says("warning: too many nodes are new", doctor);

@@ -187,8 +187,8 @@ public sealed partial class ServersFileTests : IAsyncLifetime, IDisposable
 
         internal ChildProcess Start(params string[] command) =>
             ChildProcess.Start(
-                IsVault ? Programs.Vault : Programs.Custodian,
-                command,
+                "env",
+                ["--chdir", Parent.Path, IsVault ? Programs.Vault : Programs.Custodian, .. command],
                 new Dictionary<string, string> { ["SOFTHSM2_CONF"] = this["softhsm2.conf"], ["CONFIGURATION_DIRECTORY"] = this[""] }
             );
 
