@@ -24,12 +24,7 @@ internal sealed class KitAndReminderFiles(CommandEnvironment environment, Report
     internal RecoveryKit Kit()
     {
         var today = DateOnly.FromDateTime(environment.Time.GetLocalNow().DateTime);
-        return RecoveryKit.Of(
-            new(setup.Source, setup.ForPrinting(reporter)),
-            StateFolder.Required(environment),
-            SavedVault.Find(environment)?.Place,
-            today
-        );
+        return RecoveryKit.Of(setup.ForPrinting(reporter), StateFolder.Required(environment), SavedVault.Find(environment)?.Place, today);
     }
 
     /// <summary>Writes the reminder.</summary>

@@ -109,6 +109,7 @@ internal sealed class DeploymentMakeCommand
         string serve = address is null
             ? $"publish the files of {output.Current}/{Deployment.Published} in one folder of a web server with https"
             : $"include {output.Current}/{ServerBlock.FileName} in nginx's configuration, and reload nginx";
+        string setup = address is null ? "" : $"; those who use custody run: custody setup {address}";
         reporter.Result(
             new JsonObject
             {
@@ -121,9 +122,7 @@ internal sealed class DeploymentMakeCommand
             1. give {output.Current}/{Deployment.ServersName} to each server, check it with doctor, and start or restart it
             2. {serve}
             3. run custody deployment check {Path.GetDirectoryName(output.Current)}
-            4. have the custodians give people the fingerprint{(
-                address is null ? "" : $"; those who use custody run: custody setup {address}"
-            )}
+            4. have the custodians give people the fingerprint{setup}
 
             """
         );

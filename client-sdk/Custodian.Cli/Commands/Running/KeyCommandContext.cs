@@ -157,7 +157,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
         return true;
     }
 
-    /// <summary>The same, and asks a person. Every command that deposits calls this first.</summary>
+    /// <summary>The same, and asks a person. A command that stores a key or a sheet calls this first.</summary>
     /// <exception cref="CommandFailedException">The person does not agree.</exception>
     internal async Task AllowDepositAsync(CancellationToken cancellation)
     {

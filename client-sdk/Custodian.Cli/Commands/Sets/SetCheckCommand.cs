@@ -40,15 +40,7 @@ internal static class SetCheckCommand
 
             if (parsed.GetValue(from) is not null || parsed.GetValue(fingerprint) is not null)
             {
-                SetSource files = new(environment, reporter);
-                SetCopy? former = parsed.GetValue(from) is { } own ? await files.ReadFormerAsync(own, cancellation) : null;
-                SetCopy found = (await files.ReadAsync(path, cancellation)).Copy;
-                _ = await new SetConfirmation(environment, reporter).RequireAsync(
-                    former,
-                    found,
-                    parsed.GetValue(fingerprint),
-                    cancellation
-                );
+                await ConfirmAsync(environment, reporter, path, parsed.GetValue(from), parsed.GetValue(fingerprint), cancellation);
             }
 
             CustodianClientOptions options = new() { TimeProvider = environment.Time };
@@ -57,6 +49,21 @@ internal static class SetCheckCommand
             Report(reporter, path, await set.ProbeAsync(options, cancellation));
         });
         return command;
+    }
+
+    private static async Task ConfirmAsync(
+        CommandEnvironment environment,
+        Reporter reporter,
+        string path,
+        string? formerPath,
+        string? fingerprint,
+        CancellationToken cancellation
+    )
+    {
+        SetSource files = new(environment, reporter);
+        SetCopy? former = formerPath is null ? null : await files.ReadFormerAsync(formerPath, cancellation);
+        FoundSet found = await files.ReadAsync(path, cancellation);
+        _ = await new SetConfirmation(environment, reporter).RequireAsync(former, found.Copy, fingerprint, cancellation);
     }
 
     private static void Report(Reporter reporter, string path, ImmutableArray<NodeProbe> probes)

@@ -69,7 +69,7 @@ internal static class SheetMakeCommand
     {
         (string source, SetCopy copy) = call.Parsed.GetValue<string>("--set") is { } path
             ? await new SetSource(call.Environment, call.Reporter).ReadAsync(path, cancellation)
-            : Of(SavedSetup.Required(call.Environment, call.Parsed.CommandResult.Command), call.Reporter);
+            : SavedSetup.Required(call.Environment, call.Parsed.CommandResult.Command).ForPrinting(call.Reporter);
         await using VaultForKeyCommand? vault = owner.FindVault(call);
         if (vault is null || vault.Options.Vault == copy.CompanionsOrNone.Place?.Id)
         {
@@ -85,6 +85,4 @@ internal static class SheetMakeCommand
             }
         );
     }
-
-    private static FoundSet Of(SavedSetup setup, Reporter reporter) => new(setup.Source, setup.ForPrinting(reporter));
 }

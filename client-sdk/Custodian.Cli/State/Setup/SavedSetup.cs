@@ -29,18 +29,18 @@ internal sealed record SavedSetup(string Source, SetCopy Current, SetCopy Confir
     }
 
     /// <summary>The set for a printed page. A new device takes it as confirmed, because its fingerprint stands beside it.</summary>
-    internal SetCopy ForPrinting(Reporter reporter)
+    internal FoundSet ForPrinting(Reporter reporter)
     {
         if (IsConfirmed())
         {
-            return Current;
+            return new FoundSet(Source, Current);
         }
 
         reporter.Warn(
             "the page has your former custodians, because nobody has confirmed the present ones",
             $"{HowToConfirm}; then print again"
         );
-        return Confirmed;
+        return new FoundSet(Source, Confirmed);
     }
 
     /// <summary>Reads it; null if there is none.</summary>

@@ -45,7 +45,8 @@ internal sealed class SetConfirmation(CommandEnvironment environment, Reporter r
         SetVote? vote = confirmed is null ? null : await AskCustodiansAsync(confirmed.Parse().Set, found.Parse().Set, cancellation);
         if (given is null && (confirmed is null || NeedsFingerprint(confirmed, found, vote)))
         {
-            if (confirmed is not null && vote is null or { Result: SetVoteResult.Confirmed })
+            bool isOnlyLoginInDoubt = confirmed is not null && (vote is null || vote.Result == SetVoteResult.Confirmed);
+            if (isOnlyLoginInDoubt)
             {
                 reporter.Warn($"the {CustodianLogin.FileName} beside the set differs from the former one, or one of them is missing");
             }

@@ -39,7 +39,7 @@ test("Years_CustodiansAreDownRetireAndClose_ThePersonKeepsTheKeyAndIsToldTheTrut
   await tab.chooseSecret(SECRET, "Create my vault");
   await addPasskey(tab);
   await tab.sees("Enough custodians answer to unlock");
-  await tab.sees(`(${fifth.region}) did not get a part. For now, only 1 of the others may close`);
+  await tab.sees(`(${fifth.region}) did not get a part of your key. For now, you can lose only 1 of the other custodians`);
   await tab.inspect("small-margin");
   expect((await described()).missingAt).toEqual([fifth.node_id]);
   await profile.unrouteAll();

@@ -17,8 +17,6 @@ export class RecoverResult {
   readonly isAccepted: boolean;
   /** @internal */
   readonly wasLastAttempt: boolean;
-  /** @internal */
-  readonly facts: RecoveryFacts;
   /** Other records that may hold another key. Warn the user if there are any. */
   readonly leftovers: readonly LeftoverRecord[];
   /** For each node that has some, the attempts that this device did not make. Somebody may have been guessing. */
@@ -30,6 +28,7 @@ export class RecoverResult {
    */
   readonly settlement: Promise<SettlementReport>;
 
+  readonly #facts: RecoveryFacts;
   #opened: OpenedRecord | undefined;
   #uses = 0;
 
@@ -40,13 +39,18 @@ export class RecoverResult {
     this.contentType = opened.payload.contentType;
     this.label = opened.payload.label;
     this.record = summaryOf(opened.header);
-    this.facts = { header: opened.header, sameKey: opened.sameKey, isOwned: (header) => opened.ownerOf(header) !== undefined };
+    this.#facts = { header: opened.header, sameKey: opened.sameKey, isOwned: (header) => opened.ownerOf(header) !== undefined };
     this.isAccepted = findings.isAccepted;
     this.wasLastAttempt = findings.wasLastAttempt;
     this.leftovers = findings.leftovers;
     this.foreignAttempts = findings.foreignAttempts;
     this.nodes = findings.nodes;
     this.settlement = findings.settlement;
+  }
+
+  /** @internal */
+  get facts(): RecoveryFacts {
+    return this.#facts;
   }
 
   /** Zeroes the key. A change that is running goes on with its own copy, and zeroes that at its end. */

@@ -73,7 +73,8 @@ export const custodianBanners: typeof english.custodianBanners = {
   unlockLater: "Entsperren Sie an einem anderen Tag noch einmal in diesem Browser, mit Ihrem Geheimnis.",
   missedWhy: (names, margin) => (
     <>
-      Bei {names} fehlt ein Teil. Solange {margin > 1 ? "dürfen" : "darf"} {margin > 0 ? `nur ${margin}` : "keiner"} der anderen schließen.
+      Bei {names} fehlt ein Teil Ihres Schlüssels. Vorerst {margin > 1 ? "dürfen" : "darf"} {margin > 0 ? `nur ${margin}` : "keiner"} der
+      anderen ausfallen.
     </>
   ),
 };

@@ -70,7 +70,7 @@ export const custodianBanners = {
   unlockLater: "Unlock with your secret in this browser again on another day.",
   missedWhy: (names: ReactNode, margin: number) => (
     <>
-      {names} did not get a part. For now, {margin > 0 ? `only ${margin}` : "none"} of the others may close.
+      {names} did not get a part of your key. For now, you can lose {margin > 0 ? `only ${margin}` : "none"} of the other custodians.
     </>
   ),
 };

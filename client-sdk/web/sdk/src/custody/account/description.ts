@@ -9,7 +9,7 @@ import { chosenRecord } from "./choice.js";
 import { blockedNodes, quorumOf } from "./destroying.js";
 import { renewalOf } from "./renewal.js";
 
-/** What a recovery has proved about the records. It holds no secret. */
+/** What a recovery has proved about the records. */
 export interface RecoveryFacts {
   readonly header: Header;
   readonly sameKey: readonly RecordId[];
