@@ -19,7 +19,7 @@ internal static class VaultBackup
     internal static async Task<CopiedVault> WriteAsync(string data, string to, TimeProvider time, CancellationToken cancellation)
     {
         DatabaseOptions options = VaultDatabase.Options(data);
-        RequireEarlierBackup(options, VaultDatabase.Options(to));
+        long lastMs = RequireEarlierBackup(options, VaultDatabase.Options(to));
         DateTimeOffset started = time.GetUtcNow();
         var source = new ContentFolder(data);
         var target = new ContentFolder(to);
@@ -36,12 +36,14 @@ internal static class VaultBackup
             );
         }
 
-        CopiedVault copied = ContentCopy.Run(staged, source, target, cancellation);
+        string? damage = CheckStaged(staged, VaultDatabase.Options(to));
+        var rotation = new CheckRotation(lastMs, started.ToUnixTimeMilliseconds());
+        CopiedVault copied = new ContentCopy(source, target, rotation).Run(staged, cancellation);
         File.Move(staged, VaultDatabase.Options(to).Path, overwrite: true);
         DurableFile.SyncFolderOf(staged);
         DeleteStrays(VaultDatabase.Options(to), target);
         DataHistory.NoteBackup(options.Path, started);
-        return copied;
+        return copied with { DatabaseDamage = damage };
     }
 
     /// <summary>Copies a backup's contents into a data folder.</summary>
@@ -50,7 +52,7 @@ internal static class VaultBackup
     {
         var target = new ContentFolder(data);
         target.Make();
-        return ContentCopy.Run(VaultDatabase.Options(from).Path, new ContentFolder(from), target, cancellation);
+        return new ContentCopy(new ContentFolder(from), target, rotation: null).Run(VaultDatabase.Options(from).Path, cancellation);
     }
 
     /// <summary>
@@ -86,11 +88,12 @@ internal static class VaultBackup
     /// the deleted file. If somebody made the vault again, the folder can have the only copy of the former one. And if an older state of
     /// the vault was put in place, the backup has the changes that this vault forgot.
     /// </summary>
-    private static void RequireEarlierBackup(DatabaseOptions database, DatabaseOptions there)
+    /// <returns>The time of that backup in Unix milliseconds; 0 if there is none.</returns>
+    private static long RequireEarlierBackup(DatabaseOptions database, DatabaseOptions there)
     {
         if (!File.Exists(there.Path))
         {
-            return;
+            return 0;
         }
 
         VaultIdentity held = there.Read(VaultDatabase.ReadIdentity);
@@ -106,6 +109,37 @@ internal static class VaultBackup
                 $"{there.Path} has changes that this vault lacks or cannot read; choose another folder, and keep this one"
             );
         }
+
+        return held.CopiedMs;
+    }
+
+    /// <summary>The first damage that SQLite finds in a database's file; null if there is none.</summary>
+    internal static string? FindDamage(DatabaseOptions database)
+    {
+        try
+        {
+            string? first = null;
+            using var file = SqliteFile.OpenReader(database);
+            StructureCheck.Run(file, damage => first ??= damage, unused: _ => { });
+            return first;
+        }
+        catch (StorageException damaged)
+        {
+            return StorageException.WordsOf(damaged);
+        }
+    }
+
+    /// <summary>Finds damage in the new copy of the database. A damaged copy must not replace what may be the last sound one.</summary>
+    private static string? CheckStaged(string staged, DatabaseOptions there)
+    {
+        string? damage = FindDamage(there with { Path = staged });
+        if (damage is not null && File.Exists(there.Path) && FindDamage(there) is null)
+        {
+            File.Delete(staged);
+            throw new IOException($"the vault's database is damaged: {damage}; keep {there.Path}, and choose another folder");
+        }
+
+        return damage;
     }
 
     private static byte[]? ReadEntry(DatabaseOptions database, long id)

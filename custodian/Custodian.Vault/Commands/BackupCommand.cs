@@ -22,7 +22,8 @@ internal static class BackupCommand
             Copies the database and all contents of one moment. The vault may be serving or stopped.
             The key of the log is not in the backup; keep a copy of it elsewhere.
             PostgreSQL and S3 are backed up with their own tools instead.
-            Exit status 5: the backup is written, but it lacks contents that are missing or that the disk cannot read.
+            It checks each content that it copies. Backups into one folder check each older content again within 30 days, and mend its copy.
+            Exit status 5: the backup is written, but the vault's database is damaged, or contents are missing or damaged.
             """,
             [to],
             async (parsed, configuration, cancellation) =>
@@ -34,14 +35,33 @@ internal static class BackupCommand
                 Terminal.Print(parsed.GetValue(options.Json), copied, text =>
                     text.WriteLine($"{folder}  {copied.Contents} contents of {copied.Bytes} bytes, {copied.Copied} of them new")
                 );
-                if (copied.Unreadable.Count == 0)
-                {
-                    return ExitCode.Done;
-                }
-
-                Terminal.Error($"the backup has everything else, but {copied.Missing}; take these files from an older backup");
-                return ExitCode.Findings;
+                return ReportDamage(copied);
             }
         );
+    }
+
+    private static int ReportDamage(CopiedVault copied)
+    {
+        if (copied.Unreadable.Count > 0)
+        {
+            Terminal.Error($"the backup has everything else, but {copied.Missing}; take these files from an older backup");
+        }
+
+        if (copied.OnlyInBackup is { Count: > 0 } files)
+        {
+            Terminal.Error(
+                $"{files.Count} of {copied.Contents} contents are missing or damaged in the vault: {CopiedVault.Name(files)}; "
+                    + $"copy these files from {Path.Combine(copied.Folder, "content")} into the vault's folder content"
+            );
+        }
+
+        if (copied.DatabaseDamage is { } damage)
+        {
+            Terminal.Error(
+                $"the backup is written, but the vault's database is damaged: {damage}; keep your older backups, and run verify"
+            );
+        }
+
+        return copied is { Unreadable: [], OnlyInBackup: [], DatabaseDamage: null } ? ExitCode.Done : ExitCode.Findings;
     }
 }

@@ -31,7 +31,7 @@ internal static class RestoreCommand
         };
         var findings = new Option<bool>("--with-findings")
         {
-            Description = "restore a backup whose log is damaged, or that lacks contents; the vault goes on with what is there",
+            Description = "restore a backup that is damaged, or that lacks contents; the vault goes on with what is there",
         };
         Option<bool> mark = SharedRestore.MarkOption(from, accept);
         return options.Build(
@@ -44,7 +44,7 @@ internal static class RestoreCommand
             Without --from, accepts that the database in place is older than it was. The vault refuses Change and Read until you type
             the sentence that the command shows.
             A backup of PostgreSQL is put back with PostgreSQL's own tools. Then run this command with --mark, before a replica starts.
-            Exit status 5: the log of the backup is damaged, or contents are missing.
+            Exit status 5: the backup is damaged, or contents are missing.
             """,
             [from, accept, findings, mark],
             (parsed, configuration, cancellation) =>
@@ -129,10 +129,11 @@ internal static class RestoreCommand
         SharedRestore.RefusePlacing(configuration);
         string data = configuration.DataFolder;
         List<string> findings = Check(from, configuration.VaultId);
-        if (findings is [var damage, ..] && !withFindings)
+        if (!withFindings && (findings.FirstOrDefault() ?? VaultBackup.FindDamage(VaultDatabase.Options(from))) is { } damage)
         {
+            string part = findings.Count > 0 ? "log" : "database";
             throw new OperatorException(
-                $"the log of the backup is damaged, and nothing was changed: {damage}; use another backup, or add --with-findings",
+                $"the {part} of the backup is damaged, and nothing was changed: {damage}; use another backup, or add --with-findings",
                 ExitCode.Findings
             );
         }

@@ -19,7 +19,7 @@ internal static class VerifyCommand
             "verify",
             """
             Checks the database's file, every account's chain of changes, the hash of every content, and the log. Changes nothing.
-            The vault may be serving or stopped. It reads every content, so it takes as long as a backup.
+            The vault may be serving or stopped. It reads every content, so it takes as long as a first backup.
             Exit status 5: there are findings. 1: the database could not be read.
             """,
             [folder],
@@ -32,13 +32,15 @@ internal static class VerifyCommand
                 VerifiedVault report = await new VaultVerifier(database, configuration.VaultId) { Contents = bucket }.RunAsync(
                     cancellation
                 );
-                Terminal.Print(parsed.GetValue(options.Json), report, text => Write(report, text));
+                Terminal.Print(parsed.GetValue(options.Json), report, text =>
+                    Write(report, isBackup: parsed.GetValue(folder) is not null, text)
+                );
                 return report.IsSound ? ExitCode.Done : ExitCode.Findings;
             }
         );
     }
 
-    private static void Write(VerifiedVault report, TextWriter text)
+    private static void Write(VerifiedVault report, bool isBackup, TextWriter text)
     {
         foreach (string finding in report.Findings)
         {
@@ -48,8 +50,12 @@ internal static class VerifyCommand
         text.WriteLine(
             $"checked {report.Accounts} accounts, {report.Changes} changes, {report.Contents} contents, {report.LogEntries} log entries"
         );
-        text.WriteLine(
-            report.IsSound ? "sound" : $"NOT SOUND: {report.Findings.Count} findings; 'custodian-vault restore' puts a backup in place"
-        );
+        text.WriteLine(report.IsSound ? "sound" : $"NOT SOUND: {report.Findings.Count} findings; {Advice(report, isBackup)}");
     }
+
+    private static string Advice(VerifiedVault report, bool isBackup) =>
+        isBackup ? "do not restore this backup if you have another; make a new one in another folder"
+        : report.Findings.All(finding => finding.StartsWith("content ", StringComparison.Ordinal))
+            ? "copy these contents from a sound backup, and verify again; that needs no restore"
+        : "'custodian-vault restore' puts a backup in place; first check that backup with --folder";
 }

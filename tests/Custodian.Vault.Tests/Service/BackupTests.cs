@@ -1,4 +1,6 @@
 using Custodian.EndToEnd.Tests.Harness;
+using Custodian.Vault.Service.Backup;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Custodian.Vault.Tests.Service;
 
@@ -101,5 +103,91 @@ public sealed class BackupTests : IDisposable
         Assert.Equal(newest, await File.ReadAllBytesAsync(Path.Combine(Backup, "vault.db")));
         Assert.Single(Directory.GetFiles(Path.Combine(Backup, "content")));
         Assert.Equal(0, await _folder.RunAsync("backup", "--to", _folder.At("another")));
+    }
+
+    [Fact]
+    public async Task Backup_ACopyWasChanged_IsNotRestoredAndTheNextBackupMendsIt()
+    {
+        (string original, string copy) = await BackUpOneAsync();
+        string[] restore = ["--from", Backup, "--override", $"data={_folder.At("restored")}"];
+        Damage(copy);
+
+        Assert.Equal(5, await _folder.RunAsync("restore", restore));
+        Expect.Says("do not restore this backup", Expect.ExitCode(5, await RunAsync("verify", "--folder", Backup)));
+        Assert.Equal(0, await _folder.RunAsync("backup", "--to", Backup));
+        Assert.Equal(0, await _folder.RunAsync("restore", restore));
+
+        Assert.Equal(
+            await File.ReadAllBytesAsync(original),
+            await File.ReadAllBytesAsync(_folder.At($"restored/content/{Path.GetFileName(copy)}"))
+        );
+    }
+
+    [Fact]
+    public async Task Backup_ACopyRotsAgainAndAgain_ReadsAndMendsItOnceInThirtyDays()
+    {
+        (string original, string copy) = await BackUpOneAsync();
+        FakeTimeProvider clock = new(TimeProvider.System.GetUtcNow());
+        await VaultBackup.WriteAsync(_folder.Data, Backup, clock, default);
+        long mended = 0;
+        foreach (int days in (int[])[1, 1, 7, 7, 14])
+        {
+            Damage(copy, keepsTime: true);
+            clock.Advance(TimeSpan.FromDays(days));
+            await VaultBackup.WriteAsync(_folder.Data, Backup, clock, default);
+            mended += Enumerable.SequenceEqual(await File.ReadAllBytesAsync(original), await File.ReadAllBytesAsync(copy)) ? 1 : 0;
+        }
+
+        Assert.Equal(1, mended);
+    }
+
+    [Fact]
+    public async Task Backup_TheVaultsOwnFileRots_KeepsTheSoundCopyAndSaysSoUntilItIsMended()
+    {
+        (string original, string copy) = await BackUpOneAsync();
+        Damage(original, keepsTime: true);
+        FakeTimeProvider later = new(TimeProvider.System.GetUtcNow().AddDays(30));
+
+        await VaultBackup.WriteAsync(_folder.Data, Backup, later, default);
+        CopiedVault next = await VaultBackup.WriteAsync(_folder.Data, Backup, later, default);
+
+        Assert.Equal([Path.GetFileName(copy)], next.OnlyInBackup);
+        Expect.Says(Path.GetFileName(copy), Expect.ExitCode(5, await RunAsync("backup", "--to", Backup)));
+        Assert.Equal(5, await _folder.RunAsync("backup", "--to", _folder.At("another")));
+        File.Copy(copy, original, overwrite: true);
+        Assert.Equal((0, 0), (await _folder.RunAsync("backup", "--to", Backup), await _folder.RunAsync("verify")));
+    }
+
+    [Fact]
+    public async Task Backup_TheVaultsDatabaseLosesAPage_KeepsTheSoundBackupAndADamagedOneIsNotRestored()
+    {
+        await BackUpOneAsync();
+        LostPage.ClearFirst(Path.Combine(_folder.Data, "vault.db"), "changes");
+
+        Assert.Equal(1, await _folder.RunAsync("backup", "--to", Backup));
+        Assert.Equal(0, await _folder.RunAsync("verify", "--folder", Backup));
+
+        _folder.DeleteDatabase();
+        LostPage.ClearFirst(Path.Combine(Backup, "vault.db"), "changes");
+        Assert.Equal(5, await _folder.RunAsync("restore", "--from", Backup));
+    }
+
+    private static void Damage(string file, bool keepsTime = false)
+    {
+        DateTime written = File.GetLastWriteTimeUtc(file);
+        File.WriteAllBytes(file, new byte[new FileInfo(file).Length]);
+        File.SetLastWriteTimeUtc(file, keepsTime ? written : written.AddMinutes(1));
+    }
+
+    private Task<ProcessOutcome> RunAsync(params string[] command) =>
+        ChildProcess.RunAsync(VaultProcess.Program, [.. command, "--config", _folder.At("vault.json")]);
+
+    private async Task<(string Original, string Copy)> BackUpOneAsync()
+    {
+        await using ServedVault vault = await ServedVault.StartAsync(_folder);
+        Device anna = await new Device(vault.ClientFor("anna"), new Person("anna")).BeginAsync();
+        await anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
+        Assert.Equal(0, await _folder.RunAsync("backup", "--to", Backup));
+        return (Directory.GetFiles(_folder.At("data/content")).Single(), Directory.GetFiles(_folder.At("backup/content")).Single());
     }
 }
