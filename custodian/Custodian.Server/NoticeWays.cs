@@ -12,5 +12,8 @@ internal sealed record NoticeWays(bool Mail, FrozenSet<string> Webhooks)
     /// <summary>How long a mail waits for further events, unless it is urgent.</summary>
     internal TimeSpan Merge { get; init; }
 
+    /// <summary>A node stores no further reminders while so many wait, or were mailed within the last day.</summary>
+    internal int RemindersPerDay { get; init; } = int.MaxValue;
+
     internal bool AreOff => !Mail && Webhooks.Count == 0;
 }

@@ -11,9 +11,11 @@ internal sealed class KmsDriver(KmsOptions options) : IHsmDriver
 
     public IHsmConnection Open()
     {
-        Run(requests => requests.Try(connection.Refresh(requests, options.Authorised).Tried(KeyPurpose.Seal)));
+        _ = options.AreKeysNew ? Persist(TrySealKey) : Run(TrySealKey);
         connection.NoteOpened();
         return connection;
+
+        KmsKey TrySealKey(KmsRequests requests) => requests.Try(connection.Refresh(requests, options.Authorised).Tried(KeyPurpose.Seal));
     }
 
     public IReadOnlyList<string> FindLabels() => Run(requests => requests.List().ConvertAll(key => key.Label));
@@ -124,7 +126,7 @@ internal sealed class KmsDriver(KmsOptions options) : IHsmDriver
 
     /// <summary>
     /// KMS is eventually consistent, and a new key's tag may count for a policy only after five minutes. So if KMS refuses a step with a
-    /// new key, the step is tried again: each second at first, and then every ten.
+    /// new key, or does not list that key, the step is tried again: each second at first, and then every ten.
     /// </summary>
     private KmsKey Persist(Func<KmsRequests, KmsKey> step)
     {
@@ -134,7 +136,7 @@ internal sealed class KmsDriver(KmsOptions options) : IHsmDriver
             {
                 return Run(step);
             }
-            catch (HsmException e) when (e.ReturnValue == KmsFailure.Refused && waited < 300)
+            catch (HsmException e) when ((e.ReturnValue == KmsFailure.Refused || e.IsOfBadKeys) && waited < 300)
             {
                 var pause = waited < 10 ? 1 : 10;
                 Task.Delay(TimeSpan.FromSeconds(pause), options.TimeProvider).GetAwaiter().GetResult();

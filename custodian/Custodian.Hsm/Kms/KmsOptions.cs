@@ -5,6 +5,9 @@ internal sealed record KmsOptions : HsmOptions
 {
     public override HsmKind Kind => HsmKind.AwsKms;
 
+    /// <summary>Whether this command has just made the keys. Opening then waits until KMS lists them. Default false.</summary>
+    public bool AreKeysNew { get; init; }
+
     public override IHsmDriver Driver => new KmsDriver(this);
 
     /// <summary>The AWS region, such as <c>eu-west-1</c>.</summary>

@@ -8,7 +8,14 @@ namespace Custodian.Hsm.Tpm;
 /// </summary>
 internal sealed class TpmConnection : IHsmConnection
 {
+    /// <summary>
+    /// Linux saves a session after each command. A TPM refuses that once any process's idle session is too many saves behind, on some chips
+    /// only 255. So a command that waits, as in <c>custodian audit | less</c>, would stop the node. Its session ends after this time.
+    /// </summary>
+    private static readonly TimeSpan LongestIdle = TimeSpan.FromSeconds(1);
+
     private readonly Lock turn = new();
+    private readonly ITimer idle;
     private readonly TpmOptions options;
     private IReadOnlyList<TokenKey>? authorised;
     private TpmSession? session;
@@ -18,6 +25,7 @@ internal sealed class TpmConnection : IHsmConnection
     {
         this.options = options with { Pin = options.Pin.Copy() };
         authorised = options.Authorised;
+        idle = options.TimeProvider.CreateTimer(_ => Rest(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         try
         {
             Token = options.Connect(Describe) with { Serial = Run(open => open.Set.Id) };
@@ -47,8 +55,25 @@ internal sealed class TpmConnection : IHsmConnection
 
     public void Dispose()
     {
-        session?.Dispose();
+        lock (turn)
+        {
+            idle.Dispose();
+            session?.Dispose();
+            session = null;
+        }
         options.Pin.Dispose();
+    }
+
+    private void Rest()
+    {
+        lock (turn)
+        {
+            if (session is not null)
+            {
+                using var emulator = EmulatorLock.Take(options);
+                session.Rest();
+            }
+        }
     }
 
     private T Run<T>(Func<TpmSession, T> operation)
@@ -70,6 +95,10 @@ internal sealed class TpmConnection : IHsmConnection
                     {
                         throw;
                     }
+                }
+                finally
+                {
+                    idle.Change(LongestIdle, Timeout.InfiniteTimeSpan);
                 }
             }
         }

@@ -18,6 +18,7 @@ internal sealed class TpmLink : IDisposable
     private nint tcti;
     private nint context;
     private uint session = None;
+    private uint saltKey = None;
 
     private TpmLink() { }
 
@@ -67,20 +68,27 @@ internal sealed class TpmLink : IDisposable
         Check(Esys_TR_SetAuth(context, key, arguments.Buffer(password)), "SetAuth");
     }
 
-    /// <summary>Starts the session of all further commands. Only the TPM with the salt's key can read them.</summary>
-    public void StartSession(uint saltKey)
+    /// <summary>Starts the session of all further commands. Only the TPM with this key can read them.</summary>
+    public void StartSession(uint key)
     {
         const byte ContinueDecryptEncrypt = 0x01 | 0x20 | 0x40;
         using var arguments = new EsysArguments();
         var cipher = arguments.Of("TPMT_SYM_DEF", TpmAreas.Cipher);
-        Flush(session);
-        session = None;
+        EndSession();
+        saltKey = key;
         Check(
             Esys_StartAuthSession(context, saltKey, None, None, None, None, 0, 0, cipher, TpmAreas.Sha256, out var started),
             "StartAuthSession"
         );
         session = started;
         Check(Esys_TRSess_SetAttributes(context, session, ContinueDecryptEncrypt, 0xFF), "SetAttributes");
+    }
+
+    /// <summary>Removes the session from the TPM. The next command starts another one with the same key.</summary>
+    public void EndSession()
+    {
+        Flush(session);
+        session = None;
     }
 
     /// <summary>Derives a storage key from the seed of the owner's hierarchy. It has no password.</summary>
@@ -104,7 +112,7 @@ internal sealed class TpmLink : IDisposable
         CryptographicOperations.ZeroMemory(wire);
         var wanted = arguments.Of("TPM2B_PUBLIC", template);
         Check(
-            Esys_Create(context, parent, session, None, None, sensitive, wanted, empty, empty, out var wrapped, out var area, 0, 0, 0),
+            Esys_Create(context, parent, Session(), None, None, sensitive, wanted, empty, empty, out var wrapped, out var area, 0, 0, 0),
             "Create"
         );
         return new(password, EsysArguments.Take("TPM2B_PUBLIC", area), EsysArguments.Take("TPM2B_PRIVATE", wrapped));
@@ -125,7 +133,7 @@ internal sealed class TpmLink : IDisposable
         CryptographicOperations.ZeroMemory(innerKey);
         var (wanted, cipher) = (arguments.Of("TPM2B_PUBLIC", area), arguments.Of("TPMT_SYM_DEF_OBJECT", TpmAreas.Cipher));
         Check(
-            Esys_Import(context, parent, session, None, None, key, wanted, duplicate, arguments.Empty(), cipher, out var wrapped),
+            Esys_Import(context, parent, Session(), None, None, key, wanted, duplicate, arguments.Empty(), cipher, out var wrapped),
             "Import"
         );
         return new([], area, EsysArguments.Take("TPM2B_PRIVATE", wrapped));
@@ -135,7 +143,7 @@ internal sealed class TpmLink : IDisposable
     {
         using var arguments = new EsysArguments();
         var (wrapped, area) = (arguments.Of("TPM2B_PRIVATE", child.Wrapped), arguments.Of("TPM2B_PUBLIC", child.Area));
-        Check(Esys_Load(context, parent, session, None, None, wrapped, area, out var key), "Load");
+        Check(Esys_Load(context, parent, Session(), None, None, wrapped, area, out var key), "Load");
         SetPassword(key, child.Password);
         return new(this, key);
     }
@@ -149,7 +157,7 @@ internal sealed class TpmLink : IDisposable
     {
         using var arguments = new EsysArguments();
         var given = arguments.Of("TPM2B_ECC_POINT", [.. U16(68), .. U16(32), .. point[1..33], .. U16(32), .. point[33..]]);
-        Check(Esys_ECDH_ZGen(context, key, session, None, None, given, out var product), "ECDH_ZGen");
+        Check(Esys_ECDH_ZGen(context, key, Session(), None, None, given, out var product), "ECDH_ZGen");
         var wire = EsysArguments.Take("TPM2B_ECC_POINT", product);
         ReadOnlySpan<byte> coordinates = wire.AsSpan(2);
         ReadNumber(ref coordinates, x);
@@ -158,7 +166,7 @@ internal sealed class TpmLink : IDisposable
 
     public void Unseal(uint key, Span<byte> data)
     {
-        Check(Esys_Unseal(context, key, session, None, None, out var unsealed), "Unseal");
+        Check(Esys_Unseal(context, key, Session(), None, None, out var unsealed), "Unseal");
         var wire = EsysArguments.Take("TPM2B_SENSITIVE_DATA", unsealed);
         ReadOnlySpan<byte> rest = wire;
         ReadNumber(ref rest, data);
@@ -171,7 +179,7 @@ internal sealed class TpmLink : IDisposable
         using var arguments = new EsysArguments();
         var scheme = arguments.Of("TPMT_SIG_SCHEME", TpmAreas.SigningScheme);
         var noTicket = arguments.Of("TPMT_TK_HASHCHECK", [.. U16(0x8024), .. U32(0x4000_0007), .. U16(0)]);
-        Check(Esys_Sign(context, key, session, None, None, arguments.Buffer(digest), scheme, noTicket, out var made), "Sign");
+        Check(Esys_Sign(context, key, Session(), None, None, arguments.Buffer(digest), scheme, noTicket, out var made), "Sign");
         ReadOnlySpan<byte> numbers = EsysArguments.Take("TPMT_SIGNATURE", made).AsSpan(TpmAreas.SigningScheme.Length);
         var signature = new byte[OperationRules.SignatureLength];
         ReadNumber(ref numbers, signature.AsSpan(..32));
@@ -196,6 +204,15 @@ internal sealed class TpmLink : IDisposable
         {
             Tss2_TctiLdr_Finalize(ref tcti);
         }
+    }
+
+    private uint Session()
+    {
+        if (session == None && saltKey != None)
+        {
+            StartSession(saltKey);
+        }
+        return session;
     }
 
     // If this fails, the next command fails too, and the connection is replaced.

@@ -130,6 +130,9 @@ internal sealed class TpmSession : IHsmSession, IDisposable
         hasEvaluated = false;
     }
 
+    /// <inheritdoc cref="TpmLink.EndSession"/>
+    public void Rest() => link.EndSession();
+
     public void Dispose()
     {
         link.Dispose();

@@ -1,3 +1,4 @@
+using Custodian.Server.Delivery;
 using Custodian.Server.Log;
 using Custodian.Server.Notices;
 using Custodian.Server.Replicas;
@@ -26,6 +27,7 @@ internal sealed partial class ReminderLoop(
 
     private TimeSpan _pause;
     private ReminderRound? _logged;
+    private bool _isLimitLogged;
 
     /// <summary>Stores one page of reminders if it is due, and returns the pause before the next look.</summary>
     internal async Task<TimeSpan> StepAsync(CancellationToken stop)
@@ -60,6 +62,11 @@ internal sealed partial class ReminderLoop(
         ReminderRound? stored = await store.Database.ReadAsync(sql => new ReminderNotes(sql, store).ReadRound(departures.Set), stop);
         if (ReminderRound.FindDue(stored, departures.Nodes, store.NowMs()) is { From: { } from } due)
         {
+            if (await IsDayFullAsync(stop))
+            {
+                return LongestPause;
+            }
+
             ActivePage page = await store.ReadActiveAsync(from, stop);
             await store.Database.WriteAsync(sql => Remind(sql, stored, due, page), WriteTurn.Patient, stop);
             return TimeSpan.Zero;
@@ -72,6 +79,22 @@ internal sealed partial class ReminderLoop(
         }
 
         return TimeSpan.FromMilliseconds(Math.Clamp(stored.DueMs - store.NowMs(), 0, (long)LongestPause.TotalMilliseconds));
+    }
+
+    /// <summary>
+    /// Reminders must not use up the operator's mail quota. Otherwise a sheet could open before its owner gets the warning.
+    /// </summary>
+    private async Task<bool> IsDayFullAsync(CancellationToken stop)
+    {
+        int limit = store.NoticeWays.RemindersPerDay;
+        bool isFull = await store.Database.ScanAsync(sql => MailQueue.CountReminders(sql, store.NowMs()), stop) >= limit;
+        if (isFull && !_isLimitLogged)
+        {
+            LogLimited(Logger, limit);
+            _isLimitLogged = true;
+        }
+
+        return isFull;
     }
 
     /// <param name="stored">The round as it was before the page was read.</param>
@@ -100,4 +123,11 @@ internal sealed partial class ReminderLoop(
 
     [LoggerMessage(93, LogLevel.Information, "all reminders to renew are stored for the set {Set}; they are repeated every six months")]
     private static partial void LogEnded(ILogger logger, string set);
+
+    [LoggerMessage(
+        95,
+        LogLevel.Warning,
+        "reminders to renew wait, because notices:mail:reminders_per_day is {Limit}; raise it if your mail quota allows"
+    )]
+    private static partial void LogLimited(ILogger logger, int limit);
 }

@@ -61,7 +61,7 @@ internal static class AccountCommand
             """
             Destroys the user's records in one set at this node for good, or with --all in every set.
             The user's other nodes keep theirs.
-            PostgreSQL keeps copies of their sealed key material, which open until their seal keys are retired.
+            PostgreSQL keeps copies of their sealed key material, which open until their seal keys are retired; on a TPM, their wrap keys.
             Exit status 3: the node holds no record of this user.
             """,
             [.. name.All, all, yes, tampered, forget],
@@ -187,9 +187,11 @@ internal static class AccountCommand
     {
         if (configuration.Database.IsShared)
         {
+            // An old copy of tpm-keys.json brings a retired seal key back.
+            string key = configuration.Hsm.Device is TpmDevice ? "wrap" : "seal";
             Terminal.Note(
-                "PostgreSQL keeps the sealed key material in its files, standbys and backups; it opens until you retire each seal key that it was "
-                    + "under, in the HSM and in the HSM's backups"
+                $"PostgreSQL keeps the sealed key material in its files, standbys and backups; it opens until you retire each {key} key "
+                    + "that it was under, in the HSM and in the HSM's backups"
             );
         }
     }

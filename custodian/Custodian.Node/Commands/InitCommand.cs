@@ -1,3 +1,4 @@
+using Custodian.Hsm.Kms;
 using Custodian.Node.Keys;
 using Custodian.Server.Files;
 
@@ -172,7 +173,11 @@ internal static class InitCommand
         IReadOnlyList<TokenKey> keys = arguments.ReuseKeys
             ? await FindKeysAsync(configuration.Hsm, options, cancellation)
             : [.. made.Select(key => key.Key)];
-        await using LocalHsm hsm = await LocalHsm.OpenAsync(configuration.Hsm.Options(pin, arguments.Evaluation, keys), cancellation);
+        options = configuration.Hsm.Options(pin, arguments.Evaluation, keys);
+        await using LocalHsm hsm = await LocalHsm.OpenAsync(
+            options is KmsOptions kms ? kms with { AreKeysNew = true } : options,
+            cancellation
+        );
         await NodeDatabase.CreateAsync(configuration.Database, configuration.NodeId, hsm, configuration.Database.Clock, keys);
         Print(configuration, hsm, made, securityOfficerPin, arguments);
         return ExitCode.Done;

@@ -28,13 +28,32 @@ internal static class MailQueue
 
     private static readonly string IsMerged = $"kind IN ({string.Join(", ", MergeRule.Merged.Select(kind => (int)kind))})";
 
-    /// <summary>A page of mails whose <c>due_ms</c> is in a range, the earliest first. Rows without events are among them.</summary>
+    private static readonly string IsReminder = $"kind IN ({(int)NoticeKind.KeyRenewalDue}, {(int)NoticeKind.SheetRenewalDue})";
+
+    /// <summary>
+    /// A page of mails whose <c>due_ms</c> is in a range, the earliest first. Rows without events are among them. Reminders wait while any
+    /// other mail is due, because that mail may warn of a claim.
+    /// </summary>
     /// <remarks>If several merged rows of an address are due, each gives a mail with the same rows.</remarks>
     internal static List<DueMail> Read(Sql sql, (long From, long To) due) =>
+        Read(sql, due, $"NOT {IsReminder}") is [_, ..] warnings ? warnings : Read(sql, due, IsReminder);
+
+    /// <summary>
+    /// Counts the reminders that were sent within the last day, or that still wait. A reminder that has failed for days no longer counts:
+    /// full mailboxes must not hold the other reminders back for ever.
+    /// </summary>
+    internal static long CountReminders(Sql sql, long nowMs) =>
+        sql.Number(
+            $"SELECT count(*) FROM notice_mails WHERE {IsReminder} AND (events > 0 OR due_ms > ?1) AND (tries = 0 OR last_ms > ?2)",
+            nowMs,
+            nowMs - (3 * AddressRule.DayMs)
+        );
+
+    private static List<DueMail> Read(Sql sql, (long From, long To) due, string kinds) =>
         sql.ReadAll(
                 $"""
                 SELECT {Columns}
-                FROM (SELECT * FROM notice_mails WHERE due_ms BETWEEN ?1 AND ?2 ORDER BY due_ms LIMIT {PageSize}) AS m
+                FROM (SELECT * FROM notice_mails WHERE due_ms BETWEEN ?1 AND ?2 AND {kinds} ORDER BY due_ms LIMIT {PageSize}) AS m
                 LEFT JOIN notice_addresses AS a ON a.id = m.address ORDER BY due_ms, m.id
                 """,
                 RowOf,

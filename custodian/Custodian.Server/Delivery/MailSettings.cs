@@ -13,6 +13,8 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
 
     private const string Credential = "mail-password";
 
+    private const int UsualReminders = 1000;
+
     /// <summary>The app promises the first mail within this time.</summary>
     private const int LongestMergeS = 15 * 60;
 
@@ -30,6 +32,9 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
     /// <inheritdoc cref="NoticeWays.Merge"/>
     internal TimeSpan Merge { get; init; }
 
+    /// <inheritdoc cref="NoticeWays.RemindersPerDay"/>
+    internal int RemindersPerDay { get; init; } = UsualReminders;
+
     /// <summary>The mail server's name in messages.</summary>
     internal string Name => Host.Contains(':') ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
 
@@ -46,6 +51,8 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
     /// <setting name="notices:mail:ca_file" default="the system's authorities">Certificates to trust for the mail server.</setting>
     /// <setting name="notices:mail:wait_s">How long a connection, and each mail, may take.</setting>
     /// <setting name="notices:mail:merge_s">How long the server collects events that are not urgent for one mail.</setting>
+    /// <setting name="notices:mail:reminders_per_day">About how many reminders to renew a node mails in a day. Set it to half of your
+    /// mail quota, so that warnings still go out. A vault sends no reminders.</setting>
     internal static MailSettings? Read(SettingsReader settings)
     {
         if (!settings.HasSection(Section))
@@ -63,6 +70,7 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
             Authorities = AuthorityFile.Find(settings, $"{Section}:ca_file"),
             Patience = TimeSpan.FromSeconds(settings.Number($"{Section}:wait_s", 30, 1, 600)),
             Merge = TimeSpan.FromSeconds(settings.Number($"{Section}:merge_s", LongestMergeS, 0, LongestMergeS)),
+            RemindersPerDay = settings.Number($"{Section}:reminders_per_day", UsualReminders, 1, 10_000_000),
         };
         if (read.User is not null)
         {

@@ -18,7 +18,11 @@ internal sealed record NoticeSettings(
     private const int LongestName = 64;
 
     internal NoticeWays Ways =>
-        new(Mail is not null, Webhooks.Select(webhook => webhook.Place).ToFrozenSet()) { Merge = Mail?.Merge ?? TimeSpan.Zero };
+        new(Mail is not null, Webhooks.Select(webhook => webhook.Place).ToFrozenSet())
+        {
+            Merge = Mail?.Merge ?? TimeSpan.Zero,
+            RemindersPerDay = Mail?.RemindersPerDay ?? int.MaxValue,
+        };
 
     /// <summary>A set that the node no longer serves may still have mails that wait.</summary>
     internal string AppNameOf(string place) => AppNames.GetValueOrDefault(place, place);

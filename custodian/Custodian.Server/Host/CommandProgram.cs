@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
+using System.Runtime.InteropServices;
 
 namespace Custodian.Server.Host;
 
@@ -21,6 +22,7 @@ internal static class CommandProgram
     internal static async Task<int> RunAsync(RootCommand root, string[] args, TimeSpan longestCall)
     {
         MissingHomeFolder.UseEmptyStores();
+        Console.SetError(new LossyWriter(Console.Error));
         ParseResult parsed = root.Parse(args);
 
         // In a list of commands, the help shows one sentence for each. The help of a command itself has the rest.
@@ -34,13 +36,14 @@ internal static class CommandProgram
             return IsGroupAlone(parsed) ? ListCommands(root, parsed) : ReportMistakes(parsed);
         }
 
-        var invocation = new InvocationConfiguration();
-        if (parsed.CommandResult.Command.Name == Serve)
+        if (parsed.CommandResult.Command.Name != Serve)
         {
-            invocation.ProcessTerminationTimeout = longestCall + CloseTime;
+            return await parsed.InvokeAsync();
         }
 
-        return await parsed.InvokeAsync(invocation);
+        // Tools such as logrotate send SIGHUP. It must not end a server, also while that starts. ServerRun logs it.
+        using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal => signal.Cancel = true);
+        return await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = longestCall + CloseTime });
     }
 
     /// <summary>Whether the command line names a group of commands, such as <c>custodian account</c>, and nothing else.</summary>

@@ -61,8 +61,10 @@ internal sealed class FirstSettings
     /// <summary>The absolute path.</summary>
     /// <param name="given">A path from the current folder; null without the flag.</param>
     /// <param name="usual">A path from the folder of the settings.</param>
+    /// <exception cref="OperatorException">The server would find another file at this path.</exception>
     internal string? Find(string? given, string? usual) =>
-        given is not null ? System.IO.Path.GetFullPath(given)
+        given is not null
+            ? LastingPath.Of(given) ?? throw new OperatorException($"{given} exists only during this command; name a file that stays")
         : usual is not null ? System.IO.Path.GetFullPath(usual, Folder)
         : null;
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Custodian.Server.Files;
 using Custodian.Server.Health;
 using Custodian.Server.Replicas;
@@ -23,6 +24,7 @@ internal static partial class ServerRun
     )
     {
         await using WebApplication app = WebServer.Build(runtime, certificate, further);
+        using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, _ => LogHangUp(app.Logger));
         if (!runtime.Settings.Database.IsShared)
         {
             NetworkFolder.WarnOf(app.Logger, runtime.Settings.DataFolder);
@@ -47,4 +49,7 @@ internal static partial class ServerRun
 
     [LoggerMessage(1, LogLevel.Information, "{Server} serves at {Address}; its certificate's SPKI pin is {Pin}")]
     private static partial void LogServing(ILogger logger, string server, string address, string pin);
+
+    [LoggerMessage(94, LogLevel.Information, "got SIGHUP, and goes on serving; only a restart reads the settings again")]
+    private static partial void LogHangUp(ILogger logger);
 }

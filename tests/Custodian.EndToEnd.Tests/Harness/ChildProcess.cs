@@ -16,6 +16,7 @@ internal sealed record ProcessOutcome(int ExitCode, string Output, string Error)
 /// <summary>A process that a test starts. Its output is kept. Disposal kills it.</summary>
 internal sealed class ChildProcess : IAsyncDisposable
 {
+    private const int SigHup = 1;
     private const int SigKill = 9;
     private const int SigTerm = 15;
     private const int SigCont = 18;
@@ -119,6 +120,13 @@ internal sealed class ChildProcess : IAsyncDisposable
 
     /// <summary>SIGTERM: asks the process to stop.</summary>
     internal void Terminate() => Signal(SigTerm);
+
+    /// <summary>Sends what logrotate and a closed terminal send. See <see cref="StartWithHangUps"/>.</summary>
+    internal void HangUp() => Signal(SigHup);
+
+    /// <summary>Starts a program that gets SIGHUP, also if the tests run under nohup.</summary>
+    internal static ChildProcess StartWithHangUps(string program, string[] arguments, string? input = null) =>
+        Start("env", ["--default-signal=HUP", program, .. arguments], environment: null, input);
 
     /// <summary>SIGSTOP: the process keeps its sockets and answers nothing.</summary>
     internal void Pause()

@@ -237,6 +237,23 @@ public sealed partial class KmsTests : IDisposable
         Expect.Says(words, refused);
     }
 
+    [Fact]
+    public async Task Init_KmsListsTheNewAliasesAndThenLacksThemOnce_Waits()
+    {
+        await using Realm realm = await Realm.CreateAsync(0);
+        (int aliases, int listsSince) = (0, 0);
+        _moto.Fault = call =>
+        {
+            aliases += call.Action == "CreateAlias" ? 1 : 0;
+            bool isStale = call.Action == "ListAliases" && aliases == 2 && ++listsSince == 2;
+            return isStale ? new KmsFault(200, "an empty list") : null;
+        };
+
+        Expect.Success(await BeforeInit(realm, "a").RunAsync("init"));
+
+        Assert.True(listsSince > 2);
+    }
+
     private static void ExpectFailures(Realm realm)
     {
         foreach (string words in (string[])["KMS", "the key is disabled", "the HSM failed"])

@@ -199,6 +199,9 @@ public sealed class TpmTests
         using RawCaller caller = user.CallerAt(two);
         SoloRecord.Attempt attempt = user.Record.NewAttempt();
         Assert.Equal(user.Record.Mask, attempt.Blinded.MaskOf((await user.Record.Through(caller).EvaluateAsync(attempt)).Evaluated));
+
+        string[] destroy = ["account", "destroy", "--all", "--yes", "--issuer", realm.Issuer.Name, "--subject", user.Caller.Subject!];
+        Expect.Says("until you retire each wrap key", Expect.Success(await one.RunAsync(destroy)));
     }
 
     /// <summary>With the driver in its own process, the node's map of memory shows every library that it needs.</summary>

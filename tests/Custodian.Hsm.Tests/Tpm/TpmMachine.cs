@@ -1,4 +1,5 @@
 using Custodian.Hsm.Tpm;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Custodian.Hsm.Tests.Tpm;
 
@@ -10,6 +11,9 @@ public class TpmMachine : IAsyncLifetime
     private HsmPin Passphrase { get; } = new("six random words make a passphrase"u8);
 
     internal Swtpm Tpm { get; private set; } = null!;
+
+    /// <summary>The clock of <see cref="OpenAsync"/>. It stands still, so that no session ends in the middle of a test.</summary>
+    internal FakeTimeProvider Clock { get; } = new();
 
     internal TemporaryFolder Folder { get; } = new();
 
@@ -60,7 +64,7 @@ public class TpmMachine : IAsyncLifetime
     }
 
     internal Task<LocalHsm> OpenAsync(IReadOnlyList<TokenKey>? authorised = null) =>
-        LocalHsm.OpenAsync(Options with { Authorised = authorised ?? Made }, CancellationToken.None);
+        LocalHsm.OpenAsync(Options with { Authorised = authorised ?? Made, TimeProvider = Clock }, CancellationToken.None);
 
     internal TokenKey Rotate(KeyPurpose purpose) => Changing.Driver.Rotate(purpose, above: 0).Key;
 

@@ -24,6 +24,23 @@ public sealed class TpmUseTests : TpmMachine
     }
 
     [Fact]
+    public async Task Connection_IdleForASecond_HoldsNoSessionAndThenEncryptsAgain()
+    {
+        await CreateKeysAsync();
+        await using var hsm = await OpenAsync();
+        var record = await TpmRecord.MakeAsync(hsm);
+        uint[] Sessions() => Options.Connect(link => link.Handles(0x0200_0000));
+        Assert.Single(Sessions());
+
+        Clock.Advance(TimeSpan.FromSeconds(1));
+
+        Assert.Empty(Sessions());
+        var evaluation = await record.EvaluateAsync(hsm, P256.NewPoint());
+        Assert.DoesNotContain(Tpm.Exchanges, exchange => exchange.Response.AsSpan().IndexOf(evaluation.Evaluated) >= 0);
+        await record.AssertEvaluatesAsync(hsm);
+    }
+
+    [Fact]
     public async Task Bus_FromInitToAnEvaluation_ShowsNoSecret()
     {
         await CreateKeysAsync();

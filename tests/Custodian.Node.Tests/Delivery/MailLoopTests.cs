@@ -348,6 +348,21 @@ public sealed class MailLoopTests() : DeliveryTests(isMail: true)
         Assert.Equal((1, 0), (_peer.Taken.Count, Events()));
     }
 
+    [Fact]
+    public async Task Mail_OfAClaimBehindPagesOfReminders_GoesFirst()
+    {
+        await using MailLoop loop = Loop();
+        await AddAsync(Ben, copies: 2 * MailQueue.PageSize);
+        _folder.Tamper($"UPDATE notice_mails SET kind = {(int)NoticeKind.KeyRenewalDue}, due_ms = due_ms - 1000");
+        await AddAsync(Anna);
+        _folder.Tamper($"UPDATE notice_mails SET kind = {(int)NoticeKind.SheetClaimed}, topic = 1 WHERE id = {_rows}");
+
+        await DrainAsync(loop);
+
+        Assert.Contains(Anna, _peer.Taken.First(), StringComparison.Ordinal);
+        Assert.Equal(_rows, _peer.Taken.Count);
+    }
+
     private static bool Is(string command, string line) => line.StartsWith(command, StringComparison.Ordinal);
 
     private MailLoop Loop(Leadership? leadership = null, params string[] more) =>

@@ -71,6 +71,7 @@ public sealed class InitFromFlagsTests : IDisposable
     [InlineData("--node-id: is 'Node 1'", "--node-id", "Node 1")]
     [InlineData("--listen: is 'here'", "--listen", "here")]
     [InlineData("--tls-key: there is no file /nowhere.pem", "--tls-key", "/nowhere.pem", "--node-id", "node-1")]
+    [InlineData("/dev/stdin exists only during this command", "--tls-key", "/dev/stdin")]
     [InlineData("--hsm-module: there is no file /nowhere.so", "--hsm-module", "/nowhere.so")]
     [InlineData("a token's label has at most 32 bytes", "--hsm-token", "a-label-of-more-than-thirty-two-bytes")]
     [InlineData("certificate is not for other.example", "--address", "https://other.example:8443")]

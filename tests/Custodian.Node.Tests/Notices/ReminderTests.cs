@@ -116,6 +116,19 @@ public sealed class ReminderTests : NoticedNodeTests
         Assert.Equal(0, await RemindedAsync(days: -1, B));
     }
 
+    [Fact]
+    public async Task Round_WhileADaysRemindersWaitOrWereJustSent_StoresNoMore()
+    {
+        await EnrolAsync();
+        _node.Store.NoticeWays = BothWays with { RemindersPerDay = 1 };
+        Assert.Equal(1, await RemindedAsync(days: 0, B));
+
+        Assert.Equal(0, await RemindedAsync(days: 2, B, "node-c.example"));
+        await _node.Store.RunAsync($"UPDATE notice_mails SET events = 0, due_ms = {_node.Store.NowMs() + TimeSpan.MillisecondsPerDay}");
+        Assert.Equal(0, await RemindedAsync(days: 0.9, B, "node-c.example"));
+        Assert.Equal(1, await RemindedAsync(days: 0.2, B, "node-c.example"));
+    }
+
     private static DepartedNodes Retired(params string[] nodes) => new(ClientRecord.Set, [.. nodes.Select(NodeId.Parse)], []);
 
     private async Task<ClientRecord> EnrolAsync()

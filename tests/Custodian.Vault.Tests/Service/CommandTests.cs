@@ -147,7 +147,7 @@ public sealed class CommandTests : IDisposable
         LostPage.Clear(database, "log", leaf);
         string[] verify = ["verify", "--config", _folder.At("vault.json")];
         Expect.Says("the log cannot be read", Expect.ExitCode(5, await ChildProcess.RunAsync(VaultProcess.Program, verify)));
-        Assert.Equal(0, await _folder.RunAsync("backup", "--to", backup));
+        Assert.Equal(5, await _folder.RunAsync("backup", "--to", backup));
         _folder.DeleteDatabase();
         string[] restore = ["restore", "--config", _folder.At("vault.json"), "--from", backup];
         Expect.Says("the log cannot be read", Expect.ExitCode(5, await ChildProcess.RunAsync(VaultProcess.Program, restore)));
@@ -310,6 +310,24 @@ public sealed class CommandTests : IDisposable
         await housekeeping.TidyAsync();
         Assert.False(File.Exists(aside));
         Assert.Equal(kept.Ciphertext, (await anna.ReadAsync(kept.Attribute)).Content);
+    }
+
+    [Fact]
+    public async Task Serve_AfterSighup_LogsItAndGoesOn()
+    {
+        Assert.Equal(0, await _folder.RunAsync("init"));
+        string[] serve = ["serve", "--config", _folder.At("vault.json")];
+        await using var vault = ChildProcess.StartWithHangUps(VaultProcess.Program, [.. serve, "--ready-file", _folder.At("ready")]);
+        await vault.ServingAsync(_folder.At("ready"));
+
+        vault.HangUp();
+
+        await Eventually.HoldsAsync(() =>
+            vault.HasExited || (vault.Output.SoFar + vault.Error.SoFar).Contains("got SIGHUP", StringComparison.Ordinal)
+        );
+        Assert.True(File.Exists(_folder.At("ready")));
+        vault.Terminate();
+        Expect.Says("got SIGHUP", Expect.Success(await vault.WaitAsync()));
     }
 
     public void Dispose() => _folder.Dispose();
