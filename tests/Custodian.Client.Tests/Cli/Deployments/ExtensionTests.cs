@@ -279,6 +279,32 @@ public sealed class ExtensionTests : IDisposable
         Assert.Superset(new HashSet<string> { "differs", "refused" }, outcomes);
     }
 
+    [Fact]
+    public async Task Make_WithAFirefoxId_ChangesOnlyThatIdAndKeepsIt()
+    {
+        _desk.Set("app.firefox_id", "'vault@acme.example'");
+        await _desk.MustMakeAsync();
+        _desk.Set("app.firefox_id", null);
+
+        await _desk.MustMakeAsync();
+
+        Assert.Equal("vault@acme.example", (string?)Manifest("firefox")["browser_specific_settings"]!["gecko"]!["id"]);
+        Assert.Equal("*://app.acme.example/* https://app.acme.example.invalid/*", Hosts("host_permissions"));
+        Assert.Contains("vault@acme.example", (await RunAsync(_desk.Folder[Published])).Item2, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("' Acme '", "Acme")]
+    [InlineData("'A'", "A app")]
+    public async Task Make_NameThatMozillaRefuses_GivesTheExtensionAValidOne(string name, string expected)
+    {
+        _desk.Set("app.name", name);
+
+        await _desk.MustMakeAsync();
+
+        Assert.Equal(expected, (string?)Manifest("firefox")["name"]);
+    }
+
     private static byte[] Pack(IEnumerable<KeyValuePair<string, string>> files, CompressionLevel level = CompressionLevel.Optimal)
     {
         using MemoryStream bytes = new();

@@ -100,6 +100,19 @@ public sealed class NewAddressTests : IDisposable
         await _desk.MustRefuseAsync(why);
     }
 
+    [Fact]
+    public async Task Make_SecondMoveAfterAnAddressWithAPath_IsContentWithItsOrigin()
+    {
+        _desk.Set("app.former_addresses", "['https://app.acme.example/vault']");
+        await _desk.MustMakeAsync();
+        _desk.Set("app.address", "'https://vault.acme.example'");
+        _desk.Set("app.former_addresses", "['https://app.acme.example']");
+
+        await _desk.MustMakeAsync();
+
+        Assert.DoesNotContain("no longer leads", Said, StringComparison.Ordinal);
+    }
+
     private string Said => _desk.Messages;
 
     private static string Block(string listen, string host, string certificate) =>

@@ -46,7 +46,9 @@ internal sealed record AppAddresses(string? Present, ImmutableArray<string> Form
             );
         }
 
-        foreach (string lost in before.Former.Prepend(before.Present).Except(Former.Append(Present)).OfType<string>())
+        // A redirect at another host than the app's covers all its paths, and may name none.
+        IEnumerable<string> needed = before.Former.Select(address => WebOrigin.Of(address) == Present ? address : WebOrigin.Of(address)!);
+        foreach (string lost in needed.Prepend(before.Present).Except(Former.Append(Present)).OfType<string>())
         {
             yield return new Warning(
                 $"{lost} no longer leads to the app: printed sheets, recovery kits and contact links may have that address",

@@ -10,6 +10,9 @@ internal sealed record AppDescription(WebHost Host, ImmutableArray<FormerAddress
     internal static ImmutableArray<string> SettingNames { get; } =
     ["name", "accent", "help", "setup", "extension", "levels", "login_origins", "stretching", "timeout_s"];
 
+    /// <inheritdoc cref="AppFile.FirefoxId"/>
+    internal string? FirefoxId { get; private init; }
+
     /// <summary>The app's address as browsers send it.</summary>
     internal string Origin => Host.Origin;
 
@@ -19,7 +22,16 @@ internal sealed record AppDescription(WebHost Host, ImmutableArray<FormerAddress
     /// <param name="read">Gives the text of a card.</param>
     internal static AppDescription Read(Section app, bool hasVault, Func<string, string> read)
     {
-        app.Only(["address", FormerAddress.Field, "listen", "tls_certificate", "tls_key", "service", .. SettingNames]);
+        app.Only([
+            "address",
+            FormerAddress.Field,
+            "listen",
+            "tls_certificate",
+            "tls_key",
+            "service",
+            AppFile.FirefoxField,
+            .. SettingNames,
+        ]);
         string origin = WebOrigin.Of(
             app.RequiredText("address", "an https address without a path, such as https://app.acme.example", text =>
                 WebOrigin.Of(text) is not null && SetRules.IsAddress(new Uri(text))
@@ -33,7 +45,10 @@ internal sealed record AppDescription(WebHost Host, ImmutableArray<FormerAddress
             FormerAddress.ReadAll(app, host),
             settings,
             app.Part("service") is { } service ? ReadService(service, read) : null
-        );
+        )
+        {
+            FirefoxId = AppFile.ReadFirefoxId(app),
+        };
     }
 
     /// <summary>The app makes these checks when it starts, in <c>settings.ts</c>. A mistake would stop it for everybody.</summary>

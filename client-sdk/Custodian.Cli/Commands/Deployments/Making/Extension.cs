@@ -92,13 +92,16 @@ internal sealed record Extension(string Browser, SortedDictionary<string, byte[]
             .. servers.Select(origin => $"https://{new Uri(origin).IdnHost}/*"),
         ];
         JsonObject manifest = Section.Parse(ManifestName, template).Json;
-        manifest["name"] = app.Settings["name"]!.DeepClone();
+
+        // Mozilla refuses a name with spaces around it, and a name of one character.
+        string name = ((string)app.Settings["name"]!).Trim();
+        manifest["name"] = name.EnumerateRunes().Count() > 1 ? name : $"{name} app";
         manifest["version"] = $"{app.ExtensionVersion}";
         manifest["host_permissions"] = new JsonArray([.. needed.Select(host => (JsonNode)host)]);
         manifest["optional_host_permissions"] = new JsonArray([.. others.Except(needed).Select(host => (JsonNode)host)]);
         if (manifest["browser_specific_settings"]?["gecko"] is { } firefox)
         {
-            firefox["id"] = $"custodian@{app.ExtensionId}";
+            firefox["id"] = app.FirefoxId ?? $"custodian@{app.ExtensionId}";
         }
 
         return manifest;

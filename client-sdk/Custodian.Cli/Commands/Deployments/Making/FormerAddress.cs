@@ -34,7 +34,8 @@ internal sealed record FormerAddress(WebHost Host, string Path)
             throw entry.Wrong(
                 "address",
                 "without a path, because it is not on the app's host",
-                "if that host has other pages, add the redirect to its own server block; see docs/operators/deployment.md"
+                $"write {origin}, which covers its paths. If that host has other pages, add the redirect to its own server block; "
+                    + "see docs/operators/deployment.md"
             );
         }
 

@@ -1,6 +1,6 @@
 /** The extension's background script. It keeps the app's host out of this browser, and sees no key. */
-import type { Packaged } from "../settings/settings.js";
-import { hostOrigins, rulesFor } from "./rules.js";
+import type { Packaged, Settings } from "../settings/settings.js";
+import { hostOrigins, namedOrigins, rulesFor, spellingsOf } from "./rules.js";
 
 const PAGE = new URL(chrome.runtime.getURL("index.html"));
 
@@ -25,16 +25,20 @@ function update(): void {
 
 /** In this order, a tab of the host cannot register another service worker, and none answers the reload. */
 async function shutOutHost(): Promise<void> {
-  const { packaged } = (await (await fetch("settings.json")).json()) as { packaged: Packaged };
+  const { packaged, ...settings } = (await (await fetch("settings.json")).json()) as Partial<Settings> & { packaged: Packaged };
+  const named = namedOrigins(settings);
   const origins = hostOrigins(packaged);
   const mayRedirect = await Promise.all(
     origins.map((origin) => chrome.permissions.contains({ origins: [`*://${new URL(origin).hostname}/*`] })),
   );
   const permitted = origins.filter((_, at) => mayRedirect[at]);
-  await replaceRules(rulesFor(packaged, PAGE, permitted));
-  await removeServiceWorkers(origins);
+  await replaceRules(rulesFor(packaged, PAGE, permitted, named));
+  const spellings = origins.flatMap(spellingsOf);
+  await removeServiceWorkers(spellings.map(({ origin }) => origin));
+  const isShutOut = ({ origin, hostname }: URL): boolean =>
+    origins.includes(origin) || (spellings.some((one) => one.hostname === hostname) && !named.includes(origin));
   for (const { id, url } of await chrome.tabs.query({})) {
-    if (id !== undefined && url && origins.includes(new URL(url).origin)) {
+    if (id !== undefined && url && isShutOut(new URL(url))) {
       void chrome.tabs.reload(id);
     }
   }

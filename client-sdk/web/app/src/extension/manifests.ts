@@ -16,7 +16,8 @@ export function manifestsFor(origins: string, release: string): Record<"chromium
   const common = {
     manifest_version: 3,
     description: `Opens your vault without any code from its website. Built from Custodian ${release}.`,
-    icons: { 192: "icon-192.png" },
+    // The Chrome Web Store demands the smaller one.
+    icons: { 128: "icon-128.png", 192: "icon-192.png" },
     action: { default_icon: "icon-192.png" },
     permissions: ["browsingData", "declarativeNetRequest"],
     // A link on any site may lead to the app.

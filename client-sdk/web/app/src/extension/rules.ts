@@ -1,5 +1,5 @@
 /** What the browser does with requests while the extension is on. Pure. */
-import type { Packaged } from "../settings/settings.js";
+import type { Packaged, Settings } from "../settings/settings.js";
 
 type Rule = chrome.declarativeNetRequest.Rule;
 
@@ -10,16 +10,61 @@ export function hostOrigins({ address, former_addresses: former }: Packaged): st
   return [...new Set([address, ...former].map((one) => new URL(one).origin))];
 }
 
+/** Of the rules that match a request, the browser takes the one with the highest priority. */
+const PRIORITY = { ofHostName: 1, ofNamedOrigin: 2, ofApp: 3 };
+
+/** An origin without and with a dot at the end of its name. The browser takes one certificate for both. An IP address has one spelling. */
+export function spellingsOf(origin: string): URL[] {
+  const name = new URL(origin).hostname.replace(/\.$/, "");
+  return [name, `${name}.`].map((hostname) => Object.assign(new URL(origin), { hostname }));
+}
+
+/** The origins that the app calls or links to. They may be at another port of the app's host. */
+export function namedOrigins({ help, extension, login, login_origins = [], custodians, service, vault }: Partial<Settings>): string[] {
+  const nodes = [custodians, service].flatMap((set) => (set?.nodes ?? []) as { address: string }[]);
+  const servers = [...nodes, vault].map((server) => server?.address);
+  const addresses = [help, ...Object.values(extension ?? {}), login?.issuer, ...login_origins, ...servers];
+  return [...new Set(addresses.filter((address) => typeof address === "string").map((address) => new URL(address).origin))];
+}
+
 /**
  * @param page The app's address inside the extension.
  * @param permitted The origins of the host that the extension may redirect.
+ * @param named From {@link namedOrigins}.
  */
-export function rulesFor(packaged: Packaged, page: URL, permitted: readonly string[]): Rule[] {
+export function rulesFor(packaged: Packaged, page: URL, permitted: readonly string[], named: readonly string[]): Rule[] {
   // Without the permission, the browser would skip the redirect, and load the host's page. Blocking needs none.
   const ofHost = hostOrigins(packaged).flatMap((origin) =>
     rulesOfHost(new URL(origin), permitted.includes(origin) ? redirectTo(page) : BLOCK),
   );
-  return [...ofHost, originRule(packaged, page)].map((rule, at) => ({ ...rule, id: at + 1 }));
+  const ofApp = [...ofHost, originRule(packaged, page)].map((rule) => ({ ...rule, priority: PRIORITY.ofApp }));
+  return [...ofApp, ...rulesOfHostNames(packaged, named)].map((rule, at) => ({ ...rule, id: at + 1 }));
+}
+
+/** The host could ask for the secret at any port, and at its name with a last dot. A person would take that page for the app. */
+function rulesOfHostNames(packaged: Packaged, named: readonly string[]): Omit<Rule, "id">[] {
+  const names = [
+    ...new Set(
+      hostOrigins(packaged)
+        .flatMap(spellingsOf)
+        .map(({ hostname }) => hostname),
+    ),
+  ];
+  const blocked = names.flatMap((name) => [...filtersFor(`${name}/`), ...filtersFor(`${name}:`)]);
+  const allowed = named.filter((origin) => names.includes(new URL(origin).hostname)).map((origin) => `|${origin}/`);
+  const forAllRequests = (urlFilter: string, action: Rule["action"], priority: number): Omit<Rule, "id">[] => [
+    { condition: { urlFilter, requestDomains: names, resourceTypes: ["main_frame"] }, action, priority },
+    { condition: { urlFilter, requestDomains: names }, action, priority },
+  ];
+  return [
+    ...blocked.flatMap((filter) => forAllRequests(filter, BLOCK, PRIORITY.ofHostName)),
+    ...allowed.flatMap((filter) => forAllRequests(filter, { type: "allow" }, PRIORITY.ofNamedOrigin)),
+  ];
+}
+
+/** This browser never hears the host's Strict-Transport-Security. An address with a user's name has the same origin as one without. */
+function filtersFor(start: string): string[] {
+  return [`|https://${start}`, `|http://${start}`, `@${start}`];
 }
 
 /** Query and fragment stay. They have the provider's answer, a business's request, or a sheet's code. */
@@ -29,8 +74,7 @@ function redirectTo({ protocol, host, pathname }: URL): Rule["action"] {
 }
 
 function rulesOfHost({ host, hostname }: URL, onVisit: Rule["action"]): Omit<Rule, "id">[] {
-  // This browser never hears the host's Strict-Transport-Security. An address with a user's name has the same origin as one without.
-  return [`|https://${host}/`, `|http://${host}/`, `@${host}/`].flatMap((urlFilter): Omit<Rule, "id">[] => {
+  return filtersFor(`${host}/`).flatMap((urlFilter): Omit<Rule, "id">[] => {
     const condition = { urlFilter, requestDomains: [hostname] };
     return [
       { condition: { ...condition, resourceTypes: ["main_frame"] }, action: onVisit },

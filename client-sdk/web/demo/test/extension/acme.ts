@@ -15,6 +15,7 @@ import { WEB } from "../harness/site.js";
 import { APP, EVIL, FORMER, Host } from "./host.js";
 
 export const LOGIN = "https://login.acme.example";
+export const HELP = `${APP}:9443/help`;
 export const BANK = "https://bank.example";
 export const SOURCES = { chromium: "https://store.example/chromium/acme", firefox: "https://store.example/firefox/acme" };
 
@@ -67,6 +68,7 @@ const DESCRIPTION = {
     address: APP,
     former_addresses: [FORMER],
     name: "Acme Vault",
+    help: HELP,
     extension: SOURCES,
     levels: ["service", "custodians", "own"],
     service: { set_id: "acme-service", nodes: ["node-1.json"] },

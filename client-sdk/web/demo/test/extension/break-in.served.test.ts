@@ -2,7 +2,7 @@
 /** Somebody takes over the app's host, and a person goes on as usual. */
 import { expect, test, vi } from "vitest";
 import { SECRET } from "../../../sdk/test/harness/person.js";
-import { useAcme } from "./acme.js";
+import { HELP, useAcme } from "./acme.js";
 import { ALLOW, type BrowserName, BROWSERS, Computer, PATIENT } from "./computer.js";
 import { APP, EVIL, FORMER } from "./host.js";
 
@@ -37,6 +37,30 @@ test.each(BROWSERS)("BreakIn_AtTheAppsHost_GetsNothingFromAPersonWithTheExtensio
   await browser.evaluate(`void (window.opened = open("${APP}/"))`);
   await computer.until("window.opened.closed").toBe(true);
   expect(acme.host.seen.filter((line) => !line.startsWith(EVIL))).toEqual([]);
+});
+
+test.each(BROWSERS)("BreakIn_AtALastDotOrAnotherPort_GetsNoRequestUnlessTheSettingsNameThatOrigin: %s", async (name) => {
+  const computer = await Computer.start(acme, name);
+  const { browser } = computer;
+  const others = [`${APP}./`, `${APP}:8443/`, `${APP}.:9443/`, `${FORMER}.:8443/`];
+  async function reached(): Promise<unknown> {
+    await browser.visit(EVIL);
+    const ask = `(address) => fetch(address, { mode: "no-cors" }).then(() => address, () => [])`;
+    return browser.evaluate(`Promise.all(${JSON.stringify([...others, HELP])}.map(${ask})).then((all) => all.flat())`);
+  }
+  acme.host.reset(true);
+  expect(await reached()).toEqual([...others, HELP]);
+  await browser.visit(APP);
+  await browser.sees("Sign in");
+
+  await computer.installExtension();
+
+  expect(await reached()).toEqual([HELP]);
+  // Firefox's driver waits for ever after a blocked visit.
+  for (const address of name === "chromium" ? [...others, "https://somebody@app.acme.example.:8443/"] : []) {
+    await browser.visit(address);
+    await browser.sees("ERR_BLOCKED_BY_CLIENT");
+  }
 });
 
 // Firefox blocks the visit too, but its driver then waits for ever.

@@ -5,12 +5,12 @@ import { pipeline } from "node:stream";
 
 /**
  * A browser's proxy, which keeps it on this machine. It hangs up on everything.
- * @param sites A port on loopback. It then gets https for all names under `.example`.
+ * @param sites A port on loopback. It then gets https for all names under `.example`, at any port.
  */
 export async function openWall(sites?: number) {
   const wall = createServer((request) => request.socket.destroy()).on("connect", ({ url }, caller) => {
     caller.on("error", () => undefined);
-    if (sites === undefined || !url!.endsWith(".example:443")) {
+    if (sites === undefined || !/\.example\.?:\d+$/.test(url!)) {
       caller.destroy();
       return;
     }
