@@ -55,9 +55,9 @@ internal sealed record CommandEnvironment
         new()
         {
             Input = Console.OpenStandardInput(),
-            Output = Console.OpenStandardOutput(),
+            Output = OperatingSystem.IsWindows() ? Console.OpenStandardOutput() : new StandardOutput(),
             IsOutputRedirected = Console.IsOutputRedirected,
-            Messages = Console.Error,
+            Messages = new LossyWriter(Console.Error),
             AreMessagesRedirected = Console.IsErrorRedirected,
             Variable = Environment.GetEnvironmentVariable,
             OpenBrowser = Browser.TryOpen,

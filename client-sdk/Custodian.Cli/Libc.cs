@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
 
 namespace Custodian.Cli;
 
@@ -8,6 +9,18 @@ internal static partial class Libc
 {
     /// <summary>Applies a change after output was written, and drops what was typed before: it was typed with echo.</summary>
     internal const int ApplyAfterFlush = 2;
+
+    /// <summary>The error EAGAIN.</summary>
+    internal static int WouldBlock => OperatingSystem.IsLinux() ? 11 : 35;
+
+    [LibraryImport("libc", EntryPoint = "write", SetLastError = true)]
+    internal static partial nint Write(int descriptor, ReadOnlySpan<byte> bytes, nint count);
+
+    [LibraryImport("libc", EntryPoint = "poll")]
+    private static partial int Poll(ref PollRequest request, nuint count, int timeoutMs);
+
+    [LibraryImport("libc", EntryPoint = "fcntl")]
+    private static partial int Control(int descriptor, int command);
 
     [LibraryImport("libc", EntryPoint = "tcgetattr", SetLastError = true)]
     internal static partial int GetTerminalAttributes(SafeHandle terminal, Span<byte> attributes);
@@ -49,6 +62,33 @@ internal static partial class Libc
     /// <summary>Stops this process, as Ctrl-Z does, until the shell continues it.</summary>
     internal static void StopThisProcess() => _ = Kill(Environment.ProcessId, OperatingSystem.IsLinux() ? 19 : 17);
 
+    /// <summary>Sends SIGTERM to this process.</summary>
+    internal static void TerminateThisProcess() => _ = Kill(Environment.ProcessId, 15);
+
+    /// <summary>Whether the parent process has passed a descriptor. .NET sets the flag FD_CLOEXEC on its own descriptors.</summary>
+    internal static bool IsInherited(int descriptor)
+    {
+        const int GetFlags = 1;
+        return Control(descriptor, GetFlags) == 0;
+    }
+
+    /// <summary>It also returns after an error or a signal. The next write reports the error.</summary>
+    internal static void WaitUntilWritable(int descriptor)
+    {
+        const short Writable = 4;
+        var request = new PollRequest(descriptor, Writable, ReturnedEvents: 0);
+        _ = Poll(ref request, 1, Timeout.Infinite);
+    }
+
+    /// <exception cref="IOException">The file cannot be opened.</exception>
+    internal static SafeFileHandle OpenToRead(string path)
+    {
+        int closeOnExec = OperatingSystem.IsLinux() ? 0x8_0000 : 0x100_0000;
+        return Open(path, closeOnExec) is >= 0 and var descriptor
+            ? new SafeFileHandle(descriptor, ownsHandle: true)
+            : throw LastError(path);
+    }
+
     /// <summary>Makes a rename in a folder durable; nothing to do on Windows, whose file system journals it.</summary>
     /// <exception cref="IOException">The folder cannot be opened or synced.</exception>
     internal static void SyncFolder(string folder)
@@ -79,4 +119,7 @@ internal static partial class Libc
 
     /// <summary>The last call's failure as an exception that names <paramref name="subject"/>.</summary>
     internal static IOException LastError(string subject) => new($"{subject}: {new Win32Exception(Marshal.GetLastPInvokeError()).Message}");
+
+    [StructLayout(LayoutKind.Sequential)]
+    private readonly record struct PollRequest(int Descriptor, short Events, short ReturnedEvents);
 }

@@ -87,17 +87,32 @@ internal static class CustodyCommand
                 : Refuse(parsed, new Reporter(environment, arguments.Contains(OutputOptions.JsonName), quiet: false));
         }
 
-        using StreamWriter output = new(environment.Output, leaveOpen: true);
-        return await parsed.InvokeAsync(
+        using StringWriter help = new();
+        int status = await parsed.InvokeAsync(
             new InvocationConfiguration
             {
                 EnableDefaultExceptionHandler = false,
                 ProcessTerminationTimeout = TimeToUndo,
-                Output = output,
+                Output = help,
                 Error = environment.Messages,
             },
             cancellation
         );
+        return TryPrint(help.ToString(), new Reporter(environment, json: false, quiet: false)) ? status : ExitCode.Failed;
+    }
+
+    private static bool TryPrint(string help, Reporter reporter)
+    {
+        try
+        {
+            reporter.Result([], help.ReplaceLineEndings("\n"));
+            return true;
+        }
+        catch (CommandFailedException failure)
+        {
+            reporter.Request($"custody: {failure.Message}");
+            return false;
+        }
     }
 
     /// <summary><c>custody help recover</c> is <c>custody recover --help</c>.</summary>

@@ -17,7 +17,7 @@ internal static class SecretFile
     {
         try
         {
-            using FileStream file = new(path, FileMode.Open, FileAccess.Read, FileShare.Read, bufferSize: 0);
+            using FileStream file = UserFile.Open(path);
             return Read(path, file, reading);
         }
         catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)

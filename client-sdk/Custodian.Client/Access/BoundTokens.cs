@@ -3,7 +3,8 @@ using System.Security.Cryptography;
 namespace Custodian.Client.Access;
 
 /// <summary>The bound login (login.md): the provider vouches once for a key of this device, and the key signs each server's token.</summary>
-internal sealed class BoundTokens(CustodianLogin login, IRefreshTokenStore store, TimeProvider time) : ILoginTokens
+internal sealed class BoundTokens(CustodianLogin login, IRefreshTokenStore store, TimeProvider time, Func<bool> reauthenticates)
+    : ILoginTokens
 {
     /// <summary>A token's life lies half before and half after the moment of signing, so the device's clock may be this much off.</summary>
     private const int HalfLifeSeconds = LoginToken.LongestLifeSeconds / 2;
@@ -20,7 +21,7 @@ internal sealed class BoundTokens(CustodianLogin login, IRefreshTokenStore store
         bool hasLogin = await store.ReadAsync(cancellation).ConfigureAwait(false) is not null;
         string secrets = BoundLogin.NewSecrets();
         using LoginKey key = BoundLogin.KeyOf(secrets);
-        string end = await browse(flow.Start(key.Nonce, LoginPrompt.For(login, hasLogin))).ConfigureAwait(false);
+        string end = await browse(flow.Start(key.Nonce, LoginPrompt.For(login, hasLogin, reauthenticates()))).ConfigureAwait(false);
         string token = await flow.FinishAsync(_provider.Http, end, cancellation).ConfigureAwait(false);
         OpenIdUser user = Check(token, key.Nonce);
         using IDisposable held = await store.LockAsync(cancellation).ConfigureAwait(false);

@@ -11,12 +11,11 @@ internal static class LoginPrompt
     /// So a device without a login has the provider check the person, unless the login file names another prompt.
     /// </summary>
     /// <param name="hasLogin">Whether the device has a login, also one that has ended.</param>
+    /// <param name="reauthenticates">See <see cref="OpenIdTokens.Reauthenticates"/>.</param>
     /// <returns>Null for none.</returns>
-    internal static string? For(CustodianLogin login, bool hasLogin) =>
-        login.Bound!.Prompt
-        ?? (
-            hasLogin ? null
-            : login.Issuer == Google ? "select_account"
-            : "login"
-        );
+    internal static string? For(CustodianLogin login, bool hasLogin, bool reauthenticates = false)
+    {
+        string check = login.Issuer == Google ? "select_account" : "login";
+        return reauthenticates ? check : login.Bound!.Prompt ?? (hasLogin ? null : check);
+    }
 }

@@ -30,9 +30,15 @@ public sealed class OpenIdTokens : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(login);
         ArgumentNullException.ThrowIfNull(store);
         TimeProvider time = timeProvider ?? TimeProvider.System;
-        _tokens = login.IsBound ? new BoundTokens(login, store, time) : new RefreshedTokens(login, store, time);
+        _tokens = login.IsBound ? new BoundTokens(login, store, time, () => Reauthenticates) : new RefreshedTokens(login, store, time);
         _ports = login.Bound?.Ports;
     }
+
+    /// <summary>
+    /// Whether each bound login has the provider check the user, whatever <c>prompt</c> the login file has. Default false. Set it before
+    /// the user ends their other logins, and if the servers say that a new login has ended: they refuse the provider's old session.
+    /// </summary>
+    public bool Reauthenticates { get; init; }
 
     /// <summary>
     /// Logs a user in with the system's browser: authorisation code with PKCE, and a redirect to this machine (RFC 8252). The provider has

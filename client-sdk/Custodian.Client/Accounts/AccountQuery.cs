@@ -19,20 +19,25 @@ internal sealed class AccountQuery : IDisposable
     private readonly ImmutableDictionary<NodeId, Task> _tasks;
     private int _isDisposed;
 
-    private AccountQuery(Operation operation)
+    private AccountQuery(Operation operation, NodeId[] nodes, GuardedProgress progress)
     {
         _operation = operation;
-        _progress = new StageProgress(operation.Progress, CustodyStage.Describing, operation.Set.Nodes.Length);
+        _progress = new StageProgress(progress, CustodyStage.Describing, nodes.Length);
         _ending = CancellationTokenSource.CreateLinkedTokenSource(operation.Core.Closing);
         Started = operation.Core.Options.TimeProvider.GetTimestamp();
-        _tasks = operation.Set.Nodes.ToImmutableDictionary(n => n.Id, n => DescribeAsync(n.Id, _ending.Token));
+        _tasks = nodes.ToImmutableDictionary(node => node, node => DescribeAsync(node, _ending.Token));
     }
 
     /// <summary>When it began, as the time provider's timestamp.</summary>
     internal long Started { get; }
 
     /// <summary>Asks every node of the set.</summary>
-    internal static AccountQuery Start(Operation operation) => new(operation);
+    internal static AccountQuery Start(Operation operation) =>
+        new(operation, [.. operation.Set.Nodes.Select(n => n.Id)], operation.Progress);
+
+    /// <summary>Asks one node, and reports no progress.</summary>
+    internal static AccountQuery StartAt(Operation operation, NodeId node) =>
+        new(operation, [node], new GuardedProgress(progress: null, operation.Core.Log));
 
     /// <summary>Asks every node of the set, and waits for all of them: see <see cref="JudgeAsync"/>.</summary>
     internal static async Task<AccountView> AskAllAsync(Operation operation, CancellationToken cancellation)

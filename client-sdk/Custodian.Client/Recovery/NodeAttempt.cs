@@ -22,6 +22,7 @@ internal sealed class NodeAttempt : IDisposable
     private readonly int _explainedElsewhere;
     private readonly AttemptId _attempt = AttemptId.Draw();
     private int _own;
+    private int? _listedForeign;
 
     /// <param name="operation">The calls, for one user.</param>
     /// <param name="record">The record, as the nodes have shown it.</param>
@@ -40,6 +41,8 @@ internal sealed class NodeAttempt : IDisposable
 
     internal NodeId Node => _participant.Node;
 
+    private int ForeignBefore => _before?.Foreign ?? 0;
+
     /// <summary>Makes the attempt. Never throws: an attempt that was cancelled is an answer that did not come.</summary>
     internal async Task<NodeAnswer> RunAsync(CancellationToken cancellation)
     {
@@ -57,7 +60,17 @@ internal sealed class NodeAttempt : IDisposable
             Reply<EvaluateResponse> reply = await (
                 _header.Sheet is null ? CountedAsync(request, cancellation) : _operation.EvaluateAsync(Node, request, cancellation)
             ).ConfigureAwait(false);
-            return reply.IsAnswer ? TryCheck(reply.Value) : Answer(reply.Outcome);
+            if (!reply.IsAnswer)
+            {
+                return Answer(reply.Outcome);
+            }
+
+            if (_header.Sheet is null && Foreign(Remaining(reply.Value)) > ForeignBefore)
+            {
+                _listedForeign = await ListForeignAsync(cancellation).ConfigureAwait(false);
+            }
+
+            return TryCheck(reply.Value);
         }
         catch (OperationCanceledException)
         {
@@ -89,6 +102,20 @@ internal sealed class NodeAttempt : IDisposable
             own.Keep(_header.RecordId, Node);
             throw;
         }
+    }
+
+    /// <summary>
+    /// The node has counted further attempts since it showed its list. Another process on this device may have made them, and only a new
+    /// list shows that. If that process has erased the list with a Confirm, it has reported the attempts of others itself.
+    /// </summary>
+    /// <returns>How many attempts other devices made; null if the node does not show the record.</returns>
+    private async Task<int?> ListForeignAsync(CancellationToken cancellation)
+    {
+        using var query = AccountQuery.StartAt(_operation, Node);
+
+        // The node has charged the attempt, so a cancellation must not lose its answer.
+        await query.CompleteAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return query.View().At(Node)?.Find(_header.RecordId) is { } now ? Math.Max(ForeignBefore, now.Foreign) : null;
     }
 
     /// <summary>Reads an answer. If it is unreadable, the node has charged the attempt anyway, so it still gets a Confirm.</summary>
@@ -141,7 +168,7 @@ internal sealed class NodeAttempt : IDisposable
             Envelope = share is null ? default : response!.Envelope.Memory,
             Sequence = response?.Sequence,
             Remaining = response is null ? null : Remaining(response),
-            Foreign = response is null ? null : Foreign(Remaining(response)),
+            Foreign = response is null ? null : _listedForeign ?? Foreign(Remaining(response)),
         };
 
     /// <summary>

@@ -26,8 +26,8 @@ internal sealed class OwnerFlow(Operation operation)
     internal async Task<SheetOverview> ListAsync(SecretBytes key, CancellationToken cancellation)
     {
         var (view, outcomes) = await AskAsync(cancellation).ConfigureAwait(false);
-        SheetSummary[] sheets = view.Summarise(sheet => key.Length == 0 ? null : SheetKeys.IsKeptIn(key.Span, sheet));
-        return new SheetOverview(view, [.. sheets.Select(sheet => sheet.WithLabelUnder(key.Span))], outcomes);
+        SheetSummary[] sheets = view.Summarise(sheet => key.Length == 0 ? null : SheetKeys.IsKeptIn(key.Span, sheet), key.Span);
+        return new SheetOverview(view, sheets, outcomes);
     }
 
     internal Task<SheetChange> StopAsync(SheetSummary sheet, CancellationToken cancellation) =>

@@ -48,7 +48,8 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
 
     /// <summary>The sheets to list, by number. Under one number, the live sheet that most nodes show comes first.</summary>
     /// <param name="holdsKey">Tells whether a sheet holds the caller's key, or gives null if the caller has none.</param>
-    internal SheetSummary[] Summarise(Func<ShownSheet, bool?> holdsKey)
+    /// <param name="key">That key, which reads the labels.</param>
+    internal SheetSummary[] Summarise(Func<ShownSheet, bool?> holdsKey, ReadOnlySpan<byte> key = default)
     {
         ShownSheet[][] live = [.. ShownSheet.ByHeader(Shown)];
         var tombstones = Shown.Where(s => s.Header is null).ToLookup(Identity);
@@ -56,12 +57,13 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
             .Where(same => same.Any(s => s.WasEvaluated) && !live.Any(sheet => Identity(sheet[0]) == same.Key))
             .Select(same => Summarise([], [.. same], holdsKey(same.First())));
         SheetSummary[] sheets = [.. live.Select(same => Summarise(same, [.. tombstones[Identity(same[0])]], holdsKey(same[0])))];
-        foreach (SheetSummary worn in sheets.Where(sheet => sheet is { HoldsKey: true, ShouldBeReplaced: true }))
+        foreach (SheetSummary sheet in sheets)
         {
-            var sound = sheets.Where(s => s is { HoldsKey: true, State: SheetState.Idle, ShouldBeReplaced: false, UnknownNodes: [] });
-            worn.Successor = sound.Where(s => s.Kind == worn.Kind && s.Created > worn.Created).MaxBy(s => s.Created)?.Number;
+            sheet.ReadLabel(key);
         }
 
+        bool wasAnyDeleted = tombstones.Any(same => holdsKey(same.First()) == true);
+        Array.ForEach(sheets, sheet => sheet.Successor = SuccessorRule.Find(sheet, sheets, wasAnyDeleted));
         return [.. sheets.Concat(deleted).OrderBy(sheet => sheet.Number).ThenByDescending(sheet => sheet.AtNodes.Count)];
     }
 
@@ -123,6 +125,10 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
         bool hasLeaver = gone > 0 || set.Nodes.Any(node => node.Retired && inSet.Contains(node.Id));
         int working = live.Count(s => s.State != SheetState.Stopped);
         int mayGive = working + silent.Length + unknown.Length;
+
+        // After the set's threshold has risen, fewer nodes than that may hold a sheet. Their word counts if no node could contradict it.
+        bool isDisputed = Shown.Count(s => s.Set == all[0].Set && s.Record == all[0].Record) > live.Length;
+        bool isUnanimous = !isDisputed && set.Participants.All(node => answers.ContainsKey(node.Id));
         return new SheetSummary(all[0])
         {
             State = state,
@@ -141,7 +147,7 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
             // An unknown participant is no reason. A device with an old set file would replace a good sheet with a worse one.
             ShouldBeReplaced = hasLeaver || (!missing.IsEmpty && margin <= 1),
             HoldsKey = holdsKey,
-            DeservesPass = holdsKey == true && working >= header?.Threshold && working >= set.Threshold,
+            DeservesPass = holdsKey == true && working >= header?.Threshold && (working >= set.Threshold || isUnanimous),
             // One node can show a real sheet with another pass. That is no reason to warn.
             NeedsPass = holdsKey == true && live.Length >= set.MinThreshold && mayGive >= header?.Threshold,
         };

@@ -136,7 +136,7 @@ internal sealed class SheetMaking : IDisposable
                 null
             )
         );
-        return new OwnerView(_login.Set, answers).Summarise(_ => true).Single().WithLabelUnder(_payload.Secret);
+        return new OwnerView(_login.Set, answers).Summarise(_ => true, _payload.Secret).Single();
     }
 
     /// <summary>Deletes the sheet wherever it was sent, also where the answer was lost.</summary>

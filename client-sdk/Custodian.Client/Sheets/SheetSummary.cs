@@ -81,13 +81,13 @@ public sealed class SheetSummary
 
     /// <summary>
     /// Whether one of its nodes is retired or gone, or one lacks it and its <see cref="Margin"/> is at most 1. Offer the owner a new sheet
-    /// of its <see cref="Kind"/> and <see cref="Wait"/>.
+    /// of its <see cref="Kind"/>, <see cref="Wait"/> and <see cref="SheetLabel"/>.
     /// </summary>
     public bool ShouldBeReplaced { get; internal init; }
 
     /// <summary>
-    /// If it should be replaced: the number of the newest later sheet of its key and kind that is in order. That sheet may be for somebody
-    /// else, so delete this one only when the owner says so. Otherwise null.
+    /// If it should be replaced: the number of the later sheet of its key, kind, wait and label that is in order. Null if none or several
+    /// match. That sheet may still be for somebody else, so delete this one only when the owner says so.
     /// </summary>
     public int? Successor { get; internal set; }
 
@@ -119,9 +119,6 @@ public sealed class SheetSummary
     internal bool Holds(ReadOnlySpan<byte> key) => SheetKeys.IsKeptIn(key, _shown);
 
     /// <summary>Sets <see cref="SheetLabel"/>, if the sheet holds this key.</summary>
-    internal SheetSummary WithLabelUnder(ReadOnlySpan<byte> key)
-    {
+    internal void ReadLabel(ReadOnlySpan<byte> key) =>
         SheetLabel = HoldsKey == true && Header is not null ? SheetLabels.Read(Header.Kdf.Salt.AsSpan(), key, Record) : null;
-        return this;
-    }
 }

@@ -41,7 +41,10 @@ internal static class AccountOpening
         }
     }
 
-    /// <summary>If the root opens no account, it tries the keys that the root carries.</summary>
+    /// <summary>
+    /// If the root opens no account, it tries the keys that the root carries. A sheet's holder does not: a vault from before the sheet's
+    /// key lacks the sheet's pass, so only a forged vault would open.
+    /// </summary>
     private static async Task<VaultSession> BeginAsync(
         ReadOnlyMemory<byte> root,
         VaultOptions options,
@@ -53,7 +56,7 @@ internal static class AccountOpening
         {
             return await BeginAsync(root, carriedKey: null, options, open, cancellation).ConfigureAwait(false);
         }
-        catch (VaultException closed) when (closed.Failure is VaultFailure.WrongRoot or VaultFailure.NotFound)
+        catch (VaultException closed) when (options.Pass is null && closed.Failure is VaultFailure.WrongRoot or VaultFailure.NotFound)
         {
             using var carried = CarriedKeys.Of(root.Span);
             if (await FindOpeningAsync(carried, options, cancellation).ConfigureAwait(false) is not { } key)

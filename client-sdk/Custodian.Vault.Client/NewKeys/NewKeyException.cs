@@ -34,6 +34,9 @@ public enum NewKeyObstacle
 
     /// <summary>Too few nodes have destroyed the former key. Go on when all answer.</summary>
     FormerKeyStays,
+
+    /// <summary>The vault is from before this key file, and the custodians or the service still keep a key. Unlock with that key.</summary>
+    AbandonedKeyFile,
 }
 
 /// <summary>
@@ -62,6 +65,8 @@ public sealed class NewKeyException : Exception
             NewKeyObstacle.CannotUndo => "the walk cannot be undone with this key; finish it, or begin again",
             NewKeyObstacle.Declined => "the user has not agreed that a key is destroyed",
             NewKeyObstacle.Overtaken => "another device has changed the key meanwhile",
+            NewKeyObstacle.AbandonedKeyFile =>
+                "the custodians or the service still keep a key, so this key file may be from an abandoned move",
             _ => "the nodes may still keep the former key",
         };
 }

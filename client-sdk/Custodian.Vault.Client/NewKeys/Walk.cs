@@ -116,6 +116,14 @@ internal sealed class Walk : IDisposable
             Tell(new LockOut(_lockOut.Vault, _lockOut.Outcomes, isEnded) { VaultError = _lockOut.VaultError });
         }
 
+        if (_options.Holder == RootHolder.Own && _session is { IsFromBeforeNewKey: true })
+        {
+            found = found with
+            {
+                Key = found.Key! with { MayBeAbandoned = await survey.IsAnyKeyKeptAsync(cancellation).ConfigureAwait(false) },
+            };
+        }
+
         bool isOwnWalk =
             PlanOrStop(found, shortage).Questions.Contains(WalkQuestion.OwnWalk)
             && _options.Ask.IsOwnWalk is { } ask

@@ -44,6 +44,9 @@ internal sealed record KeyFindings(VaultFinding Vault, KeyMatch OlderVault, Repl
 {
     internal bool HasFormerKeys { get; init; }
 
+    /// <summary>Whether it is a key file that opens the vault only with a former key, while custodians or service keep a record.</summary>
+    internal bool MayBeAbandoned { get; init; }
+
     internal bool IsFromLevel { get; init; }
 
     internal bool IsMade { get; init; }

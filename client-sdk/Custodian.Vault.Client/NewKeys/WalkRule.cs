@@ -39,6 +39,12 @@ internal static class WalkRule
             return Stop(NewKeyObstacle.WrongKey);
         }
 
+        // Every walk would first give the vault to this file. The key that the user's secret gives would then open nothing.
+        if (key.MayBeAbandoned)
+        {
+            return Stop(NewKeyObstacle.AbandonedKeyFile);
+        }
+
         // A thief can tag a record too. So a tagged walk goes on only if the user says that it is their own.
         ReplacementTag? tag = found is { Goal: NewKeyGoal.Theft, NewLevel: RootHolder.Custodians } ? key.Tag : null;
         if (tag is not null && key.IsOwnWalk is null)

@@ -28,7 +28,9 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
         bool keepKey = from != to && NewLevel == RootHolder.Custodians && next.Records > 0;
         if (NewLevel == RootHolder.Service && options.Goal != NewKeyGoal.Finish && shortage is null)
         {
-            (keepKey, shortage) = await LookAtAllNumbersAsync(cancellation).ConfigureAwait(false);
+            // No device would use the service's key while the custodians keep one, under whatever number.
+            AccountDescription[] all = await DescribeAllNumbersAsync(cancellation).ConfigureAwait(false);
+            (keepKey, shortage) = (all.Any(account => account.Record is not null), DoubtIn(all));
         }
 
         WalkFindings found = new(options.Goal, options.Holder, NewLevel)
@@ -73,6 +75,22 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
         return (known with { Key = key, IsServiceLocked = known.IsServiceLocked || isLocked }, kept, session);
     }
 
+    /// <summary>
+    /// Whether the custodians or the service keep a record that has attempts left. A finished move to a key file leaves none.
+    /// </summary>
+    /// <exception cref="NewKeyException">Silent nodes could hide one.</exception>
+    internal async Task<bool> IsAnyKeyKeptAsync(CancellationToken cancellation)
+    {
+        AccountDescription[] all = await DescribeAllNumbersAsync(cancellation).ConfigureAwait(false);
+        if (servers.Service is { } service)
+        {
+            all = [.. all, await service.Client.DescribeAsync(servers.Progress, cancellation).ConfigureAwait(false)];
+        }
+
+        bool isKept = all.Any(account => account is { Record: not null, IsExhausted: false });
+        return !isKept && DoubtIn(all) is { } doubt ? throw new NewKeyException(NewKeyObstacle.NodesMissing, doubt) : isKept;
+    }
+
     /// <summary>Anybody with the login can lock or replace the service's record. So there, a spare key will do.</summary>
     private async Task<(KeptRoot Kept, bool IsFromLevel, bool IsLocked)> PresentKeyAsync(CancellationToken cancellation)
     {
@@ -93,19 +111,15 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
         static bool IsLock(CustodyException failure) => failure is LockedException or WrongSecretException or DamagedRecordException;
     }
 
-    /// <summary>No device would use the service's key while the custodians keep one, under whatever number.</summary>
-    private async Task<(bool KeepKey, CustodyException? Shortage)> LookAtAllNumbersAsync(CancellationToken cancellation)
-    {
-        AccountDescription[] all = servers.Custodians is { } custodians
+    private async Task<AccountDescription[]> DescribeAllNumbersAsync(CancellationToken cancellation) =>
+        servers.Custodians is { } custodians
             ?
             [
                 await custodians.DescribeAsync(servers.Progress, cancellation).ConfigureAwait(false),
                 .. (await custodians.DescribeRestartsAsync(cancellation).ConfigureAwait(false)).Values,
             ]
             : [];
-        return (
-            all.Any(account => account.Record is not null),
-            all.Select(account => account.Doubt).FirstOrDefault(doubt => doubt is not null)
-        );
-    }
+
+    private static CustodyException? DoubtIn(AccountDescription[] all) =>
+        all.Select(account => account.Doubt).FirstOrDefault(doubt => doubt is not null);
 }

@@ -84,7 +84,7 @@ public enum NextStep
     /// <summary>Call <see cref="AccountSheets.StopAsync"/>.</summary>
     StopSheet,
 
-    /// <summary>Print a new sheet of this kind and wait. Delete this one when the user has handed the new one over.</summary>
+    /// <summary>Print a new sheet of this kind, wait and label. Delete this one when the user has handed the new one over.</summary>
     ReplaceSheet,
 
     /// <summary>Call <see cref="UnlockedAccount.UndoResetAsync"/>.</summary>
@@ -96,7 +96,10 @@ public enum NextStep
     /// <summary>If the user expects this, call <see cref="UnlockedAccount.BelieveVaultAsync"/>.</summary>
     BelieveVault,
 
-    /// <summary>Unlock with the secret or the key file that the user got last.</summary>
+    /// <summary>
+    /// Unlock with the secret or the key file that the user got last. After <see cref="AttentionKind.BeforeNewKey"/>: with the secret,
+    /// because the move to the file was abandoned.
+    /// </summary>
     UnlockAgain,
 
     /// <summary>Call <see cref="UnlockedAccount.ReplaceKeyAsync"/> with <see cref="NewKeyGoal.Theft"/>.</summary>

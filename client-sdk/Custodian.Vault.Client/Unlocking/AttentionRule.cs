@@ -105,6 +105,11 @@ internal static class AttentionRule
     private static Attention? OfWalk(AccountFindings found) =>
         found switch
         {
+            // The key file may be from an abandoned move.
+            { Vault.IsFromBeforeNewKey: true, Level: RootHolder.Own, Custody: { Record: not null, IsExhausted: false } } => new(
+                BeforeNewKey,
+                NextStep.UnlockAgain
+            ),
             { Vault.IsFromBeforeNewKey: true } => new(BeforeNewKey, NextStep.FinishWalk),
             { Vault.HasFormerKeys: true } => new(UnfinishedWalk, NextStep.FinishWalk),
             { IsTheftUnfinished: true } or { Vault.IsRootChanging: true } => new(UnfinishedWalk, NextStep.ReplaceKey),

@@ -1,4 +1,5 @@
 using Custodian.Vault;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -111,6 +112,21 @@ public sealed class AppKeyTests : DeviceWithVaultTests
         AssertSays(ExitCode.Usage, "is the set of your custodians", same);
         AssertSays(ExitCode.Usage, "another server would get the access tokens", other);
         Assert.All(Device.Custodians.Set.Nodes, node => Assert.Equal(0, node.Script.Count("Evaluate")));
+    }
+
+    [Fact]
+    public async Task ChangeRoot_FinishWithTheFileOfAnAbandonedMove_LeavesTheVaultToTheCustodiansKey()
+    {
+        using VaultClient app = await BeginAsync(AppRoots.OfCustodians);
+        await EnrolAsync(AppRoots.OfCustodians);
+        using var none = CarriedKeys.Of([]);
+        byte[] present = Keyring.DeriveKey(AppRoots.OfCustodians, Device.Vault.OptionsFor("anna").Vault);
+        string file = Write(none.PassOn(AppRoots.OfOwner, present, null));
+
+        var finish = await Device.ScriptAsync("", "vault", "change-root", "--finish", file, "--own-root", "--root", file);
+
+        AssertSays(ExitCode.Conflict, "a move that you did not finish", finish);
+        AssertSays(ExitCode.Done, "Passport", await Device.ScriptAsync("secret\n", "vault", "list"));
     }
 
     /// <summary>Does what the app does in a move, up to the step before it replaces the keys. Returns the new root.</summary>

@@ -61,7 +61,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     public async Task MakeLike_ARetiredCustodianIsDead_KeepsKindAndWaitAndTheFormerSheetUntilItIsDeleted()
     {
         await BeginAsync();
-        string page = await MakeAsync("--trusted", "--wait", "14d");
+        string page = await MakeAsync("--trusted", "--wait", "14d", "--label", " For  Erik");
         AssertSays(ExitCode.Done, "it can lose 2 more custodians", await HolderAsync(page, "check"));
         string file = Device.Custodians.Folder["set.json"];
         var set = System.Text.Json.Nodes.JsonNode.Parse(await File.ReadAllTextAsync(file))!;
@@ -74,6 +74,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
         var made = Json(await Device.ScriptAsync("", "sheet", "make", PageFile, "--force", "--like", "1", "--json"));
 
         Assert.Equal((2, "trusted", 14 * 86_400), ((int)made["number"]!, (string?)made["kind"], (int)made["wait_seconds"]!));
+        Assert.Equal("For Erik", (string?)made["label"]);
         AssertSays(ExitCode.Done, "sheet 2 is newer", await Device.ScriptAsync("", "sheet", "list"));
         AssertSays(ExitCode.Done, "it works", await HolderAsync(page, "check"));
         AssertSays(ExitCode.Done, $"but {Nodes[4].Id}, which is enough", await Device.ScriptAsync("", "sheet", "delete", "1", "--yes"));

@@ -40,6 +40,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         var ran = await next.PersonAsync(["stolen", "--new-key", next.Folder["new.pem"]], [("secret: ", "secret"), .. NewSecret]);
 
         AssertSays(ExitCode.Done, "confirm each contact again", ran);
+        Assert.DoesNotContain("backup", ran.Output + ran.Messages, StringComparison.Ordinal);
 
         // Each secret is tried at its own record alone, so the history shows no wrong one.
         Assert.Equal(attempts + 2, Device.Custodians.Set[0].Script.Count("Evaluate"));

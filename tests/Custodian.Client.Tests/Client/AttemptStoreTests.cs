@@ -38,6 +38,23 @@ public sealed class AttemptStoreTests : IDisposable
         Assert.Equal(set.Nodes.ToDictionary(n => n.Id, _ => 1), check.ForeignAttempts);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task Recover_AnotherProcessTriesAfterTheNodesShowedTheirLists_ReportsOnlyOtherDevices(int strangers)
+    {
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
+        set.ExpectedWarnings.Add("Attempts at record");
+        using RecoverySession session = await NewClient(set, new FileAttemptStore(Path)).PrepareRecoveryAsync();
+        await GuessAsync(set, new FileAttemptStore(Path));
+        await (strangers > 0 ? GuessAsync(set, new MemoryAttemptStore()) : Task.CompletedTask);
+
+        using RecoverResult recovered = await session.RecoverAsync("secret");
+
+        SettlementReport settled = await recovered.Settlement;
+        Assert.All(set.Nodes, node => Assert.Equal(strangers, settled.ForeignAttempts.GetValueOrDefault(node.Id)));
+    }
+
     /// <summary>The Confirm arrives late, and must not erase a guess that nobody has reported yet.</summary>
     [Fact]
     public async Task Recover_GuessBetweenAnAttemptAndItsLateConfirm_IsReportedTheNextTime()

@@ -42,6 +42,9 @@ internal sealed class BoundDevice : IAsyncDisposable
     /// <summary>The vault's setting <c>login_life_s</c>.</summary>
     internal TimeSpan VaultLife { get; set; } = TimeSpan.FromHours(12);
 
+    /// <summary>Whether the servers refuse the browser's session, until the provider has checked the person again.</summary>
+    internal bool IsSignedOut { get; set; }
+
     /// <summary>Without a display, there is no browser.</summary>
     internal bool HasDisplay { get; set; } = true;
 
@@ -164,7 +167,8 @@ internal sealed class BoundDevice : IAsyncDisposable
             throw RefusedCall.Because(RefusalReason.TokenRejected);
         }
 
-        return now - TokenClaims.Read(token.Claims.IdToken)!.Issued > life
+        bool isOldSession = IsSignedOut && !Provider.Requests.Skip(1).Any(request => request.GetValueOrDefault("prompt") == "login");
+        return isOldSession || now - TokenClaims.Read(token.Claims.IdToken)!.Issued > life
                 ? throw RefusedCall.Because(RefusalReason.TokenRejected, field: LoginFaults.Ended, expected: "a newer one")
             : now.ToUnixTimeSeconds() < token.Claims.Issued || now.ToUnixTimeSeconds() > token.Claims.Expires
                 ? throw RefusedCall.Because(RefusalReason.TokenRejected, field: "iat", expected: "another time", serverTime: now)

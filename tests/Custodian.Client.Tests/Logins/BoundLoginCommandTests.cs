@@ -226,6 +226,30 @@ public sealed partial class BoundLoginCommandTests : IAsyncLifetime
         Assert.Equal(ExitCode.TokenRefused, (await _device.PersonAsync(["status"])).Status);
     }
 
+    [Fact]
+    public async Task Stolen_LoginFileHasAnotherPrompt_StillHasTheProviderCheckThePerson()
+    {
+        await using BoundDevice device = await StartAsync("""{"prompt":"consent"}""");
+
+        await device.PersonAsync(["stolen", "--logins-only"], ("press Enter: ", Types("")));
+
+        Assert.Equal(["consent", "login"], device.Provider.Requests.Select(request => request.GetValueOrDefault("prompt")));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Command_AfterAnotherDeviceSignedThisOneOut_HasTheProviderCheckThePerson(bool isAtVault)
+    {
+        string key = await _device.EnrolAsync();
+        _device.IsSignedOut = true;
+
+        var ran = await _device.PersonAsync(isAtVault ? ["vault", "list", "--root", key] : ["status"]);
+
+        Assert.Equal(ExitCode.Done, ran.Status);
+        Assert.Equal(["login", null, "login"], _device.Provider.Requests.Select(request => request.GetValueOrDefault("prompt")));
+    }
+
     [GeneratedRegex(@"http://\S+/authorize\S+")]
     private static partial Regex Start();
 }

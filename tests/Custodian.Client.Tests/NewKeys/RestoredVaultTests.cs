@@ -15,6 +15,7 @@ public sealed class RestoredVaultTests
     [InlineData(Service, Service, Finish)]
     [InlineData(Service, Service, Theft)]
     [InlineData(Service, Own, Finish)]
+    [InlineData(Custodians, Own, Finish)]
     [InlineData(Own, Own, Theft)]
     public async Task Open_WithTheNewKey_OnlyReadsUntilTheNextWalk(RootHolder level, RootHolder next, NewKeyGoal again)
     {
@@ -37,6 +38,20 @@ public sealed class RestoredVaultTests
         await PutAsync(vault, "More");
         Assert.Equal(again == Finish, last.SequenceEqual(key));
         Assert.False(vault.IsFromBeforeNewKey || vault.Invitation == invitation || await anna.OpensAsync(anna.Root));
+    }
+
+    [Theory]
+    [InlineData(Custodians, Finish)]
+    [InlineData(Service, Theft)]
+    public async Task Walk_WithTheKeyFileOfAnAbandonedMove_IsRefusedAndTheKeptKeyStillOpens(RootHolder level, NewKeyGoal goal)
+    {
+        await using Walker anna = await Walker.StartAsync(level);
+        await anna.BreakOffAsync(NewKeyStep.AddRoot, Move, level, Own);
+
+        var refused = await Assert.ThrowsAsync<NewKeyException>(() => anna.WalkAsync(goal, Own, root: anna.File));
+
+        Assert.Equal(NewKeyObstacle.AbandonedKeyFile, refused.Obstacle);
+        Assert.True(await anna.OpensAsync(anna.Root));
     }
 
     /// <summary>The operator could show such a state to a new device later, and the thief would read what that device stores.</summary>

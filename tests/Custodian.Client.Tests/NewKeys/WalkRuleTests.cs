@@ -145,6 +145,7 @@ public sealed class WalkRuleTests
                 : new(Parse<VaultFinding>(Key("vault")), Parse<KeyMatch>(Key("olderVault")), Key("mark") is { } tag ? ReadTag(tag) : null)
                 {
                     HasFormerKeys = (bool)Key("hasFormerKeys")!,
+                    MayBeAbandoned = (bool)Key("mayBeAbandoned")!,
                     IsFromLevel = (bool)Key("isFromHolder")!,
                     IsMade = (bool)Key("isMade")!,
                     IsOwnWalk = (bool?)Key("isOwnWalk"),

@@ -27,7 +27,7 @@ public sealed class SheetScenarioTests
             JsonNode expect = scenario!["expect"]!;
             Assert.Equal(
                 expect["sheets"]!.AsArray().Select(sheet => Expected(sheet!)),
-                view.Summarise(sheet => SheetKeys.IsKeptIn(KeyOf("own"), sheet)).Select(Listed)
+                view.Summarise(sheet => SheetKeys.IsKeptIn(KeyOf("own"), sheet), KeyOf("own")).Select(Listed)
             );
             Assert.Equal((int?)expect["free_number"], view.FreeNumber);
             Assert.Equal((bool)expect["voids_pass"]!, view.VoidsPass(Headers["S"].SetId, Headers["S"].RecordId));
@@ -39,7 +39,11 @@ public sealed class SheetScenarioTests
         {
             CustodianSet set = SetOf(scenario!);
             OwnerView view = new(set, Answering(scenario!).ToDictionary(n => n.Node, n => OwnersAnswer(set, n.Node, n.Reports)));
-            SheetOverview seen = new(view, view.Summarise(sheet => SheetKeys.IsKeptIn(KeyOf("own"), sheet)), CustodyException.NoNodes);
+            SheetOverview seen = new(
+                view,
+                view.Summarise(sheet => SheetKeys.IsKeptIn(KeyOf("own"), sheet), KeyOf("own")),
+                CustodyException.NoNodes
+            );
             IEnumerable<Header> Named(string member) => scenario![member]!.AsArray().Select(name => Headers[(string)name!]);
 
             var lacking = PassRule.WithoutPass([.. Named("passes").Select(PassOf)], seen);
@@ -253,6 +257,10 @@ public sealed class SheetScenarioTests
         using RecordKeys keys = RecordKeys.Derive(recoveryKey.Span, record);
         using SigningKey claim = ClaimKeyOf((string)sheet["code"]!);
         var kind = Enum.Parse<Wire.SheetKind>((string)sheet["kind"]!, ignoreCase: true);
+        TimeSpan wait = (int?)sheet["wait_s"] is { } seconds ? TimeSpan.FromSeconds(seconds) : SheetSteps.Week;
+        byte[] salt = (string?)sheet["label"] is { } label
+            ? SheetLabels.SaltWith(label, KeyOf((string)sheet["key"]!), record)
+            : new byte[Limits.NewSaltSize];
         return Header.Create(
             new HeaderFields
             {
@@ -267,12 +275,12 @@ public sealed class SheetScenarioTests
                 [
                     .. ((string)sheet["participants"]!).Select((node, i) => new HeaderParticipant(NodeId.Parse($"{node}"), (byte)(i + 1))),
                 ],
-                Kdf = new StretchParameters([.. new byte[Limits.NewSaltSize]], (int)sheet["memory_kib"]!, 1, 1),
+                Kdf = new StretchParameters([.. salt], (int)sheet["memory_kib"]!, 1, 1),
                 Commitment = keys.Commitment.ToArray(),
                 OwnerPublicKey = keys.Owner.PublicKey.ToArray(),
                 ConfirmPublicKey = keys.Confirm.PublicKey.ToArray(),
                 EnvelopeDigest = new byte[Limits.WordSize],
-                Sheet = new SheetFields(claim.PublicKey.ToArray(), claim.PublicKey.ToArray(), SheetSteps.Week, kind),
+                Sheet = new SheetFields(claim.PublicKey.ToArray(), claim.PublicKey.ToArray(), wait, kind),
             }
         );
     }

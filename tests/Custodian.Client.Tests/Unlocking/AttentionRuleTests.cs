@@ -30,6 +30,7 @@ public sealed class AttentionRuleTests
         AssertList(found with { Vault = new(IsPaused: true, IsRootChanging: true) }, "UnfinishedWalk ReplaceKey");
         AssertList(found with { Vault = new(IsRootChanging: true, HasFormerKeys: true) }, "UnfinishedWalk FinishWalk");
         AssertList(found with { Vault = new(HasFormerKeys: true, IsFromBeforeNewKey: true) }, "BeforeNewKey FinishWalk");
+        AssertList(found with { Level = RootHolder.Own, Vault = new(IsFromBeforeNewKey: true) }, "BeforeNewKey UnlockAgain");
     }
 
     [Fact]

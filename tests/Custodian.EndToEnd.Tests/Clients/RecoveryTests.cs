@@ -127,7 +127,34 @@ public sealed class RecoveryTests(FiveNodes five)
 
     [Fact]
     [Trait("Stage", "endtoend-rest")]
-    public async Task Recover_InterruptedWhileTheNodesAreSilent_ExitsWith130AndLeavesNoFile()
+    public async Task Recover_AStandardStreamTakesNothing_ExitsWith0OnlyIfTheKeyHasArrived()
+    {
+        (string subject, string key) = await EnrolAsync();
+        (string back, string tokens) = (Realm.NewFile("back"), Realm.WriteTokens(subject));
+        Task<ProcessOutcome> RunAsync(string script) =>
+            ChildProcess.RunAsync(
+                "bash",
+                ["-c", script, back, Programs.Custody, "recover", "--set", Realm.SetFile, "--tokens", tokens, "--secret-stdin"],
+                input: Secret
+            );
+
+        Expect.Success(await RunAsync(""" "$@" "$0" 2>/dev/full """));
+        Assert.Equal(await File.ReadAllBytesAsync(key), await File.ReadAllBytesAsync(back));
+
+        // The disk is full, the stream is closed, and the pipe's reader has ended.
+        foreach (string output in (string[])["exec >/dev/full", "exec >&-", "exec > >(true); wait $!"])
+        {
+            ProcessOutcome failed = await RunAsync($"""{output}; "$@" --out -""");
+            Assert.True(failed.ExitCode is > 0 and < 128, $"{output}: {failed}");
+            Expect.Says("standard output", failed);
+        }
+    }
+
+    [Theory]
+    [Trait("Stage", "endtoend-rest")]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Recover_InterruptedWhileTheNodesAreSilent_ExitsWith130AndLeavesNoFile(bool isHangUp)
     {
         (string subject, _) = await EnrolAsync();
         string folder = Directory.CreateDirectory(Realm.NewFile("out")).FullName;
@@ -139,19 +166,16 @@ public sealed class RecoveryTests(FiveNodes five)
         await using (Realm.Nodes[1].Paused())
         await using (Realm.Nodes[2].Paused())
         await using (
-            ChildProcess custody = Realm.StartCustody(
-                Secret,
-                null,
-                "recover",
-                "--out",
-                Path.Combine(folder, "key"),
-                "--tokens",
-                Realm.WriteTokens(subject)
+            ChildProcess custody = ChildProcess.StartWithHangUps(
+                Programs.Custody,
+                ["recover", Path.Combine(folder, "key"), "--set", Realm.SetFile, "--tokens", Realm.WriteTokens(subject), "--secret-stdin"],
+                Secret
             )
         )
         {
             await held.Arrived.WaitAsync(Patience.Limit);
-            custody.Terminate();
+            Action interrupt = isHangUp ? custody.HangUp : custody.Terminate;
+            interrupt();
             outcome = await custody.WaitAsync();
         }
 

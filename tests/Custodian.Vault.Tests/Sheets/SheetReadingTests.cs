@@ -1,4 +1,5 @@
 using Custodian.Client;
+using Custodian.Vault.Sheets;
 using Custodian.Vault.Tests.Client;
 using Custodian.Vault.Tests.Service;
 
@@ -99,5 +100,19 @@ public sealed class SheetReadingTests : SheetOwnerTests
         await _people.DeviceOf("ben", root: BytesOf(_root));
         Assert.False(await ben.MayBecomeRootAsync(asBen));
         Assert.False(await ben.MayBecomeRootAsync(withLogin));
+    }
+
+    /// <summary>The thief of the former key has made the vault, and has copied the sheet's pass into it.</summary>
+    [Fact]
+    public async Task Holder_VaultIsUnderAKeyThatTheSheetsKeyCarries_IsRefused()
+    {
+        using var none = CarriedKeys.Of([]);
+        using SecretBytes plain = VaultRoots.Make(RootHolder.Custodians);
+        using SecretBytes newer = new(none.PassOn(BytesOf(plain), Keyring.DeriveKey(BytesOf(_root), Vault.Memory.Id), null));
+        (SheetSummary sheet, string code) = await MakeAtNodesAsync(newer);
+        await new PassFlow(_servers.Vault, _root).AddAsync(sheet, default);
+        using OpenedSheet opened = await OpenAsync(code);
+
+        Assert.Equal(VaultFailure.WrongRoot, (await Assert.ThrowsAsync<VaultException>(() => ReadWithAsync(opened))).Failure);
     }
 }

@@ -62,7 +62,8 @@ internal static class SetupCommand
             }
 
             SavedSetup setup = change.Result(typed, isVoted);
-            setup.Write(folder);
+            bool isSourceLasting = SetSource.IsAddress(setup.Source) || LastingPath.Of(setup.Source) is not null;
+            (isSourceLasting ? setup : setup with { Source = "" }).Write(folder);
             WarnOfCompanions(reporter, change, setup);
             WarnOfPage(reporter, change, setup);
             Report(reporter, setup);
@@ -113,7 +114,7 @@ internal static class SetupCommand
     }
 
     private static string PlaceOf(string? source) =>
-        source is null
+        string.IsNullOrEmpty(source)
             ? throw CommandFailedException.Usage(
                 "custody setup needs the address of your custodians",
                 "custody setup ADDRESS, with the address that you got from the app; see also custody setup --help"

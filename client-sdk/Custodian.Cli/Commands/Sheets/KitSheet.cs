@@ -49,7 +49,7 @@ internal static class KitSheet
         bool isMade = false;
         try
         {
-            await making.RunAsync(call, SheetKind.Drawer, wait: null, file, sheet => KitPage.Html(kit, sheet), cancellation);
+            await making.RunAsync(call, SheetKind.Drawer, former: null, file, sheet => KitPage.Html(kit, sheet), cancellation);
             isMade = true;
         }
         finally

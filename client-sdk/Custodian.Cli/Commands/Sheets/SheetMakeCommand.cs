@@ -28,7 +28,7 @@ internal static class SheetMakeCommand
         Option<bool> force = new("--force") { Description = "replace a file that is there" };
         Option<string> like = new("--like")
         {
-            Description = "the successor of this sheet, with its kind and wait; that sheet works until you delete it",
+            Description = "the successor of this sheet, with its kind, wait and label; that sheet works until you delete it",
             HelpName = "NUMBER",
         };
         DocumentedCommand command = new("make", "make a sheet to print", Details) { output, trusted, like, force };
@@ -52,7 +52,7 @@ internal static class SheetMakeCommand
                     ? (await SheetChangeCommand.FindAsync(call, digit - '0', cancellation))[0]
                     : null;
                 SheetKind kind = former?.Kind ?? (call.Parsed.GetValue(trusted) ? SheetKind.Trusted : SheetKind.Drawer);
-                await making.RunAsync(call, kind, former?.Wait, file, sheet => SheetPage.Html(sheet, content, today), cancellation);
+                await making.RunAsync(call, kind, former, file, sheet => SheetPage.Html(sheet, content, today), cancellation);
                 if (former is not null)
                 {
                     call.Reporter.Step($"once the new page has replaced the former one, run custody sheet delete {former.Number}");

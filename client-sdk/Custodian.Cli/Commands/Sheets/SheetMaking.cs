@@ -27,6 +27,12 @@ internal sealed class SheetMaking
         ),
     };
 
+    private readonly Option<string> _label = new("--label")
+    {
+        Description = "names the sheet in your list, such as \"For Erik\"; it cannot be changed later",
+        HelpName = "TEXT",
+    };
+
     private readonly Option<string> _app = new("--app")
     {
         Description = "the https address of the web app in which the sheet can be used; this device remembers it",
@@ -42,9 +48,14 @@ internal sealed class SheetMaking
     internal SheetMaking(Command command)
     {
         command.Add(_wait);
+        command.Add(_label);
         command.Add(_app);
         command.Add(_randomKey);
         Owner = new SheetOwner(command);
+        command.RefuseIf(
+            result => !SheetLabels.TryNormalize(result.GetValue(_label) ?? "", out _),
+            "--label must have at most 48 bytes in UTF-8, and no control character"
+        );
         command.RefuseIf(
             result => result.GetValue(_app) is { } app && ParseApp(app) is null,
             "--app must be an https address without a user, a ? or a #, such as https://vault.acme.example"
@@ -76,14 +87,14 @@ internal sealed class SheetMaking
     /// <summary>Makes the sheet, and reports it. Afterwards the file is there only if a script has made a sheet.</summary>
     /// <param name="file">The place of the page.</param>
     /// <param name="page">Gives the page's HTML.</param>
-    /// <param name="wait">The wait, unless <c>--wait</c> names one; null for the usual one.</param>
+    /// <param name="former">The sheet whose wait and label it gets, unless options name others; null for none.</param>
     /// <remarks>
     /// A crash after the file is written leaves a page whose code may not work. <c>custody sheet list</c> shows whether it does.
     /// </remarks>
     internal async Task RunAsync(
         KeyCommandContext call,
         SheetKind kind,
-        TimeSpan? wait,
+        SheetSummary? former,
         PrivateFile file,
         Func<PrintedSheet, string> page,
         CancellationToken cancellation
@@ -92,7 +103,7 @@ internal sealed class SheetMaking
         await call.AllowDepositAsync(cancellation);
         await using VaultForKeyCommand? vault = Owner.FindVault(call);
         using SecretBytes key = await Owner.RequireKeyAsync(call, cancellation);
-        await using UserSheetDraft draft = await BeginAsync(call, SheetOwner.Servers(call, vault), key, kind, wait, cancellation);
+        await using UserSheetDraft draft = await BeginAsync(call, SheetOwner.Servers(call, vault), key, kind, former, cancellation);
         key.Dispose();
         SheetDialogue dialogue = new(call, draft);
         await dialogue.WarnOfSilenceAsync(cancellation);
@@ -120,20 +131,32 @@ internal sealed class SheetMaking
         UserServers servers,
         SecretBytes key,
         SheetKind kind,
-        TimeSpan? usualWait,
+        SheetSummary? former,
         CancellationToken cancellation
     )
     {
         SheetOptions options = new()
         {
             Kind = kind,
-            Wait = call.Parsed.GetValue(_wait) ?? usualWait,
+            Wait = call.Parsed.GetValue(_wait) ?? former?.Wait,
+            SheetLabel = call.Parsed.GetValue(_label) ?? await LabelOfAsync(former, servers, key, cancellation),
             KeyIsRandom = call.Parsed.GetValue(_randomKey),
         };
         RequireRandom(key, options.KeyIsRandom);
         using IDisposable wait = call.Reporter.Wait("your servers");
         return await servers.BeginSheetAsync(key, options, addresses: null, cancellation);
     }
+
+    /// <summary>Only the key reads a label, so the list is read again.</summary>
+    private static async Task<string?> LabelOfAsync(
+        SheetSummary? former,
+        UserServers servers,
+        SecretBytes key,
+        CancellationToken cancellation
+    ) =>
+        former is null
+            ? null
+            : (await servers.SheetsAsync(key, cancellation)).Sheets.FirstOrDefault(sheet => sheet.Record == former.Record)?.SheetLabel;
 
     /// <summary>With a sheet, each custodian can test guesses at the key (sheets.md section 2).</summary>
     private void RequireRandom(SecretBytes key, bool isDeclared)

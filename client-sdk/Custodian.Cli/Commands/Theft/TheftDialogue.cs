@@ -231,7 +231,8 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
             && (_steps.Contains(NewKeyStep.Settle) || !saved.IsOwnRoot)
         )
         {
-            (saved with { RootPath = file, NewRootPath = null, IsOwnRoot = false }).Write(StateFolder.Required(environment));
+            SavedVault next = key.WithBytes(root => saved.WithRoot(file, root));
+            (next with { NewRootPath = null, IsOwnRoot = false }).Write(StateFolder.Required(environment));
         }
     }
 

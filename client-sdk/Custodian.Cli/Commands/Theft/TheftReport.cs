@@ -1,3 +1,4 @@
+using Custodian.Cli.Secrets;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Theft;
@@ -114,7 +115,10 @@ internal static class TheftReport
 
         if (files.Former.Count > 0)
         {
-            yield return $"keep {string.Join(" and ", files.Former)}: files that you encrypted need your former key, and an older backup of a vault may too";
+            // A key that custody has made for a vault opens the vault's backups itself.
+            bool opensBackups = done.HasVault && done.Key.WithBytes(VaultRoots.MadeFor) is not null;
+            yield return $"keep {string.Join(" and ", files.Former)}: files that you encrypted need your former key"
+                + (opensBackups ? "" : ", and an older backup of a vault may too");
         }
 
         if (!done.WasFormerKeyMade)

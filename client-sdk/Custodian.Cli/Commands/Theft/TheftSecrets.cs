@@ -85,7 +85,7 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
     internal async Task<bool> WantsFormerKeyAsync(CancellationToken cancellation)
     {
         const string Question =
-            "encrypted files or a backup of your vault may need your former key, and this device has no copy of it\n"
+            "data that you encrypted may need your former key, and this device has no copy of it\n"
             + "save it now, with your secret from before the theft? type yes or no: ";
         return _lines is not null || Wording.IsYes(await LeftoverRemoval.AskAsync(call, Question, cancellation));
     }

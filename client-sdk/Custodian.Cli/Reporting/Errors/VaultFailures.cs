@@ -8,7 +8,7 @@ internal static class VaultFailures
     /// <summary>The way on from a vault that is from before the person's new key.</summary>
     internal const string AfterRestore =
         "check your items. To change them again, open your vault in the app, or run custody vault change-root --finish FILE with your new "
-        + "key's file, and --own-root if you keep it yourself";
+        + "key's file, and --own-root if you keep it yourself. If this file is from a move that you did not finish, use your former key";
 
     /// <summary>A thief who began a vault before its owner did can bring it back. The owner's device sees only a vault that is not its own.</summary>
     private const string Foreign =

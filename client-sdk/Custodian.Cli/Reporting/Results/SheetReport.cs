@@ -84,7 +84,8 @@ internal static class SheetReport
                 ? $"sheet {newer} is newer: once that page has replaced this one, run custody sheet delete {sheet.Number}"
                 : null,
             sheet is { ShouldBeReplaced: true, Successor: null }
-                ? $"it is losing custodians: print its successor with custody sheet make sheet.html --like {sheet.Number}"
+                ? "it is losing custodians: unless you have done so, print its successor with "
+                    + $"custody sheet make sheet.html --like {sheet.Number}"
                 : null,
         ];
         return string.Concat(remarks.OfType<string>().Select(remark => $"   {remark}\n"));

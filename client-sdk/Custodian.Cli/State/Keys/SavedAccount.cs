@@ -14,6 +14,9 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
     /// <summary>The end of the name of every file with an owner key.</summary>
     internal const string KeySuffix = ".owner-key";
 
+    internal const string KeyFileNote = "key-file.txt";
+    internal const string RootsNote = "vault-roots.json";
+
     private string Name => $"accounts/{account}";
 
     private string ToldName => $"{Name}/history-told.txt";
@@ -22,9 +25,9 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
 
     private string FreshStartFile => $"{Name}/started-over.txt";
 
-    private string KeyFileName => $"{Name}/key-file.txt";
+    private string KeyFileName => $"{Name}/{KeyFileNote}";
 
-    private string TiesName => $"{Name}/vault-roots.json";
+    private string TiesName => $"{Name}/{RootsNote}";
 
     private string WayName => $"{Name}/login-without-this-device.txt";
 

@@ -41,5 +41,6 @@ internal static class SavedKeyFile
         }
     }
 
-    private static bool IsLasting(string path) => File.Exists(path) && !FileIdentity.IsPipeOrDevice(path);
+    private static bool IsLasting(string path) =>
+        File.Exists(path) && !FileIdentity.IsPipeOrDevice(path) && LastingPath.Of(path) is not null;
 }

@@ -20,6 +20,9 @@ internal sealed class LoginRenewal(
     private const string HasEnded = "your login has ended";
     private const string EndsSoon = "your login is about to end";
 
+    /// <summary>After "Sign out my other devices", the servers also refuse a new login from the browser's old session.</summary>
+    private const string WasSignedOut = "another device has signed this one out";
+
     /// <summary>Nodes that are slower than this are not waited for. The command itself tells of them.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
@@ -53,6 +56,12 @@ internal sealed class LoginRenewal(
             (nodes, isRefused) = await AskAsync(client, cancellation);
         }
 
+        if (isRefused && 2 * nodes.Values.Count(node => node.Refusal?.IsLoginEnded == true) > nodes.Values.Count(Failures.IsTokenFailure))
+        {
+            await RenewAsync(WasSignedOut, cancellation, reauthenticates: true);
+            (nodes, isRefused) = await AskAsync(client, cancellation);
+        }
+
         _asked = isRefused ? throw Refusal(nodes) : environment.Time.GetUtcNow();
     }
 
@@ -62,14 +71,17 @@ internal sealed class LoginRenewal(
     internal async Task<T> AtVaultAsync<T>(VaultId vault, Func<Task<T>> call, CancellationToken cancellation)
     {
         bool isNew = await RenewIfEndingAsync(NodeId.Parse(vault.Value), cancellation);
-        try
+        for (bool isLast = false; ; isNew = true)
         {
-            return await call();
-        }
-        catch (VaultException refused) when (refused.IsLoginEnded && !isNew)
-        {
-            await RenewAsync(HasEnded, cancellation);
-            return await call();
+            try
+            {
+                return await call();
+            }
+            catch (VaultException refused) when (refused.IsLoginEnded && !isLast)
+            {
+                await RenewAsync(isNew ? WasSignedOut : HasEnded, cancellation, reauthenticates: isNew);
+                isLast = isNew;
+            }
         }
     }
 
@@ -94,7 +106,12 @@ internal sealed class LoginRenewal(
     {
         if (!HasTerminal)
         {
-            throw new CommandFailedException(ExitCode.TokenRefused, "login_failed", why, "run custody login");
+            throw new CommandFailedException(
+                ExitCode.TokenRefused,
+                "login_failed",
+                why,
+                "run custody login; if that does not help, first sign out at your login's website"
+            );
         }
 
         reporter.Request($"{why}; log in again as {Wording.Line(user.Name)}");

@@ -75,7 +75,7 @@ internal sealed class SavedLogin : TokenSource
         );
 
     /// <summary>Has the person log in. The former login stays if this fails or is interrupted.</summary>
-    /// <param name="reauthenticates">Whether the login server must check the person, as it does for a device without a login.</param>
+    /// <param name="reauthenticates">See <see cref="OpenIdTokens.Reauthenticates"/>.</param>
     /// <param name="logIn">Asks the login server.</param>
     /// <exception cref="CommandFailedException">The login cannot be kept.</exception>
     /// <exception cref="LoginException">Nobody was logged in.</exception>
@@ -90,8 +90,8 @@ internal sealed class SavedLogin : TokenSource
         StateFolder folder = StateFolder.Required(environment);
         folder.Claim(KeptLogin.FileName).Dispose();
 
-        using UnfinishedLogin made = new(reauthenticates ? null : Kept(folder, login)?.RefreshToken);
-        await using OpenIdTokens tokens = new(login, made, environment.Time);
+        using UnfinishedLogin made = new(Kept(folder, login)?.RefreshToken);
+        await using OpenIdTokens tokens = new(login, made, environment.Time) { Reauthenticates = reauthenticates };
         OpenIdUser user = await logIn(tokens);
         await new LoginStore(folder, login, environment.Time).KeepAsync(made.Token!, user);
         return user;

@@ -7,7 +7,7 @@ namespace Custodian.Cli.State.Logins;
 internal static class TokenUser
 {
     /// <summary>The name in the state folder. The recovery kit needs the last user, and gets no tokens.</summary>
-    private const string FileName = "token-user.json";
+    internal const string FileName = "token-user.json";
 
     /// <summary>Reads the user from the first token that can be had, and remembers them.</summary>
     /// <param name="claim">The claim that names the user.</param>

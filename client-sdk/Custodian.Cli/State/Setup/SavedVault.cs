@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using Custodian.Vault;
 
@@ -13,9 +14,27 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
 {
     private const string FileName = "vault.json";
 
+    /// <summary>Recognises the root that the person has named: a salt and an HMAC. Null if version 1.4 or earlier saved the root.</summary>
+    public string? RootMac { get; init; }
+
     /// <summary>The place of the vault.</summary>
     /// <exception cref="FormatException">The text is wrong.</exception>
     internal VaultPlace Place => VaultPlace.Parse(Text, Certificates);
+
+    /// <summary>The same vault with another root. The path is remembered only if it is a <see cref="LastingPath"/>.</summary>
+    internal SavedVault WithRoot(string path, ReadOnlySpan<byte> root) =>
+        this with
+        {
+            RootPath = LastingPath.Of(path),
+            RootMac = MacOf(RandomNumberGenerator.GetHexString(32), root),
+        };
+
+    /// <summary>Whether the person has named a root for this vault, and these bytes may be another one.</summary>
+    internal bool MayDifferFrom(ReadOnlySpan<byte> root) =>
+        RootMac is null ? RootPath is not null && LastingPath.Of(RootPath) is null : RootMac != MacOf(RootMac.Split(' ')[0], root);
+
+    private static string MacOf(string salt, ReadOnlySpan<byte> root) =>
+        $"{salt} {Convert.ToHexString(HMACSHA256.HashData(Encoding.ASCII.GetBytes(salt), root))}";
 
     /// <summary>Reads a vault's file and the certificates that it names.</summary>
     /// <exception cref="CommandFailedException">It cannot be used.</exception>
@@ -27,7 +46,7 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
             string? certificates = VaultPlace.CertificateFile(text) is { } name
                 ? File.ReadAllText(Path.Combine(Path.GetDirectoryName(Path.GetFullPath(path)) ?? "", name))
                 : null;
-            var vault = new SavedVault(text, certificates, rootPath is null ? null : Path.GetFullPath(rootPath));
+            var vault = new SavedVault(text, certificates, rootPath);
             _ = vault.Place;
             return vault;
         }

@@ -170,6 +170,20 @@ test.each(turn(TO_FILE))("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshPr
   await mover.expectReplacedBy(root);
 });
 
+test("MoveToAFile_AbandonedAndUnlockedWithThatFile_SendsThePersonBackToTheSecret", async () => {
+  const mover = await Owner.at("custodians");
+  const root = await askForFile(await enterAs(mover, await app.newDevice(), "#/protection/move"), mover);
+  const tab = await signedIn(mover.person);
+
+  await tab.press("I have a key file");
+  await choose(tab, "Choose the key file", keyFile(root));
+
+  await tab.sees("This key file may be from a move that you did not finish");
+  await tab.press("Lock");
+  await tab.trySecret(SECRET);
+  await tab.sees("Date of birth");
+});
+
 /** This walk has no question, so the Change that ends the sharing counts too. */
 const SETTLE_AFTER_THEFT = "Change 3";
 

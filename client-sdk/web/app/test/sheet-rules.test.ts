@@ -67,7 +67,8 @@ test.each([
   ["the person knows who used it", OPENED, [5], undefined],
   ["it was used once more", OPENED, [4], "opened"],
   ["it is claimed again after a known use", { ...OPENED, state: "waiting", claimed: new Date(9) }, [5], "claim"],
-  ["it is open again after a known use", { ...OPENED, claimed: new Date(9) }, [5], "claim"],
+  ["it is open again after a known use", { ...OPENED, claimed: new Date(9), hasUnusedClaim: true }, [5], "claim"],
+  ["one node is still open, and the others wait again", { ...OPENED, hasUnusedClaim: true }, [5], "claim"],
 ])("SheetBanner_%s_IsOneOrNone", (_, changes, known, banner) => {
   expect(bannerOf(shown(changes), known)).toBe(banner);
 });

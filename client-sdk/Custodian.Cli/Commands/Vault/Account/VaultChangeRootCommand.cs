@@ -88,7 +88,7 @@ internal static class VaultChangeRootCommand
         if (Saved(call) is { } saved)
         {
             // If this fails, the same command can be run again.
-            (saved with { NewRootPath = Path.GetFullPath(path) }).Write(StateFolder.Required(call.Environment));
+            (saved with { NewRootPath = LastingPath.Of(path) }).Write(StateFolder.Required(call.Environment));
         }
 
         call.Reporter.Result(
@@ -112,6 +112,11 @@ internal static class VaultChangeRootCommand
             throw StolenKey(root.Name);
         }
 
+        if (call.Client.IsFromBeforeNewKey && root.IsMadeForOwner)
+        {
+            await access.Custody(call.Caller).RefuseAbandonedAsync(root, cancellation);
+        }
+
         bool isKept = !isOwn && await access.Custody(call.Caller).RequireKeptAsync(root, cancellation);
         if (!isOwn && !isKept)
         {
@@ -119,7 +124,7 @@ internal static class VaultChangeRootCommand
         }
 
         // The file opens the vault already. If one of the next steps fails, the same command goes on with it.
-        KeepPlace(call, root.Name);
+        KeepPlace(call, root);
         await call.Client.SettleRootAsync(root.Bytes, cancellation);
         Remember(call, access.Vault(call.Caller).Place.Id, root, isOwn, isKept);
         bool isReplacing = isStolen || call.Client.HasFormerKeys;
@@ -183,15 +188,22 @@ internal static class VaultChangeRootCommand
     }
 
     /// <summary>The saved setup of the vault names the file of the former key, which will open nothing any more.</summary>
-    private static void KeepPlace(VaultCommandContext call, string path)
+    private static void KeepPlace(VaultCommandContext call, VaultRoot root)
     {
-        if (call.Parsed.GetResult(VaultAccess.RootName) is null && Saved(call) is { RootPath: not null } saved)
+        if (call.Parsed.GetResult(VaultAccess.RootName) is not null || Saved(call) is not { RootPath: not null } saved)
         {
-            string full = Path.GetFullPath(path);
-            if (Save(call, path, saved with { RootPath = full }))
-            {
-                call.Reporter.Step($"this device opens your vault with {full} from now on: leave the file there");
-            }
+            return;
+        }
+
+        SavedVault next = saved.WithRoot(root.Name, root.Bytes);
+        bool isSaved = Save(call, root.Name, next);
+        if (next.RootPath is null)
+        {
+            NewRoot.WarnNotRemembered(call.Reporter, root.Name);
+        }
+        else if (isSaved)
+        {
+            call.Reporter.Step($"this device opens your vault with {next.RootPath} from now on: leave the file there");
         }
     }
 

@@ -41,11 +41,17 @@ internal static class VaultSetupCommand
             string? rootPath = parsed.GetValue(root);
             using VaultRoot? given = rootPath is null ? null : VaultRoot.Read(rootPath);
             bool isOwn = parsed.GetValue(ownRoot) || (given is not null && IsWithoutCustodians(environment, given));
-            SavedVault vault = Load(environment, parsed.GetValue(file), rootPath) with { IsOwnRoot = isOwn };
+            SavedVault vault = Load(environment, parsed.GetValue(file)) with { IsOwnRoot = isOwn };
+            vault = given is null ? vault : vault.WithRoot(given.Name, given.Bytes);
             SavedVault.RefuseCustodian(environment, vault.Place);
             Caller caller = new(parsed, environment, reporter);
             bool isFirst = !SavedVault.IsAny(environment);
             Keep(caller, vault, given);
+            if (given is not null && vault.RootPath is null)
+            {
+                NewRoot.WarnNotRemembered(reporter, given.Name);
+            }
+
             Report(reporter, vault, isServed: SavedSetup.Find(environment)?.Current.Parse().Login?.IsBound == true);
             if (isFirst && caller.CanBeAsked)
             {
@@ -57,9 +63,9 @@ internal static class VaultSetupCommand
         return command;
     }
 
-    private static SavedVault Load(CommandEnvironment environment, string? path, string? rootPath) =>
-        path is not null ? SavedVault.Load(path, rootPath)
-        : SavedVault.Find(environment) is { } present ? new SavedVault(present.Text, present.Certificates, Path.GetFullPath(rootPath!))
+    private static SavedVault Load(CommandEnvironment environment, string? path) =>
+        path is not null ? SavedVault.Load(path, rootPath: null)
+        : SavedVault.Find(environment) is { } present ? new SavedVault(present.Text, present.Certificates, RootPath: null)
         : throw CommandFailedException.Usage("this device has no vault yet", "also name the vault's file, which comes with the app");
 
     /// <summary>Whether the app has made the root for a level without custodians, and none are known to keep a copy.</summary>

@@ -31,8 +31,7 @@ internal sealed class PutInput : IAsyncDisposable
     {
         try
         {
-            FileStream file = new(path, new FileStreamOptions { Options = FileOptions.Asynchronous | FileOptions.SequentialScan });
-            return new PutInput(file, FileWatch.TryBegin(path), path, caller);
+            return new PutInput(UserFile.Open(path), FileWatch.TryBegin(path), path, caller);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {

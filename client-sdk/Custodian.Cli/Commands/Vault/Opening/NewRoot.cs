@@ -1,4 +1,5 @@
 using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Cli.Commands.Vault.Opening;
 
@@ -29,6 +30,36 @@ internal static class NewRoot
         {
             string message = $"{name} holds words: somebody with a copy of the vault could guess them, without any limit";
             caller.Object("unfit_root", message, $"{NameTheKey}; a root needs 32 random bytes; {Leave}", exitCode: ExitCode.Usage);
+        }
+    }
+
+    /// <summary>For a root whose path is no <see cref="LastingPath"/>.</summary>
+    internal static void WarnNotRemembered(Reporter reporter, string path) =>
+        reporter.Warn(
+            $"{path} exists only during this command, so this device does not remember it",
+            "add --root to each command of the vault, or run custody vault setup --root FILE with a file that stays"
+        );
+
+    /// <summary>Refuses to begin a vault under a root that the person has not named, and that the custodians do not keep for it.</summary>
+    /// <param name="key">The custodians' key; null if this device knows none.</param>
+    /// <exception cref="CommandFailedException">The root is not the one that <c>custody vault setup</c> was shown.</exception>
+    internal static void RequireShown(Caller caller, VaultRoot root, KeptKey? key)
+    {
+        if (caller.Parsed.GetValue<string>(VaultAccess.RootName) is not null || SavedVault.Find(caller.Environment) is not { } saved)
+        {
+            return;
+        }
+
+        // After a new key, custody recover may have written that key to the same file.
+        bool isCustodiansKey = saved is { IsOwnRoot: false, RootPath: not null } && key?.Is(root.Bytes) == Tristate.Yes;
+        if (!isCustodiansKey && saved.MayDifferFrom(root.Bytes))
+        {
+            throw new CommandFailedException(
+                ExitCode.Conflict,
+                "root_changed",
+                $"no vault was begun: {root.Name} is not the root that you gave to custody vault setup",
+                "name your root with --root, or run custody vault setup --root FILE again"
+            );
         }
     }
 

@@ -47,6 +47,11 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
         call.RefuseLocked(session);
         call.Progress.Pause();
+        if (call.State is { } state && !call.Secrets.IsStandardInput && !Terminal.IsThere(call.Environment.TerminalPath))
+        {
+            KeyFileNotes.RefuseDamaged(state.Folder);
+        }
+
         using SecretText secret = await call.Secrets.AskAsync("secret of your key", cancellation);
         RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
         try
@@ -117,6 +122,26 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
                 "root_not_kept",
                 $"no vault was begun: your custodians do not confirm that they still keep the key in {root.Name}",
                 "get your present key with custody recover FILE, and run this command again"
+            );
+        }
+    }
+
+    /// <summary>Call it before a key file takes over a vault from before it. See <see cref="NewKeyObstacle.AbandonedKeyFile"/>.</summary>
+    /// <exception cref="CommandFailedException">The custodians still keep a key, or do not answer.</exception>
+    internal async Task RefuseAbandonedAsync(VaultRoot root, CancellationToken cancellation)
+    {
+        bool keepNone =
+            !IsSetUp
+            || await DescribeAsync(cancellation)
+                is { Absence: RecordNotFoundException or RecordLostException }
+                    or { Attempts: [{ IsExhausted: true }] };
+        if (!keepNone)
+        {
+            throw new CommandFailedException(
+                ExitCode.Conflict,
+                "abandoned_key_file",
+                $"nothing was changed: your custodians may still keep your key, and {root.Name} may be from a move that you did not finish",
+                "open your vault with the key that custody recover writes; delete this file only if that works"
             );
         }
     }

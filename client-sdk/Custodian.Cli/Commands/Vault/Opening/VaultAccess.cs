@@ -180,9 +180,24 @@ internal sealed class VaultAccess
     /// <summary>The root, from its file or from the custodians, for the caller to dispose.</summary>
     /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root cannot be had.</exception>
     internal async Task<VaultRoot> RootAsync(Caller caller, CancellationToken cancellation) =>
-        (caller.Parsed.GetValue(_root) ?? Vault(caller).RootPath) is { } path
+        (caller.Parsed.GetValue(_root) ?? SavedRootPath(caller)) is { } path
             ? VaultRoot.Read(path)
             : await Custody(caller).GetAsync(cancellation);
+
+    /// <summary>Version 1.4 and earlier also saved paths that do not last.</summary>
+    private string? SavedRootPath(Caller caller)
+    {
+        string? path = Vault(caller).RootPath;
+        if (path is not null && LastingPath.Of(path) is null)
+        {
+            caller.Reporter.Warn(
+                $"an earlier custody has remembered {path} as your root, and may have begun your vault under one of its own public files",
+                "name your root with --root; if that opens nothing, see \"To do\" for version 1.5 in the changelog"
+            );
+        }
+
+        return path;
+    }
 
     /// <summary>The custodians that the command line or <c>custody setup</c> names.</summary>
     internal RootCustody Custody(Caller caller) => new(Custodians, caller, Vault(caller).Place);

@@ -85,6 +85,7 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
             NewRoot.RequireKept(caller, root.Name, root.Bytes, _watch.LastKey);
         }
 
+        NewRoot.RequireShown(caller, root, _watch.LastKey);
         VaultClient client = await VaultClient.OpenAsync(root.Bytes, options, cancellation);
         if (KnownVault.Find(caller.Environment, options.Vault)?.Stores.Length == 1)
         {

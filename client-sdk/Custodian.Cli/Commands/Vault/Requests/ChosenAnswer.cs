@@ -30,7 +30,7 @@ internal abstract record ChosenAnswer(string Shown, string Identity)
     {
         try
         {
-            using FileStream file = File.OpenRead(path);
+            using FileStream file = UserFile.Open(path);
             return file is { CanSeek: true, Length: > 0 }
                 ? new NewFile(Path.GetFullPath(path), file.Length, File.GetLastWriteTimeUtc(file.SafeFileHandle).Ticks)
                 : throw CommandFailedException.Usage($"{Wording.Line(path)} is empty, or no ordinary file");

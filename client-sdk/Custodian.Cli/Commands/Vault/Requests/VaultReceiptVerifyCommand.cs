@@ -58,7 +58,7 @@ internal static class VaultReceiptVerifyCommand
     {
         try
         {
-            await using FileStream stream = File.OpenRead(path);
+            await using FileStream stream = UserFile.Open(path);
             byte[] bytes = new byte[Receipt.MaxLength + 1];
             int length = await stream.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, cancellation);
             return InvitationText.Decode(bytes.AsSpan(0, length));

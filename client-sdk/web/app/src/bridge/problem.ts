@@ -16,6 +16,7 @@ export type ProblemKind =
   | "serviceFails"
   | "serviceLocked"
   | "cannotUndo"
+  | "abandonedKeyFile"
   | "fileUnreadable"
   | "newVersion"
   | "vault.lacksChanges"
@@ -78,6 +79,7 @@ const OBSTACLES: Record<NewKeyObstacle, ProblemKind> = {
   wrongKey: "vault.wrongRoot",
   vaultMissing: "vault.accountGone",
   cannotUndo: "cannotUndo",
+  abandonedKeyFile: "abandonedKeyFile",
   declined: "key.stillNeeded",
 };
 

@@ -67,12 +67,12 @@ export function needsCare({ lacksPass, lackingAt, onlyStoppedAt, unknownNodes, c
  * @param known The times of the openings of which the person knows who it was.
  */
 export function bannerOf(sheet: Sheet, known: readonly number[]): "opened" | "claim" | undefined {
-  const { holdsKey, evaluatedByToken: opened, claimed, state, stop } = sheet;
+  const { holdsKey, evaluatedByToken: opened, hasUnusedClaim, state, stop } = sheet;
   const isKnown = opened !== undefined && known.includes(opened.getTime());
   if (holdsKey && opened && !isKnown) {
     return "opened";
   }
-  const isOpenForKnown = isKnown && state === "open" && claimed !== undefined && claimed <= opened;
+  const isOpenForKnown = isKnown && state === "open" && !hasUnusedClaim;
   return stop || (isClaimed(sheet) && !isOpenForKnown) ? "claim" : undefined;
 }
 

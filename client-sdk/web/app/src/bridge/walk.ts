@@ -37,6 +37,8 @@ export interface UnfinishedWalk {
   readonly hasLastSteps: boolean;
   /** The vault is from before this tab's root. It has last steps then, too. */
   readonly isFromBeforeNewKey: boolean;
+  /** The reason is that this tab has the key file of a move that the person did not finish. */
+  readonly isAbandoned: boolean;
   readonly hasTwoRoots: boolean;
   /** The person has reported a theft, and the stolen key may still work. */
   readonly isTheft: boolean;

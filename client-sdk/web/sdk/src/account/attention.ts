@@ -71,7 +71,10 @@ export type NextStep =
   | "undoReset"
   | "openVault"
   | "believeVault"
-  /** With the secret or the key file that the user got last. */
+  /**
+   * With the secret or the key file that the user got last. After `beforeNewKey`: with the secret, because the move
+   * to the file was abandoned.
+   */
   | "unlockAgain"
   /** With the goal `theft`. */
   | "replaceKey"
@@ -161,9 +164,10 @@ export function attentionOf(found: Findings): Attention[] {
   return all.filter((entry) => !!entry).sort((one, other) => KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind));
 }
 
-function ofWalk({ vault, isTheftUnfinished }: Findings): Attention | undefined {
+function ofWalk({ vault, level, custody, isTheftUnfinished }: Findings): Attention | undefined {
   if (vault?.isFromBeforeNewKey) {
-    return { kind: "beforeNewKey", next: "finishWalk" };
+    const mayBeAbandoned = level === "own" && custody?.record && !custody.isExhausted;
+    return { kind: "beforeNewKey", next: mayBeAbandoned ? "unlockAgain" : "finishWalk" };
   }
   if (vault?.hasFormerKeys) {
     return { kind: "unfinishedWalk", next: "finishWalk" };

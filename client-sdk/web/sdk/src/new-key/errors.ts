@@ -8,6 +8,7 @@ const MESSAGES: Record<NewKeyObstacle, string> = {
   wrongKey: "this is not the key that the walk needs",
   vaultMissing: "the walk needs the user's vault, and finds none",
   cannotUndo: "the walk cannot be undone with this key; finish it, or begin again",
+  abandonedKeyFile: "the custodians or the service still keep a key, so this key file may be from an abandoned move",
   declined: "the user has not agreed that a key is destroyed",
 };
 

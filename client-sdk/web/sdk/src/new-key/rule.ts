@@ -30,6 +30,8 @@ export type NewKeyObstacle =
   | "vaultMissing"
   /** The root is the new one, or did not come from its level, or the custodians keep a second one. */
   | "cannotUndo"
+  /** The vault is from before this key file, and the custodians or the service still keep a key. Unlock with that key instead. */
+  | "abandonedKeyFile"
   /** The user has not saved a key that may still be needed, or has not given up other records. */
   | "declined";
 
@@ -61,6 +63,8 @@ export interface KeyFindings {
   readonly vault: "none" | "leftOut" | "closed" | "oneRoot" | "twoRoots";
   /** Whether the vault still has the keys that this root replaces. */
   readonly hasFormerKeys: boolean;
+  /** Whether it is a key file that opens the vault only with a former key, while the custodians or the service keep a record. */
+  readonly mayBeAbandoned: boolean;
   readonly isFromHolder: boolean;
   readonly isMade: boolean;
   /** `opened`: this key opens an account that a reset has set aside. `closed`: there is one, and it does not. */
@@ -108,6 +112,10 @@ export function planOf(found: WalkFindings): WalkPlan {
   }
   if (key.vault === "closed") {
     return stop("wrongKey");
+  }
+  // Every walk would first give the vault to this file. The key that the user's secret gives would then open nothing.
+  if (key.mayBeAbandoned) {
+    return stop("abandonedKeyFile");
   }
   // A thief can tag a record too. So a walk with a replacement tag goes on only if the user says that it is their own.
   const tag = goal === "theft" && found.newHolder === "custodians" ? key.mark : null;

@@ -7,6 +7,7 @@ import type { Session } from "../vault/account/session.js";
 import { openIfFitting } from "../vault/flows/opening.js";
 import { accountsOpenedBy } from "../vault/flows/shown-keyrings.js";
 import type { VaultOptions } from "../vault/options.js";
+import { NewKeyError } from "./errors.js";
 import type { KeyLevel, KeptRoot } from "./key-level.js";
 import type { LockOut, NewKeyOptions } from "./options.js";
 import { madeFor } from "./roots.js";
@@ -71,6 +72,7 @@ export async function lookAtKey(options: NewKeyOptions, level: KeyLevel): Promis
   const findings: KeyFindings = {
     vault: session ? ifOpen : ifNotOpen,
     hasFormerKeys: session?.hasFormerKeys ?? false,
+    mayBeAbandoned: false,
     isFromHolder,
     isMade: madeFor(root) !== undefined,
     olderVault: older,
@@ -79,6 +81,21 @@ export async function lookAtKey(options: NewKeyOptions, level: KeyLevel): Promis
     hasOthers: unopened.some(({ record }) => record.id !== unfinished?.former),
   };
   return { ...kept, findings, session, isServiceLocked };
+}
+
+/**
+ * Whether the custodians or the service keep a record that has attempts left. A finished move to a key file leaves none.
+ * @throws {NewKeyError} If silent nodes could hide one.
+ */
+export async function isAnyKeyKept({ custodians, service }: NewKeyOptions): Promise<boolean> {
+  const [atCustodians = [], atService] = await Promise.all([custodians && describeAllNumbers(custodians), service?.client.describe()]);
+  const all = [...atCustodians, atService].filter((found) => found !== undefined);
+  const isKept = all.some(({ record, isExhausted }) => record && !isExhausted);
+  const missing = [...new Set(all.flatMap(nodesThatMayHideAKey))];
+  if (!isKept && missing.length > 0) {
+    throw new NewKeyError("nodesMissing", missing);
+  }
+  return isKept;
 }
 
 /** False if the user's present account does not open with this key. */

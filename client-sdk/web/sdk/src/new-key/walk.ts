@@ -13,7 +13,7 @@ import { madeFor, makeRoot, type RootHolder } from "./roots.js";
 import { type WalkFindings, type NewKeyStep, type WalkPlan, planOf } from "./rule.js";
 import { SavedKeys } from "./saved-keys.js";
 import { askAboutSheets, deleteFormerSheets } from "./sheets.js";
-import { type Levels, lookAtKey, lookAtNodes, type PresentKey } from "./survey.js";
+import { isAnyKeyKept, type Levels, lookAtKey, lookAtNodes, type PresentKey } from "./survey.js";
 
 /**
  * Gives the user a new key, and treats the former one as stolen. With a vault, it also ends all sharing, replaces every key in the vault,
@@ -140,7 +140,8 @@ class Walk {
       const isSharingEnded = present.session ? await endSharing(present.session) : present.findings.vault === "none";
       this.#note({ ...this.#lockOut, isSharingEnded });
     }
-    return present;
+    const isFileNewer = this.options.holder === "own" && present.session?.isFromBeforeNewKey === true;
+    return { ...present, findings: { ...present.findings, mayBeAbandoned: isFileNewer && (await isAnyKeyKept(this.options)) } };
   }
 
   async #take(step: NewKeyStep): Promise<unknown> {

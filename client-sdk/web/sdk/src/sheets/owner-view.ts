@@ -5,6 +5,7 @@ import { dateOf, type SheetReport, termsOf, type Tombstone } from "./node-sheets
 import { holdsKey } from "./recovery-key.js";
 import type { OwnSheet, SheetState } from "./results.js";
 import { type Answers, inState, marginOf, nodesIn, notStopped, type ShownSheet, shownIn } from "./shown-sheets.js";
+import { successorOf } from "./successor-rule.js";
 
 const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
@@ -23,7 +24,8 @@ export function ownSheets(answers: Answers, key?: Uint8Array): OwnSheet[] {
       ),
     );
   const live = shown.map((sheet) => ownSheet(sheet, answers, key));
-  return [...live.map((sheet) => ({ ...sheet, successor: successorOf(sheet, live) })), ...deleted].sort(
+  const wasAnyDeleted = tombstonesIn(answers).some((tombstone) => key && holdsKey(tombstone, key));
+  return [...live.map((sheet) => ({ ...sheet, successor: successorOf(sheet, live, wasAnyDeleted) })), ...deleted].sort(
     (one, other) => one.number - other.number || other.nodes.length - one.nodes.length || one.id.localeCompare(other.id),
   );
 }
@@ -42,6 +44,7 @@ export function ownSheet(sheet: ShownSheet, answers: Answers, key?: Uint8Array):
     claimed: earliest(inState(sheet, "waiting", "open").map(({ claimedMs }) => claimedMs)),
     until: state === "waiting" ? earliest(times) : state === "open" ? dateOf(Math.max(...times)) : undefined,
     ...evaluations([...reports, ...tombstonesIn(answers).filter((tombstone) => isOf(tombstone, { ...header, number }))]),
+    hasUnusedClaim: hasUnusedClaim(sheet),
     holdsKey: key && holdsKey(header, key),
     label: key && labelIn(header.kdf.salt, key, header.recordId),
     stoppedAt: nodesIn(stopped),
@@ -68,19 +71,16 @@ function stateOf(sheet: ShownSheet): SheetState {
   return claimed ?? (notStopped(sheet).length === 0 ? "stopped" : "idle");
 }
 
+/** A node that has missed a Stop stays open for a former claim. It must not hide a new claim at the others. */
+function hasUnusedClaim(sheet: ShownSheet): boolean {
+  const openedMs = Math.max(...sheet.reports.map(({ byTokenMs }) => byTokenMs));
+  return inState(sheet, "waiting").length > 0 || inState(sheet, "open").some(({ claimedMs }) => claimedMs > openedMs);
+}
+
 /** An unknown participant is no reason. A device with an old set file would replace a good sheet with a worse one. */
 function shouldBeReplaced(sheet: ShownSheet, { set }: Answers): boolean {
   const hasLeaver = sheet.header.participants.some(({ nodeId }) => ["retired", "gone"].includes(set.standingOf(nodeId)));
   return hasLeaver || (sheet.lacking.length > 0 && marginOf(sheet) <= 1);
-}
-
-function successorOf(worn: OwnSheet, all: readonly OwnSheet[]): number | undefined {
-  const sound = all.filter((one) => one.holdsKey && one.state === "idle" && !one.shouldBeReplaced && one.unknownNodes.length === 0);
-  const madeAt = ({ created }: OwnSheet): number => created?.getTime() ?? 0;
-  const [newest] = sound
-    .filter((one) => one.kind === worn.kind && madeAt(one) > madeAt(worn))
-    .sort((one, other) => madeAt(other) - madeAt(one));
-  return worn.holdsKey && worn.shouldBeReplaced ? newest?.number : undefined;
 }
 
 function deletedSheet(first: Tombstone, tombstones: readonly Tombstone[], key: Uint8Array | undefined): OwnSheet {

@@ -23,6 +23,8 @@ export interface OwnSheet {
   readonly until: Date | undefined;
   /** When somebody last opened it after the wait. They may have the key. */
   readonly evaluatedByToken: Date | undefined;
+  /** Whether a node waits, or is open for a claim from after that opening. Warn of it also if the user knows who opened the sheet. */
+  readonly hasUnusedClaim?: boolean;
   /** When somebody last opened it at once, with the owner's login. */
   readonly evaluatedByLogin: Date | undefined;
   /** Undefined if no key was given. A sheet of another key may be the only way to a former vault, so never stop it unasked. */
@@ -41,11 +43,11 @@ export interface OwnSheet {
   readonly margin: number | undefined;
   /** False if its margin is below 0. Its page does not work. */
   readonly canBeHeld: boolean;
-  /** One of its nodes is retired or gone. Or one lacks it, and its margin is at most 1. Offer a new sheet of its kind and wait. */
+  /** One of its nodes is retired or gone. Or one lacks it, and its margin is at most 1. Offer a new sheet of its kind, wait and label. */
   readonly shouldBeReplaced: boolean;
   /**
-   * If it should be replaced: the number of the newest later sheet of its key and kind that is in order. That sheet may be for somebody
-   * else, so delete this one only when the user says so.
+   * If it should be replaced: the number of the later sheet of its key, kind, wait and label that is in order. Undefined if none or several
+   * match. That sheet may still be for somebody else, so delete this one only when the user says so.
    */
   readonly successor: number | undefined;
   /** Its nodes that the set file does not name. The file may be older than the sheet. */

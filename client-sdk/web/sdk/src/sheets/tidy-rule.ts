@@ -37,9 +37,19 @@ export function withoutPass(answers: Answers, key: Uint8Array, held: readonly Sh
     .map(({ header }) => header.id);
 }
 
-export function deservesPass(sheet: ShownSheet, { set }: Answers, key: Uint8Array): boolean {
+export function deservesPass(sheet: ShownSheet, answers: Answers, key: Uint8Array): boolean {
+  const { number, header, reports } = sheet;
   const showing = inState(sheet, "idle", "waiting", "open").length;
-  return showing >= Math.max(sheet.header.threshold, set.threshold) && holdsKey(sheet.header, key);
+  // After the set's threshold has risen, fewer nodes than that may hold a sheet. Their word counts if no node could contradict it.
+  const isDisputed = countKnowing(answers, number, header.id) > reports.length;
+  const isUnanimous = !isDisputed && silentIn(answers).every((node) => answers.set.standingOf(node) !== "present");
+  return showing >= header.threshold && (showing >= answers.set.threshold || isUnanimous) && holdsKey(header, key);
+}
+
+/** How many nodes show a record with any header, or its tombstone. */
+function countKnowing({ nodes }: Answers, number: number, id: RecordId): number {
+  const accounts = nodes.flatMap((node) => node.accounts.filter((account) => account.number === number));
+  return accounts.filter(({ live, tombstones }) => live?.header.id === id || tombstones.some((one) => toHex(one.recordId) === id)).length;
 }
 
 /** Whether the pass belongs to a sheet of this set that is stopped or deleted. */
@@ -50,8 +60,7 @@ export function isVoid(pass: Pick<SheetPass, "set" | "record">, answers: Answers
     return false;
   }
   const accounts = nodes.flatMap((node) => node.accounts.filter((account) => account.number === number));
-  const knowing = accounts.filter(({ live, tombstones }) => live?.header.id === id || tombstones.some((one) => toHex(one.recordId) === id));
-  if (knowing.length < set.minThreshold) {
+  if (countKnowing(answers, number, id) < set.minThreshold) {
     // These few may lie, while the sheet works at nodes that only a newer set file names.
     return false;
   }

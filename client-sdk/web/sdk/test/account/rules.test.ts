@@ -66,6 +66,7 @@ test.each<[string, object, string[]]>([
   ["custodians still keep such a user's key", { level: "own", hasSecret: false }, ["formerKey destroyFormerKey"]],
   ["a move is not finished", { level: "own", hasSecret: false, vault: { hasFormerKeys: true } }, ["unfinishedWalk finishWalk"]],
   ["a backup is restored", { vault: { hasFormerKeys: true, isFromBeforeNewKey: true, isPaused: true } }, ["beforeNewKey finishWalk"]],
+  ["a move to a key file was abandoned", { level: "own", vault: { isFromBeforeNewKey: true } }, ["beforeNewKey unlockAgain"]],
   ["sharing is paused", { vault: { isPaused: true } }, ["sharingPaused checkShares"]],
   ["one node shows another record", { custody: custody({ leftovers: [{ record: RECORD, nodes: ["a"] }] }) }, []],
   ["a node lacks the key", { custody: custody({ renewalFor: ["c"] }) }, ["renewalDue renew"]],

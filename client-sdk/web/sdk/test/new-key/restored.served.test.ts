@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { makeRoot, opensVault } from "../../src/new-key/index.js";
 import { VaultClient } from "../../src/vault/index.js";
 import { NEW_SECRET, Owner, shareWithBen } from "../harness/owner.js";
+import { claimAndOpen, holderOf, openVaultBy, printSheet, SHORT } from "../harness/sheet-owner.js";
 import { Walker, withSecret } from "../harness/walker.js";
 import { memoryStore } from "../vault/opened.js";
 
@@ -19,6 +20,7 @@ test.each([
   ["custodians", "custodians", "theft"],
   ["service", "service", "finish"],
   ["service", "own", "finish"],
+  ["custodians", "own", "finish"],
 ] as const)("Open_WithTheNewKey_OnlyReadsUntilTheNextWalk: from %s to %s, and then %s", async (holder, newHolder, goal) => {
   const owner = await Owner.at(holder);
   const root = await new Walker(owner).walk({ goal: holder === newHolder ? "theft" : "move", newHolder }, { saveKey: () => false });
@@ -31,6 +33,33 @@ test.each([
   await expect(restored.put("more", { name: "More" })).rejects.toMatchObject({ failure: "rootIsChanging" });
 
   await owner.expectReplacedBy(await withSecret({ ...owner, holder: newHolder, root } as Owner, "new").walk({ goal }));
+});
+
+test.each([
+  ["custodians", "finish"],
+  ["service", "theft"],
+] as const)("Walk_WithTheKeyFileOfAnAbandonedMove_IsRefusedAndTheKeptKeyStillOpens: %s, %s", async (holder, goal) => {
+  const owner = await Owner.at(holder);
+  const mover = new Walker(owner).dieAt("Change 1");
+  await expect(mover.walk({ goal: "move", newHolder: "own" })).rejects.toThrow();
+
+  const walk = new Walker({ ...owner, holder: "own", root: mover.files.file! }).walk({ goal });
+
+  await expect(walk).rejects.toMatchObject({ obstacle: "abandonedKeyFile" });
+  expect(await opensVault(owner.root, await owner.person.vaultOptions())).toBe(true);
+});
+
+// The thief of the former key has made the vault, and has copied the sheet's pass into it.
+test("OpenWithSheet_VaultIsUnderAFormerKey_IsRefused", async () => {
+  const owner = await Owner.at("custodians");
+  const key = await new Walker(owner).walk();
+  const vault = await owner.open(key);
+  const sheet = await printSheet({ custodians: await owner.person.custody(), key, vault }, SHORT);
+  const [pass] = await vault.passes.list();
+  await goBack(owner, key);
+  await (await owner.open(owner.root)).passes.add({ set: pass!.set, record: pass!.record, key: pass!.key });
+
+  await expect(openVaultBy(await claimAndOpen(holderOf(sheet)))).rejects.toMatchObject({ failure: "wrongRoot" });
 });
 
 // The operator could show such a state to a new device later, and the thief would read what that device stores.

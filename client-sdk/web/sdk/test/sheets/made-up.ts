@@ -11,6 +11,7 @@ import {
   SheetsResponseSchema,
   SheetState,
 } from "../../src/generated/custodian/v1/messages_pb.js";
+import { saltWithLabel } from "../../src/sheets/label.js";
 import { type NodeSheets, readHeld, readSheets, type SheetHeader } from "../../src/sheets/node-sheets.js";
 import { recordKeysOf } from "../../src/sheets/recovery-key.js";
 import type { Answers } from "../../src/sheets/shown-sheets.js";
@@ -26,18 +27,30 @@ export function setOf({ nodes, threshold, min_threshold, retired, gone = "" }: a
   return new CustodianSet("set", threshold, min_threshold, all, closed);
 }
 
-export function headerOf({ number, record, threshold, participants, kind, key, code, memory_kib, created }: any): SheetHeader {
+export function headerOf({
+  number,
+  record,
+  threshold,
+  participants,
+  kind,
+  key,
+  code,
+  memory_kib,
+  created,
+  label,
+  wait_s,
+}: any): SheetHeader {
   const [setId, recordId] = [`set.sheet-${number}`, bytesOf(record.padEnd(16))];
   const { commitment, owner, confirm } = recordKeysOf(keyOf(key), recordId);
   return makeHeader({
     ...{ version: 1, setId, accountId: accountIdOf(setId, OWNER), recordId, generation: 1n, createdUnixMs: BigInt(created), threshold },
     ...{ commitment, ownerPublicKey: owner.publicKey, confirmPublicKey: confirm.publicKey, envelopeDigest: commitment, maxAttempts: 100 },
     participants: [...participants].map((nodeId, at) => ({ nodeId, index: at + 1 })),
-    kdf: { ...CHEAPEST, salt: commitment, memoryKib: memory_kib },
+    kdf: { ...CHEAPEST, salt: label ? saltWithLabel(label, keyOf(key), recordId) : commitment, memoryKib: memory_kib },
     sheet: {
       claimPublicKey: claimKeyOf(code),
       passPublicKey: claimKeyOf(`${code} pass`),
-      waitS: 60,
+      waitS: wait_s ?? 60,
       kind: kind === "drawer" ? SheetKind.DRAWER : SheetKind.TRUSTED,
     },
   }) as SheetHeader;

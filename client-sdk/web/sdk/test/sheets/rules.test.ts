@@ -47,6 +47,17 @@ test.each<any>(rules.owner)("Owner_SharedScenario_SeesItsSheets: $name", ({ set 
   });
 });
 
+test.each([
+  ["is open for the same claim", { state: "open", claimed: 11 }, false],
+  ["waits again", { state: "waiting", claimed: 90 }, true],
+  ["is open for a later claim", { state: "open", claimed: 90 }, true],
+])("Owner_OneNodeIsOpenAndWasUsed_SeesWhetherAnotherHasAnUnusedClaim: it %s", (_, other, hasUnusedClaim) => {
+  const used = { sheet: "S", state: "open", claimed: 10, until: 500, by_token: 50 };
+  const answers = ownerAnswers(setOf(rules.usual_set), { a: [used], b: [{ sheet: "S", until: 500, ...other }] }, headers);
+
+  expect(ownSheets(answers, KEY)).toMatchObject([{ state: "open", hasUnusedClaim }]);
+});
+
 test.each<any>(rules.without_pass)("WithoutPass_SharedScenario_NamesTheseSheets: $name", (scenario) => {
   const answers = ownerAnswers(setOf(scenario.set ?? rules.usual_set), scenario.shown, headers);
   const held = scenario.passes.map((name: string) => passOf(headers[name]!));

@@ -8,7 +8,9 @@ export class UnfinishedWalks {
   async unfinished(): Promise<UnfinishedWalk> {
     const { hasFormerKeys, isFromBeforeNewKey, isRootChanging } = this.session.vault;
     const isTheft = await this.session.key.unlocked.isTheftUnfinished();
-    return { hasLastSteps: hasFormerKeys, isFromBeforeNewKey, hasTwoRoots: isRootChanging, isTheft };
+    const attention = isFromBeforeNewKey ? await this.session.key.attention() : [];
+    const isAbandoned = attention.some(({ kind, next }) => kind === "beforeNewKey" && next === "unlockAgain");
+    return { hasLastSteps: hasFormerKeys, isFromBeforeNewKey, isAbandoned, hasTwoRoots: isRootChanging, isTheft };
   }
 
   async noteTheft(): Promise<void> {

@@ -8,6 +8,7 @@ import { useQuery } from "../../page/work.js";
 import type { Level } from "../../settings/levels.js";
 import { LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
 
 /** Leads to a move, or to the walk after a theft, while that is unfinished. Two roots alone do not tell which of them it was. */
 export function UnfinishedBanner(): ReactNode {
@@ -16,6 +17,9 @@ export function UnfinishedBanner(): ReactNode {
   const { levels } = useSite().settings;
   const isAtWalk = ["protection/stolen", "protection/lost-file", "protection/move"].includes(useRoute().join("/"));
   const { data: found } = useQuery(async () => (isAtWalk ? undefined : engine().unfinishedWalks.unfinished()), String(isAtWalk));
+  if (found?.isAbandoned) {
+    return <ProblemNotice problem={{ kind: "abandonedKeyFile", detail: "" }} />;
+  }
   if (found?.isFromBeforeNewKey) {
     return (
       <Notice tone="warning" title={t.before} actions={<LinkButton href="#/protection/move">{t.goOn}</LinkButton>}>

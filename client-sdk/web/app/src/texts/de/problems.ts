@@ -30,6 +30,11 @@ export const problems: typeof english.problems = {
     "Mit diesem Schlüssel lässt sich das nicht zurücknehmen",
     "Nichts ist verloren. Gehen Sie zurück, und wählen Sie „Neu beginnen“.",
   ],
+  abandonedKeyFile: [
+    "Diese Schlüsseldatei stammt vielleicht von einem abgebrochenen Wechsel",
+    "Sperren Sie die App und öffnen Sie Ihre Ablage ohne Schlüsseldatei. Löschen Sie die Datei nur, wenn das gelingt. " +
+      "Wenden Sie sich sonst an den Support.",
+  ],
   fileUnreadable: ["Die Datei lässt sich nicht lesen", "Vielleicht wurde sie verschoben oder geändert. Fügen Sie sie erneut hinzu."],
   newVersion: ["Es gibt eine neue Version dieser App", "Laden Sie die Seite neu. Was Sie gespeichert haben, ist sicher."],
   clockWrong: ["Die Uhr dieses Geräts geht falsch", "Stellen Sie Datum und Uhrzeit ein und versuchen Sie es erneut."],

@@ -21,6 +21,10 @@ export const problems: Record<ProblemKind, Pair> = {
   serviceFails: ["The service that keeps your key did not do that", "Nothing is lost. Try again in a few minutes, or tell support."],
   serviceLocked: ["The service cannot take a new key", "Somebody has locked your key there. Choose who keeps the new one."],
   cannotUndo: ["That cannot be undone with this key", "Nothing is lost. Go back, and press “Begin again”."],
+  abandonedKeyFile: [
+    "This key file may be from a move that you did not finish",
+    "Lock the app, and open your vault without any key file. Delete the file only if that works. If not, tell support.",
+  ],
   fileUnreadable: ["The file cannot be read", "It may have been moved or changed. Add it again."],
   newVersion: BUILT_IN.problems.newVersion,
   clockWrong: ["This device's clock is wrong", "Set its date and time, and try again."],

@@ -6,7 +6,7 @@ import { Calls } from "../account/calls.js";
 import type { Session } from "../account/session.js";
 import { errorOf, VaultError } from "../errors.js";
 import type { VaultOptions } from "../options.js";
-import { open } from "./opening.js";
+import { openExactly } from "./opening.js";
 
 /** It takes only these options, so that the options of a login bring no store and no token along. */
 export async function openByPass(
@@ -19,9 +19,8 @@ export async function openByPass(
     token: (id) => pass.tokenFor(id),
     audience: vault.id,
     subjectClaim: "sub",
-    createAccount: false,
   };
-  return open(root, options, new Calls(options, explain));
+  return openExactly(root, new Calls(options, explain));
 }
 
 /** Stands in for the session wherever the owner's login is needed. So each such operation fails at its first step, also a future one. */

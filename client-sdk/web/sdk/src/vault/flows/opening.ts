@@ -31,7 +31,18 @@ export async function openIfFitting(root: Uint8Array, options: VaultOptions): Pr
   }
 }
 
-export async function open(root: Uint8Array, options: VaultOptions, calls = new Calls(options)): Promise<Session> {
+/** For a sheet's holder. It tries no carried key: a vault from before the sheet's key lacks its pass, so only a forged vault would open. */
+export async function openExactly(root: Uint8Array, calls: Calls): Promise<Session> {
+  return beginWith(factsOf(root, calls.options.vault.id), calls, async (session) => {
+    await session.refresh();
+    if (!session.state.keyring) {
+      throw noAccount();
+    }
+  });
+}
+
+export async function open(root: Uint8Array, options: VaultOptions): Promise<Session> {
+  const calls = new Calls(options);
   return begin(root, calls, async (session) => {
     await session.refresh();
     if (session.state.keyring) {
