@@ -65,7 +65,8 @@ internal sealed class NodeAttempt : IDisposable
                 return Answer(reply.Outcome);
             }
 
-            if (_header.Sheet is null && Foreign(Remaining(reply.Value)) > ForeignBefore)
+            // A node that has not shown its list may be stuck at that call, so it is not asked again.
+            if (_header.Sheet is null && _before is not null && Foreign(Remaining(reply.Value)) > ForeignBefore)
             {
                 _listedForeign = await ListForeignAsync(cancellation).ConfigureAwait(false);
             }

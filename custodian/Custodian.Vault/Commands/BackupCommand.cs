@@ -22,7 +22,7 @@ internal static class BackupCommand
             Copies the database and all contents of one moment. The vault may be serving or stopped.
             The key of the log is not in the backup; keep a copy of it elsewhere.
             PostgreSQL and S3 are backed up with their own tools instead.
-            It checks each content that it copies. Backups into one folder check each older content again within 30 days, and mend its copy.
+            It checks each content that it copies. Backups into one folder check each old content again within 30 days, and repair its copy.
             Exit status 5: the backup is written, but the vault's database is damaged, or contents are missing or damaged.
             """,
             [to],
