@@ -171,7 +171,7 @@ internal static class RestoreCommand
         if (copied.Unreadable.Count > 0)
         {
             Terminal.Note(
-                $"{copied.Missing}; put these files into {copied.Folder} if you find them, else their owners must store them again"
+                $"{copied.Missing}; put these files into {new ContentFolder(data).Content} if you find them, " + "else their owners must store them again"
             );
         }
 

@@ -85,7 +85,7 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
         {
             throw CommandFailedException.Usage(
                 $"{path}, where custody vault setup keeps the vault, cannot be used: {Wording.OfFile(error)}",
-                "run custody vault setup again"
+                "run custody setup again, or custody vault setup FILE if you got a file for the vault"
             );
         }
     }
