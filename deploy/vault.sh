@@ -135,9 +135,8 @@ custodians=(--tokens "$work/tokens/anna" --secret-stdin)
 
 step "Anna makes a private key on her phone. Her custodians keep it, and it opens her vault"
 mkdir -p "$work/anna-phone" "$work/anna-new" "$work/bank"
-openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$work/anna-phone/private.pem" 2>/dev/null
 as anna-phone setup "$work/custodians.json" --fingerprint "$fingerprint" --quiet | show
-printf '%s' "$secret" | as anna-phone enroll "$work/anna-phone/private.pem" "${custodians[@]}" --quiet | show
+printf '%s' "$secret" | as anna-phone enroll --new-key "$work/anna-phone/private.pem" "${custodians[@]}" --quiet | show
 as anna-phone vault setup --root "$work/anna-phone/private.pem" --quiet | show
 took "done"
 

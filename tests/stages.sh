@@ -123,6 +123,8 @@ fuzzing() {
 
 web_release() {
   local old
+  # A test needs this release. Its build must not slow the other tests.
+  "$here/release.sh" 2869117e
   old=$("$here/release.sh" 469ac0ce)
   TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tests web --filter Walk_That
   TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tagged web

@@ -61,4 +61,7 @@ public enum VaultCause
 
     /// <summary>The account is from before the root. See <see cref="VaultClient.IsFromBeforeNewKey"/>.</summary>
     BeforeNewKey,
+
+    /// <summary>The reader has published no hybrid key, and <see cref="VaultOptions.RequireHybridKey"/> is set.</summary>
+    NoHybridKey,
 }

@@ -1,4 +1,5 @@
 using Custodian.Client;
+using Custodian.Vault.Flows;
 using Custodian.Vault.NewKeys;
 
 namespace Custodian.Vault;
@@ -100,9 +101,19 @@ public sealed partial class VaultClient
     /// </summary>
     public Task ReplaceKeysAsync(CancellationToken cancellation = default) => _keys.ReplaceAllAsync(_options.ReadingKeyBits, cancellation);
 
-    /// <summary>Makes a new key with which others encrypt for the user.</summary>
+    /// <summary>Makes a new classical key with which others encrypt for the user. The hybrid key stays as it is.</summary>
     /// <param name="bits">The length of an RSA key, 2048 to 4096; 0 for a key on P-256.</param>
     /// <param name="cancellation">Cancels.</param>
     public Task ChangeReadingKeyAsync(int bits, CancellationToken cancellation = default) =>
         _keys.ChangeReadingKeyAsync(bits, cancellation);
+
+    /// <summary>Asks the vault whether others get the user's hybrid key.</summary>
+    public Task<bool> IsHybridKeyPublishedAsync(CancellationToken cancellation = default) =>
+        new HybridKeyFlow(_session).IsPublishedAsync(cancellation);
+
+    /// <summary>Publishes the user's hybrid key. Read <see cref="VaultOptions.PublishHybridKey"/> first.</summary>
+    public Task PublishHybridKeyAsync(CancellationToken cancellation = default) => new HybridKeyFlow(_session).PublishAsync(cancellation);
+
+    /// <summary>Has others encrypt for the classical key again. The user still reads what was shared for the hybrid key.</summary>
+    public Task RemoveHybridKeyAsync(CancellationToken cancellation = default) => new HybridKeyFlow(_session).RemoveAsync(cancellation);
 }

@@ -96,7 +96,9 @@ public sealed partial class VaultClient : IDisposable
     )
     {
         ArgumentNullException.ThrowIfNull(options);
-        return new VaultClient(options, await AccountOpening.OpenAsync(root, options, cancellation).ConfigureAwait(false));
+        VaultSession session = await AccountOpening.OpenAsync(root, options, cancellation).ConfigureAwait(false);
+        await new HybridKeyFlow(session).PublishIfWantedAsync(wasPublished: false, cancellation).ConfigureAwait(false);
+        return new VaultClient(options, session);
     }
 
     /// <summary>Reads the changes of other devices, and the grants and asks of contacts.</summary>

@@ -178,6 +178,15 @@ public sealed class VaultException : Exception
             Cause = VaultCause.BeforeNewKey,
         };
 
+    internal static VaultException NoHybridKey() =>
+        new(
+            VaultFailure.Refused,
+            "nothing was sent: the vault shows no hybrid key of the reader, so a quantum computer could read it later"
+        )
+        {
+            Cause = VaultCause.NoHybridKey,
+        };
+
     /// <summary>The root opens no keyring of the account.</summary>
     internal static VaultException WrongRoot() => new(VaultFailure.WrongRoot, "this root does not open the account");
 

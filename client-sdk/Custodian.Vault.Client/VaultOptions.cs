@@ -97,6 +97,19 @@ public sealed record VaultOptions
     /// </summary>
     public int ReadingKeyBits { get; init; } = 3072;
 
+    /// <summary>
+    /// Publishes the account's hybrid key whenever the client opens the account and finds none. Others then share so that a quantum
+    /// computer cannot read it later. Set it only if no program of version 1.4 or earlier reads for this account: such a program skips
+    /// these shares. If publishing fails, the account still opens. Default false.
+    /// </summary>
+    public bool PublishHybridKey { get; init; }
+
+    /// <summary>
+    /// Shares, answers and asks only if the reader has published a hybrid key; else fails with <see cref="VaultCause.NoHybridKey"/>.
+    /// Default false.
+    /// </summary>
+    public bool RequireHybridKey { get; init; }
+
     /// <summary>How long a connection may take. Default 5 s.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(5);
 

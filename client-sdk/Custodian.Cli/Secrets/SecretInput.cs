@@ -9,7 +9,7 @@ internal sealed class SecretInput(CommandEnvironment environment, bool fromStand
     private const int Choices = 3;
 
     private const string HowToChoose =
-        "choose a secret for this key, not your login password. Four random words are good. If you forget it, nobody can help you\n";
+        "choose a secret for this key, not your login password. Five random words are good. If you forget it, nobody can help you\n";
 
     private const string Instead = "run it in a terminal, or pass the secret with --secret-stdin";
 

@@ -71,7 +71,7 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
         bool hasNewSigning = accepted.Keys is { } next && next.Signing.Thumbprint != Signing?.Thumbprint;
         if (accepted.Change.ForgetKeyrings || accepted.Change.DeleteAccount || hasNewSigning)
         {
-            Slots.Clear();
+            Slots.Clear(keepsHybridKey: !accepted.Change.DeleteAccount && !hasNewSigning);
         }
 
         if (accepted.Keys is { } keys)

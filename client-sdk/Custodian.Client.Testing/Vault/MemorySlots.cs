@@ -24,7 +24,7 @@ internal sealed class MemorySlots
             throw RefusedCall.Because(RefusalReason.Changed);
         }
 
-        _stored.RemoveAll(each => slot.Kind == SlotKind.OwnerKey && each.Slot.Kind == SlotKind.OwnerKey);
+        _stored.RemoveAll(each => slot.Kind is SlotKind.OwnerKey or SlotKind.HybridKey && each.Slot.Kind == slot.Kind);
         _stored.Add((slot, jws));
     }
 
@@ -46,7 +46,9 @@ internal sealed class MemorySlots
             Passes = { Of(SlotKind.Pass) },
         };
 
-    internal void Clear() => _stored.Clear();
+    internal string HybridKey => Of(SlotKind.HybridKey).SingleOrDefault("");
+
+    internal void Clear(bool keepsHybridKey = false) => _stored.RemoveAll(each => !keepsHybridKey || each.Slot.Kind != SlotKind.HybridKey);
 
     private IEnumerable<string> Of(SlotKind kind) => _stored.Where(each => each.Slot.Kind == kind).Select(each => each.Jws);
 }

@@ -27,8 +27,15 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
         }
     }
 
-    public override Task<GetKeysResponse> GetKeys(GetKeysRequest request, ServerCallContext context) =>
-        Task.FromResult(Answer(context, _ => new GetKeysResponse { Keys = script.Keys(Find(request.Iss, request.Sub).SignedKeys!) }));
+    public override Task<GetKeysResponse> GetKeys(GetKeysRequest request, ServerCallContext context) => Task.FromResult(Answer(context, _ =>
+            {
+                MemoryAccount account = Find(request.Iss, request.Sub);
+                return new GetKeysResponse
+                {
+                    Keys = script.Keys(account.SignedKeys!),
+                    HybridKey = script.HybridKey(account.Slots.HybridKey),
+                };
+            }));
 
     public override async Task<UploadResponse> Upload(IAsyncStreamReader<UploadRequest> requestStream, ServerCallContext context)
     {

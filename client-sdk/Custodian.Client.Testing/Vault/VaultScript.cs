@@ -26,6 +26,9 @@ internal sealed class VaultScript
     /// <summary>Changes somebody's public keys.</summary>
     internal Func<string, string> Keys { get; set; } = honest => honest;
 
+    /// <summary>The same for the hybrid key beside them.</summary>
+    internal Func<string, string> HybridKey { get; set; } = honest => honest;
+
     /// <summary>Breaks the connection of each of the next uploads after so many bytes.</summary>
     internal Queue<int> BreakUploads { get; } = new();
 

@@ -104,7 +104,7 @@ internal sealed class ChangeDraft : IDisposable
     }
 
     /// <summary>Signs a grant, and adds it with the objects that belong to it. It has an answer if a request asked for it.</summary>
-    internal void Give(Grant grant, ItemKey key, PublicJwk reader, byte[] consent, Answer? answer = null)
+    internal void Give(Grant grant, ItemKey key, IPublicReadingKey reader, byte[] consent, Answer? answer = null)
     {
         ObjectHash hash = Add(grant.Sign(_present.Signing));
         var item = new GrantItem(

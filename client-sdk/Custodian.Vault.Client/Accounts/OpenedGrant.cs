@@ -25,6 +25,7 @@ internal sealed record OpenedGrant(VaultShare Share, Answer? Answer)
         {
             SignedGrant = given.Signed,
             SignedConsent = json,
+            IsHybrid = given.Grant.IsHybrid,
             Question = answer is null ? null : AnsweredQuestion.Of(answer),
         };
         return new OpenedGrant(share, answer);

@@ -1,3 +1,5 @@
+using Custodian.Vault.Flows;
+
 namespace Custodian.Vault.Business;
 
 /// <summary>
@@ -61,6 +63,7 @@ internal sealed class BusinessAccount : IDisposable
             {
                 long begun = _options.TimeProvider.GetTimestamp();
                 await (_session?.SynchroniseAsync(cancellation) ?? BeginAsync(cancellation)).ConfigureAwait(false);
+                await new HybridKeyFlow(_session!).PublishIfWantedAsync(wasPublished: false, cancellation).ConfigureAwait(false);
                 Volatile.Write(ref _read, begun);
             }
 

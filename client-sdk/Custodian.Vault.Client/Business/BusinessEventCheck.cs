@@ -62,7 +62,9 @@ internal sealed class BusinessEventCheck
     private void CheckGrant(GrantEvent told)
     {
         var arrived = new ArrivedGrant(told.Grant.Grant, told.Grant.Consent.ToStringUtf8(), told.Grant.GrantedMs);
-        _answered[AnswerRule.Check(arrived, _business, _keyring.Reading, _keyring.Signing.Public) ?? throw NoAnswer()] = arrived;
+        _answered[
+            AnswerRule.Check(arrived, _business, _keyring.ReadingKeys(_business.Vault), _keyring.Signing.Public) ?? throw NoAnswer()
+        ] = arrived;
     }
 
     private void TakeAnswers()
@@ -103,7 +105,9 @@ internal sealed class BusinessEventCheck
     private PublicJwk SignerOf(string grant, ByteString readersConsent)
     {
         string jwe = readersConsent.ToStringUtf8();
-        (byte[] consent, byte[] answer) = Answer.IsInside(jwe) ? Answer.OpenGranted(jwe, _keyring.Reading) : throw NoAnswer();
+        (byte[] consent, byte[] answer) = Answer.IsInside(jwe)
+            ? Answer.OpenGranted(jwe, _keyring.ReadingKeys(_business.Vault))
+            : throw NoAnswer();
         PublicJwk signing = Answer.Read(answer, consent).Signing;
         return Grant.Verify(grant, signing).Reader == _business ? signing : throw new VaultFormatException("grant.reader", "this account");
     }

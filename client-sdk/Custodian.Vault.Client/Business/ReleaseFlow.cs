@@ -45,7 +45,7 @@ internal sealed class ReleaseFlow(BusinessAccount account)
             return AnswerRule
                 .Take(
                     grants
-                        .Select(grant => AnswerRule.Check(grant, business, keyring.Reading, keyring.Signing.Public))
+                        .Select(grant => AnswerRule.Check(grant, business, keyring.ReadingKeys(business.Vault), keyring.Signing.Public))
                         .OfType<AnsweredGrant>()
                 )
                 .Whole;

@@ -34,7 +34,10 @@ public sealed record ReleasedAnswer(
         );
 
         ReleasedItem Describe(AnsweredGrant grant) =>
-            new(grant.Answer.Item, request.Items[grant.Answer.Item].Kind, VaultTime.Of(grant.Grant.Until), grant.Signed);
+            new(grant.Answer.Item, request.Items[grant.Answer.Item].Kind, VaultTime.Of(grant.Grant.Until), grant.Signed)
+            {
+                IsHybrid = grant.Grant.IsHybrid,
+            };
     }
 }
 
@@ -53,4 +56,7 @@ public sealed record ReleasedItem(int Index, string Kind, DateTimeOffset Until, 
 {
     /// <summary>The grant's SHA-256 in base64url. Events name the grant by this, because a customer can give two grants one id.</summary>
     public string Grant => ObjectHash.Of(SignedGrant).ToString();
+
+    /// <inheritdoc cref="VaultShare.IsHybrid"/>
+    public bool IsHybrid { get; init; }
 }

@@ -118,12 +118,13 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
 
     private void Give(ChangeDraft draft, Part part, Answer answer, AccountKeys reader)
     {
+        IPublicReadingKey reading = contacts.ReadingKeyOf(reader);
         byte[] consent = answer.WriteConsent(draft.NowMs);
         var grant = new Grant(
             GrantId.Draw(),
             draft.Account,
             reader.Account,
-            reader.Reading[0].Thumbprint,
+            reading.Thumbprint,
             part.Item.Id,
             part.Item.Version,
             session.State.Held(part.Item.Id, part.Item.Version).Manifest,
@@ -131,7 +132,7 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
             draft.NowMs + answer.Request.Request.ReadFor,
             ObjectHash.Of(consent)
         );
-        draft.Give(grant, part.Key, reader.Reading[0], consent, answer);
+        draft.Give(grant, part.Key, reading, consent, answer);
     }
 
     private void RequireUsable(SignedRequest signed)
@@ -147,7 +148,7 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
     {
         try
         {
-            return AccountKeys.Verify(await session.Calls.GetKeysAsync(request.Asker, cancellation).ConfigureAwait(false));
+            return AccountKeys.Verify((await session.Calls.GetKeysAsync(request.Asker, cancellation).ConfigureAwait(false)).Keys);
         }
         catch (VaultException none) when (none.Failure == VaultFailure.NotFound)
         {

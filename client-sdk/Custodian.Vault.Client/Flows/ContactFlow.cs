@@ -72,7 +72,8 @@ internal sealed class ContactFlow(VaultSession session)
     {
         try
         {
-            return contact.Check(await session.Calls.GetKeysAsync(contact.Account, cancellation).ConfigureAwait(false));
+            GetKeysResponse shown = await session.Calls.GetKeysAsync(contact.Account, cancellation).ConfigureAwait(false);
+            return contact.Check(shown.Keys) with { HybridSlot = shown.HybridKey };
         }
         catch (VaultException none) when (none.Failure == VaultFailure.NotFound)
         {
@@ -90,6 +91,28 @@ internal sealed class ContactFlow(VaultSession session)
                     + "a theft; ask them for a new invitation, not over the vault",
                 wrong
             );
+        }
+    }
+
+    /// <summary>
+    /// The key for which to encrypt: the hybrid one, if the contact has published it. A bad hybrid key causes no fallback.
+    /// </summary>
+    /// <param name="keys">From <see cref="KeysAsync"/>.</param>
+    /// <exception cref="VaultException">The hybrid key is bad, or the options demand one and there is none.</exception>
+    internal IPublicReadingKey ReadingKeyOf(AccountKeys keys)
+    {
+        if (keys.HybridSlot.Length == 0)
+        {
+            return session.Options.RequireHybridKey ? throw VaultException.NoHybridKey() : keys.Reading[0];
+        }
+
+        try
+        {
+            return HybridKeySlot.Verify(keys.HybridSlot, keys.Account, keys.Signing).Key;
+        }
+        catch (VaultFormatException wrong)
+        {
+            throw VaultException.Of(wrong);
         }
     }
 

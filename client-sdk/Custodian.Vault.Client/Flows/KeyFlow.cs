@@ -30,6 +30,9 @@ internal sealed class KeyFlow(VaultSession session)
     /// </summary>
     internal async Task ReplaceAllAsync(int rsaBits, CancellationToken cancellation)
     {
+        // New keys end the hybrid key. A crash before its successor is published leaves the account without one.
+        var hybrid = new HybridKeyFlow(session);
+        bool wasPublished = await hybrid.IsPublishedAsync(cancellation).ConfigureAwait(false);
         using PrivateJwk signing = PrivateJwk.GeneratePoint();
         using PrivateJwk reading = PrivateJwk.GenerateReading(rsaBits);
         byte[] own = Pinned.Bytes(ItemKey.Size);
@@ -42,6 +45,8 @@ internal sealed class KeyFlow(VaultSession session)
         {
             CryptographicOperations.ZeroMemory(own);
         }
+
+        await hybrid.PublishIfWantedAsync(wasPublished, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -105,7 +110,7 @@ internal sealed class KeyFlow(VaultSession session)
     /// <exception cref="VaultFormatException">The vault shows other keys than the account's.</exception>
     private async Task<long> NextCounterAsync(ChangeDraft draft, CancellationToken cancellation)
     {
-        string keys = await session.Calls.GetKeysAsync(session.Account, cancellation).ConfigureAwait(false);
+        string keys = (await session.Calls.GetKeysAsync(session.Account, cancellation).ConfigureAwait(false)).Keys;
         var own = new Contact("this account", session.Account, draft.Keyring.Signing.Public.Thumbprint, Counter: 0);
         return own.Check(keys).Counter + 1;
     }

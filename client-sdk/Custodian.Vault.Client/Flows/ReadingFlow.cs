@@ -98,13 +98,14 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
         using Keyring keyring = session.OpenKeyring();
         Contact contact = ContactFlow.Find(keyring, owner);
         AccountKeys keys = await contacts.KeysAsync(contact, cancellation).ConfigureAwait(false);
+        IPublicReadingKey reading = contacts.ReadingKeyOf(keys);
         var ask = new Ask(session.Account, contact.Account, kind, consent.At(session.NowMs), session.NowMs);
         if (keys.Counter > contact.Counter && !session.IsReadOnly)
         {
             await session.ChangeAsync(draft => ContactFlow.Remember(draft, keys), cancellation).ConfigureAwait(false);
         }
 
-        await session.Calls.AskAsync(contact.Account, ask.Seal(keyring.Signing, keys.Reading[0]), cancellation).ConfigureAwait(false);
+        await session.Calls.AskAsync(contact.Account, ask.Seal(keyring.Signing, reading), cancellation).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -118,13 +119,13 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
     }
 
     /// <summary>
-    /// Whether a contact has sent an ask or a grant for the user's newest reading key. Their device takes that key only after it has
+    /// Whether a contact has sent an ask or a grant for the user's newest reading keys. Their device takes such a key only after it has
     /// checked it against the user's present invitation.
     /// </summary>
     internal bool IsKnownTo(VaultContact contact)
     {
         using Keyring keyring = session.OpenKeyring();
-        Keyring narrowed = keyring with { Reading = [keyring.Reading[0]], Contacts = [ContactFlow.Find(keyring, contact)] };
+        Keyring narrowed = keyring with { Reading = [keyring.Reading[0]], FormerOwn = [], Contacts = [ContactFlow.Find(keyring, contact)] };
         return session.Received.Grants.Any(grant => Describe(grant, narrowed) is not null)
             || Asks().Any(ask => Describe(ask, narrowed) is not null);
     }
@@ -144,7 +145,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
                 throw new VaultFormatException("manifest", "the one that the grant names");
             }
 
-            var key = ItemKey.UnwrapGranted(start.Key.ToStringUtf8(), keyring.Reading, hash, manifest);
+            var key = ItemKey.UnwrapGranted(start.Key.ToStringUtf8(), keyring.ReadingKeys(grant.Reader.Vault), hash, manifest);
             return new Opened(key, manifest, Card.Open(start.Card.ToStringUtf8(), key, manifest));
         }
         catch (VaultFormatException wrong)
@@ -170,7 +171,12 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
             }
 
             Grant grant = Verify(received, contact);
-            var consent = Consent.OpenGranted(Encoding.UTF8.GetString(received.Consent.Span), keyring.Reading, grant, out string json);
+            var consent = Consent.OpenGranted(
+                Encoding.UTF8.GetString(received.Consent.Span),
+                keyring.ReadingKeys(session.Account.Vault),
+                grant,
+                out string json
+            );
             return grant.Reader != session.Account || grant.Owner != owner
                 ? null
                 : new SharedItem(
@@ -184,6 +190,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
                 {
                     SignedGrant = received.Grant,
                     SignedConsent = json,
+                    IsHybrid = grant.IsHybrid,
                 };
         }
         catch (VaultFormatException)
@@ -219,7 +226,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
     {
         try
         {
-            (string jws, VaultAccount asker) = Ask.Open(jwe, keyring.Reading);
+            (string jws, VaultAccount asker) = Ask.Open(jwe, keyring.ReadingKeys(session.Account.Vault));
             if (keyring.Contacts.FirstOrDefault(known => known.Account == asker) is not { SigningKey: { } signing } contact)
             {
                 return null;

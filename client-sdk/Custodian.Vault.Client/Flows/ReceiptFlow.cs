@@ -73,10 +73,10 @@ internal sealed class ReceiptFlow(VaultSession session, CustodianLogKeys? keys)
         string jwe = held.Consent.ToStringUtf8();
         if (Answer.IsInside(jwe))
         {
-            return Answer.OpenGranted(jwe, keyring.Reading);
+            return Answer.OpenGranted(jwe, keyring.ReadingKeys(grant.Reader.Vault));
         }
 
-        Consent.OpenGranted(jwe, keyring.Reading, grant, out string json);
+        Consent.OpenGranted(jwe, keyring.ReadingKeys(grant.Reader.Vault), grant, out string json);
         return (Encoding.UTF8.GetBytes(json), null);
     }
 
@@ -96,7 +96,7 @@ internal sealed class ReceiptFlow(VaultSession session, CustodianLogKeys? keys)
 
         try
         {
-            return AccountKeys.Verify(await session.Calls.GetKeysAsync(owner, cancellation).ConfigureAwait(false)).Signing;
+            return AccountKeys.Verify((await session.Calls.GetKeysAsync(owner, cancellation).ConfigureAwait(false)).Keys).Signing;
         }
         catch (VaultException none) when (none.Failure == VaultFailure.NotFound)
         {

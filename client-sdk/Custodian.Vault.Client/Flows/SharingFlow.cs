@@ -16,13 +16,14 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
         using Keyring keyring = session.OpenKeyring();
         Contact contact = ContactFlow.Find(keyring, reader);
         AccountKeys keys = await contacts.KeysAsync(contact, cancellation).ConfigureAwait(false);
+        IPublicReadingKey reading = contacts.ReadingKeyOf(keys);
         using ItemKey key = await storing.FindKeyAsync(item, cancellation).ConfigureAwait(false);
         byte[] consent = words.At(session.NowMs).Write(RandomNumberGenerator.GetBytes(Consent.SaltSize));
         var grant = new Grant(
             GrantId.Draw(),
             session.Account,
             contact.Account,
-            keys.Reading[0].Thumbprint,
+            reading.Thumbprint,
             item.Id,
             item.Version,
             session.State.Index.Versions[(item.Id, item.Version)].Manifest,
@@ -35,7 +36,7 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
                 draft =>
                 {
                     RequireReader(draft, reader, keys);
-                    draft.Give(grant, key, keys.Reading[0], consent);
+                    draft.Give(grant, key, reading, consent);
                     ContactFlow.Remember(draft, keys);
                 },
                 cancellation

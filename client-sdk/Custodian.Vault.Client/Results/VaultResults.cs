@@ -59,6 +59,11 @@ public sealed record VaultShare(
 
     /// <summary>The question of a business's request that it answers; null if it answers none.</summary>
     public AnsweredQuestion? Question { get; init; }
+
+    /// <summary>
+    /// Whether it is for the reader's hybrid key. If not, a quantum computer could open this version in a copy of the vault.
+    /// </summary>
+    public bool IsHybrid { get; init; }
 }
 
 /// <summary>Something that a contact shares with the user.</summary>
@@ -77,6 +82,9 @@ public sealed record SharedItem(
     VaultConsent Consent
 )
 {
+    /// <inheritdoc cref="VaultShare.IsHybrid"/>
+    public bool IsHybrid { get; init; }
+
     /// <summary>The grant as its owner signed it, which proves it to anybody.</summary>
     public required string SignedGrant { get; init; }
 

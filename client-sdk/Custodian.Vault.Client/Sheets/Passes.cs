@@ -7,8 +7,6 @@ namespace Custodian.Vault.Sheets;
 /// <summary>Lists, adds and removes the passes of an account (sheets.md section 6). Each step can be repeated.</summary>
 internal static class Passes
 {
-    private const int MaxRounds = 20;
-
     /// <summary>The passes of the present account. It needs only the login.</summary>
     internal static async Task<ImmutableArray<ListedPass>> ListAsync(VaultCalls calls, CancellationToken cancellation)
     {
@@ -34,30 +32,17 @@ internal static class Passes
     /// <exception cref="VaultException">The vault has no passes yet, or the account's root is being replaced.</exception>
     internal static async Task AddAsync(VaultSession session, SheetSummary sheet, CancellationToken cancellation)
     {
-        for (int round = 0; round < MaxRounds; round++)
+        try
         {
-            session.RequireWritable();
-            using Keyring keyring = session.OpenKeyring();
-
-            // The vault never takes a removed pass again. So each round signs another time, also if the clock stands still.
-            ObjectHash change = session.State.Index.LastChange!.Value;
-            SheetPass pass = new(session.Account, change, sheet.Set, sheet.Record, sheet.PassPublicKey, session.NowMs + round);
-            try
-            {
-                await session.Calls.PutSlotAsync(pass.Sign(keyring.Signing), cancellation).ConfigureAwait(false);
-                return;
-            }
-            catch (VaultException old) when (old.IsUnknownCall || old.Reason == RefusalReason.InvalidRequest)
-            {
-                throw VaultException.TooOldForSheets(old);
-            }
-            catch (VaultException late) when (late.Reason == RefusalReason.Changed)
-            {
-                await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
-            }
+            await SlotDelivery.PutAsync(session, Sign, cancellation).ConfigureAwait(false);
+        }
+        catch (VaultException old) when (SlotDelivery.IsTooOld(old))
+        {
+            throw VaultException.TooOldForSheets(old);
         }
 
-        throw new VaultException(VaultFailure.Contended, $"other devices changed the account {MaxRounds} times in a row; try again");
+        string Sign(Keyring keyring, ObjectHash change, long timeMs) =>
+            new SheetPass(session.Account, change, sheet.Set, sheet.Record, sheet.PassPublicKey, timeMs).Sign(keyring.Signing);
     }
 
     internal static async Task RemoveAsync(VaultSession session, IEnumerable<ListedPass> passes, CancellationToken cancellation)

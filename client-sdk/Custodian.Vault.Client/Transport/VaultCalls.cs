@@ -139,7 +139,7 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
         );
     }
 
-    internal async Task<string> GetKeysAsync(VaultAccount account, CancellationToken cancellation)
+    internal Task<GetKeysResponse> GetKeysAsync(VaultAccount account, CancellationToken cancellation)
     {
         var request = new GetKeysRequest
         {
@@ -147,7 +147,7 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
             Iss = account.Issuer,
             Sub = account.Subject,
         };
-        return (await UnaryAsync((stub, headers) => stub.GetKeysAsync(request, headers), cancellation).ConfigureAwait(false)).Keys;
+        return UnaryAsync((stub, headers) => stub.GetKeysAsync(request, headers), cancellation);
     }
 
     internal Task<AskResponse> AskAsync(VaultAccount owner, string ask, CancellationToken cancellation)

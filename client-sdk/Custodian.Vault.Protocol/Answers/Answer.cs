@@ -116,7 +116,7 @@ internal sealed class Answer
     }
 
     /// <summary>Encrypts the reader's copy of the consent, together with the answer.</summary>
-    internal string SealForReader(byte[] consent, PublicJwk reader) =>
+    internal string SealForReader(byte[] consent, IPublicReadingKey reader) =>
         PaddedText.Seal(
             JsonText.Write(json =>
             {
@@ -136,7 +136,7 @@ internal sealed class Answer
 
     /// <summary>Decrypts the result of <see cref="SealForReader"/>. Checks neither part.</summary>
     /// <exception cref="VaultFormatException">It is no such copy for the owner of these keys.</exception>
-    internal static (byte[] Consent, byte[] Answer) OpenGranted(string jwe, IEnumerable<PrivateJwk> keys) =>
+    internal static (byte[] Consent, byte[] Answer) OpenGranted(string jwe, IEnumerable<IPrivateReadingKey> keys) =>
         PaddedText.Read(Jwe.OpenFor(ReadersType, jwe, keys), ReadersType, fields =>
         {
             fields.Version();

@@ -13,7 +13,12 @@ internal static class AnswerRule
     /// <param name="signing">The reader's present signing key. A thief may have a former one.</param>
     /// <returns>Null if the grant does not claim to be an answer.</returns>
     /// <exception cref="VaultFormatException">It claims to be one, and is none.</exception>
-    internal static AnsweredGrant? Check(ArrivedGrant arrived, VaultAccount business, IEnumerable<PrivateJwk> reading, PublicJwk signing)
+    internal static AnsweredGrant? Check(
+        ArrivedGrant arrived,
+        VaultAccount business,
+        IEnumerable<IPrivateReadingKey> reading,
+        PublicJwk signing
+    )
     {
         if (!Answer.IsInside(arrived.Consent))
         {

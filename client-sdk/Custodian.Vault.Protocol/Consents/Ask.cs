@@ -16,7 +16,7 @@ internal sealed record Ask(VaultAccount Asker, VaultAccount Owner, string Kind, 
     private const string WrappedType = "vault-ask+jwe";
 
     /// <summary>Signs the ask and encrypts it for the owner.</summary>
-    internal string Seal(PrivateJwk asker, PublicJwk owner)
+    internal string Seal(PrivateJwk asker, IPublicReadingKey owner)
     {
         string jws = Jws.Sign(Type, asker, json =>
         {
@@ -33,7 +33,7 @@ internal sealed record Ask(VaultAccount Asker, VaultAccount Owner, string Kind, 
     /// <summary>Opens an ask. Use only the asker's account before <see cref="Verify"/> has checked the signature.</summary>
     /// <returns>The JWS, and the account that claims to have signed it.</returns>
     /// <exception cref="VaultFormatException">It is no ask for the owner of these keys.</exception>
-    internal static (string Jws, VaultAccount Asker) Open(string jwe, IEnumerable<PrivateJwk> keys)
+    internal static (string Jws, VaultAccount Asker) Open(string jwe, IEnumerable<IPrivateReadingKey> keys)
     {
         string jws = PaddedText.ReadAscii(Jwe.OpenFor(WrappedType, jwe, keys), Type);
         return (jws, Read(Jws.ReadUnverified(Type, jws)).Asker);

@@ -99,7 +99,8 @@ internal sealed record Consent(
     internal static string SealForOwner(byte[] json, byte[] own) => Seal(json, padded => Jwe.Seal(WrappedType, padded, own));
 
     /// <summary>Encrypts a consent's JSON for the reader.</summary>
-    internal static string SealForReader(byte[] json, PublicJwk reader) => Seal(json, padded => Jwe.SealFor(WrappedType, padded, reader));
+    internal static string SealForReader(byte[] json, IPublicReadingKey reader) =>
+        Seal(json, padded => Jwe.SealFor(WrappedType, padded, reader));
 
     /// <summary>Opens the owner's copy of the consent of a grant.</summary>
     /// <param name="jwe">The copy.</param>
@@ -116,10 +117,11 @@ internal sealed record Consent(
 
     /// <summary>Opens the reader's copy of the consent of a grant, also if it comes with an answer.</summary>
     /// <exception cref="VaultFormatException">The grant names another consent.</exception>
-    internal static Consent OpenGranted(string jwe, IEnumerable<PrivateJwk> keys, Grant grant) => OpenGranted(jwe, keys, grant, out _);
+    internal static Consent OpenGranted(string jwe, IEnumerable<IPrivateReadingKey> keys, Grant grant) =>
+        OpenGranted(jwe, keys, grant, out _);
 
     /// <summary>The same, with the JSON whose hash the grant names.</summary>
-    internal static Consent OpenGranted(string jwe, IEnumerable<PrivateJwk> keys, Grant grant, out string json)
+    internal static Consent OpenGranted(string jwe, IEnumerable<IPrivateReadingKey> keys, Grant grant, out string json)
     {
         if (!Answer.IsInside(jwe))
         {

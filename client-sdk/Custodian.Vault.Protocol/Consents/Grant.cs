@@ -35,6 +35,9 @@ internal sealed record Grant(
     /// <summary>Whether a vault lets the reader read at this time, in Unix ms.</summary>
     internal bool HoldsAt(long nowMs) => nowMs >= From - ClockError.TotalMilliseconds && nowMs < Until;
 
+    /// <summary>Whether the item's key was encrypted for a hybrid key.</summary>
+    internal bool IsHybrid => HybridPublicKey.IsThumbprintOfOne(ReaderKey);
+
     internal string Sign(PrivateJwk owner) => Jws.Sign(Type, owner, json =>
         {
             json.WriteString("id", Id.ToString());

@@ -42,7 +42,8 @@ internal sealed class ItemKey : IDisposable
     internal string WrapForOwner(byte[] own) => Wrap(payload => Jwe.Seal(WrappedType, payload, own));
 
     /// <summary>Wraps the key for the reader of a grant.</summary>
-    internal string WrapForReader(PublicJwk reader, ObjectHash grant) => Wrap(payload => Jwe.SealFor(WrappedType, payload, reader, grant));
+    internal string WrapForReader(IPublicReadingKey reader, ObjectHash grant) =>
+        Wrap(payload => Jwe.SealFor(WrappedType, payload, reader, grant));
 
     /// <summary>Unwraps one of the owner's own keys.</summary>
     /// <param name="jwe">The wrapped key.</param>
@@ -57,7 +58,7 @@ internal sealed class ItemKey : IDisposable
     /// <param name="grant">The hash of the grant.</param>
     /// <param name="manifest">The manifest that the grant names.</param>
     /// <exception cref="VaultFormatException">It is the key of another grant, item or version.</exception>
-    internal static ItemKey UnwrapGranted(string jwe, IEnumerable<PrivateJwk> keys, ObjectHash grant, Manifest manifest) =>
+    internal static ItemKey UnwrapGranted(string jwe, IEnumerable<IPrivateReadingKey> keys, ObjectHash grant, Manifest manifest) =>
         Read(Jwe.OpenFor(WrappedType, jwe, keys, grant), manifest);
 
     /// <summary>The key of one ciphertext of the item's content.</summary>

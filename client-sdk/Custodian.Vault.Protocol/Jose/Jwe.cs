@@ -4,7 +4,7 @@ namespace Custodian.Vault.Protocol;
 
 /// <summary>
 /// Encrypted objects: JWE in compact form with A256GCM. They are encrypted under a symmetric key (<c>dir</c>), or for the reading key that
-/// <c>kid</c> names. Each kind of object has its own <c>typ</c>, so nobody can present one kind as another. For reading keys, jose-jwt
+/// <c>kid</c> names. Each kind of object has its own <c>typ</c>, so nobody can present one kind as another. For a JWK, jose-jwt
 /// encrypts and decrypts.
 /// </summary>
 internal static class Jwe
@@ -42,7 +42,10 @@ internal static class Jwe
     /// <param name="payload">The secret.</param>
     /// <param name="reader">The reading key.</param>
     /// <param name="grant">The grant that the secret belongs to, if the secret is an item's key for a reader; else null.</param>
-    internal static string SealFor(string type, byte[] payload, PublicJwk reader, ObjectHash? grant = null)
+    internal static string SealFor(string type, byte[] payload, IPublicReadingKey reader, ObjectHash? grant = null) =>
+        reader.Seal(type, payload, grant);
+
+    internal static string SealForJwk(string type, byte[] payload, PublicJwk reader, ObjectHash? grant)
     {
         Dictionary<string, object> headers = Headers(type);
         headers["kid"] = reader.Thumbprint.ToString();
@@ -69,7 +72,7 @@ internal static class Jwe
     /// <param name="grant">The grant that the object must name; null if it must name none.</param>
     /// <returns>A pinned array, which the caller zeroes.</returns>
     /// <exception cref="VaultFormatException">The object has another type, or is encrypted for another key or another grant.</exception>
-    internal static byte[] OpenFor(string type, string jwe, IEnumerable<PrivateJwk> keys, ObjectHash? grant = null)
+    internal static byte[] OpenFor(string type, string jwe, IEnumerable<IPrivateReadingKey> keys, ObjectHash? grant = null)
     {
         JoseHeader header = JoseHeader.ReadEncrypted(jwe, type);
         if (header.Grant != grant)
@@ -77,8 +80,12 @@ internal static class Jwe
             throw new VaultFormatException(type + ".grant", "the hash of its grant");
         }
 
-        PrivateJwk key = keys.FirstOrDefault(k => k.Public.Thumbprint == header.Recipient)
+        return keys.Select(key => key.TryOpen(type, jwe, header)).FirstOrDefault(payload => payload is not null)
             ?? throw new VaultFormatException(type + ".kid", "the thumbprint of one of the reader's keys");
+    }
+
+    internal static byte[] OpenWithJwk(string type, string jwe, JoseHeader header, PrivateJwk key)
+    {
         if (header.Algorithm != key.Public.Algorithm)
         {
             throw new VaultFormatException(type + ".alg", key.Public.Algorithm);
@@ -106,5 +113,5 @@ internal static class Jwe
         }
     }
 
-    private static VaultFormatException Unreadable(string type) => new(type, "encrypted under its key, and unchanged");
+    internal static VaultFormatException Unreadable(string type) => new(type, "encrypted under its key, and unchanged");
 }

@@ -14,6 +14,9 @@ internal sealed record AccountKeys(VaultAccount Account, long Counter, PublicJwk
 
     private const string Type = "vault-keys+jws";
 
+    /// <summary>The <see cref="HybridKeySlot"/> that the vault sent beside these keys, not checked; empty if it sent none.</summary>
+    internal string HybridSlot { get; init; } = "";
+
     internal string Sign(PrivateJwk signing) => Jws.Sign(Type, signing, json =>
         {
             Account.Write(json);

@@ -35,6 +35,10 @@ internal sealed record Keyring(
     /// <summary>The keys under which the owner's copies of consents can be encrypted.</summary>
     internal IEnumerable<byte[]> ConsentKeys => FormerOwn.Prepend(Own);
 
+    /// <summary>All keys that decrypt objects from others: classical and hybrid, present and former.</summary>
+    internal IEnumerable<IPrivateReadingKey> ReadingKeys(VaultId vault) =>
+        [.. Reading, .. ConsentKeys.Select(own => new HybridPrivateKey(own, vault))];
+
     /// <summary>The largest keyring, in bytes of its padded JSON.</summary>
     internal const int MaxSize = 1 << 20;
 

@@ -1,7 +1,7 @@
 namespace Custodian.Vault.Protocol;
 
 /// <summary>A private key as JWK. Pinned, and zeroed on dispose. Its text is never copied into a string.</summary>
-internal sealed class PrivateJwk : IDisposable
+internal sealed class PrivateJwk : IPrivateReadingKey, IDisposable
 {
     private readonly byte[] _json;
     private readonly Lazy<AsymmetricAlgorithm> _decrypting;
@@ -16,6 +16,9 @@ internal sealed class PrivateJwk : IDisposable
     /// </summary>
     /// <exception cref="CryptographicException">The numbers of the key contradict each other.</exception>
     internal AsymmetricAlgorithm Decrypting => _decrypting.Value;
+
+    public byte[]? TryOpen(string type, string jwe, JoseHeader header) =>
+        header.Recipient == Public.Thumbprint ? Jwe.OpenWithJwk(type, jwe, header, this) : null;
 
     /// <summary>A new P-256 key.</summary>
     internal static PrivateJwk GeneratePoint()

@@ -4,7 +4,7 @@ namespace Custodian.Vault.Protocol;
 /// A public key as JWK (RFC 7517) with the members of its thumbprint (RFC 7638) and no others: P-256, or RSA of 2048 to 4096 bits with the
 /// exponent 65537. P-256 keys serve for signing or for encryption, RSA keys only for encryption.
 /// </summary>
-internal sealed class PublicJwk
+internal sealed class PublicJwk : IPublicReadingKey
 {
     /// <summary>The <c>alg</c> of a JWE for a P-256 key.</summary>
     internal const string EcAlgorithm = "ECDH-ES+A256KW";
@@ -37,7 +37,9 @@ internal sealed class PublicJwk
     internal int ModulusSize => _value.Length;
 
     /// <summary>RFC 7638 with SHA-256.</summary>
-    internal ObjectHash Thumbprint { get; }
+    public ObjectHash Thumbprint { get; }
+
+    public string Seal(string type, byte[] payload, ObjectHash? grant) => Jwe.SealForJwk(type, payload, this, grant);
 
     /// <summary>The <c>alg</c> of a JWE for this key.</summary>
     internal string Algorithm => IsRsa ? RsaAlgorithm : EcAlgorithm;

@@ -11,6 +11,9 @@ internal enum SlotKind
 
     /// <summary>A <see cref="SheetPass"/>.</summary>
     Pass = 2,
+
+    /// <summary>A <see cref="HybridKeySlot"/>.</summary>
+    HybridKey = 3,
 }
 
 /// <summary>A small signed object beside an account's chain of Changes, as far as the vault needs to know it.</summary>
@@ -52,6 +55,11 @@ internal sealed record Slot(ObjectHash Id, ObjectHash Change, SlotKind Kind)
         {
             var pass = SheetPass.Verify(jws, account, owner);
             return new Slot(SheetPass.IdOf(jws), pass.Change, SlotKind.Pass) { PassKey = pass.KeyHash };
+        }
+
+        if (JoseHeader.IsSignedAs(jws, HybridKeySlot.Type, Type))
+        {
+            return new Slot(HybridKeySlot.IdOf(jws), HybridKeySlot.Verify(jws, account, owner).Change, SlotKind.HybridKey);
         }
 
         byte[] payload = Jws.Verify(Type, jws, owner);

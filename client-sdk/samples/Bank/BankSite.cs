@@ -56,7 +56,7 @@ public static class BankSite
                     bank["TokenFile"] is { Length: > 0 } file ? FromFile(file) : FromLogin(provider, vault)
                 );
                 configuration.GetSection("Vault").Bind(options);
-                return options with { LogKeys = CustodianLogKeys.Load(settings.KeysFile) };
+                return options with { LogKeys = CustodianLogKeys.Load(settings.KeysFile), PublishHybridKey = true };
             }
         );
     }

@@ -22,8 +22,14 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
     internal async Task<Outcome<GetKeysResponse>> GetKeysAsync(GetKeysRequest wire, Caller caller, CallScope scope)
     {
         profile.AccountOf(caller, wire.VaultId);
-        AccountHead head = await FindAsync(wire.Iss, wire.Sub, scope.Waiting);
-        return new GetKeysResponse { Keys = Encoding.UTF8.GetString(head.Keys) };
+        byte[] row = RowOf(wire.Iss, wire.Sub);
+        return await store.Database.ReadAsync(Read, scope.Waiting) ?? throw new RefusedException(RefusalReason.RecordNotFound);
+
+        // One transaction reads both. Otherwise new keys in between would look as if the account had no hybrid key.
+        GetKeysResponse? Read(Sql sql) =>
+            AccountTable.Find(sql, row) is { Keys.Length: > 0 } head
+                ? new GetKeysResponse { Keys = Encoding.UTF8.GetString(head.Keys), HybridKey = SlotTable.ReadHybridKey(sql, head.LiveId) }
+                : null;
     }
 
     /// <summary>Keeps a question for the owner's next Open. Only the owner can decrypt it.</summary>
@@ -67,14 +73,19 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
         return new ResetResponse { ResetMs = await store.Database.WriteAsync(sql => BeginReset(sql, row, scope.Login), scope.Waiting) };
     }
 
-    private async Task<AccountHead> FindAsync(string issuer, string subject, CancellationToken waiting)
+    private byte[] RowOf(string issuer, string subject)
     {
         if (issuer.Length > VaultAccount.MaxNameLength || subject.Length is 0 or > VaultAccount.MaxNameLength)
         {
             throw RefusedException.Invalid("sub", $"1 to {VaultAccount.MaxNameLength} characters, as iss");
         }
 
-        byte[] row = store.Rows.Of(new VaultAccount(profile.Vault, issuer, subject));
+        return store.Rows.Of(new VaultAccount(profile.Vault, issuer, subject));
+    }
+
+    private async Task<AccountHead> FindAsync(string issuer, string subject, CancellationToken waiting)
+    {
+        byte[] row = RowOf(issuer, subject);
         AccountHead head = await store.Database.ReadAsync(sql => AccountTable.Find(sql, row), waiting);
         return head.Keys.Length == 0 ? throw new RefusedException(RefusalReason.RecordNotFound) : head;
     }

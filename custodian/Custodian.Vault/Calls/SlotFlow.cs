@@ -129,7 +129,7 @@ internal sealed class SlotFlow(
             }
 
             SlotTable.Add(sql, head, call.New!, call.Jws);
-            if (call.Kind != SlotKind.OwnerKey)
+            if (!SlotRule.IsSingle(call.Kind))
             {
                 NoticeKind added = call.Kind == SlotKind.Pass ? NoticeKind.VaultPassAdded : NoticeKind.VaultPasskeyAdded;
                 new VaultNotices(sql, store, NowMs()).Tell(head, added);
@@ -141,7 +141,7 @@ internal sealed class SlotFlow(
             SlotTable.Remove(sql, head, call.Slot);
         }
 
-        if ((known.Find(each => each.Id == call.Slot)?.Kind ?? call.Kind) != SlotKind.OwnerKey)
+        if (!SlotRule.IsSingle(known.Find(each => each.Id == call.Slot)?.Kind ?? call.Kind))
         {
             // Released clients refuse a history with an event that they do not know.
             var about = new LoggedEvent(VaultEvent.KeyringChanged, ObjectHash.Of(call.Jws));

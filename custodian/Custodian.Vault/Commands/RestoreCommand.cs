@@ -4,6 +4,7 @@ using Custodian.Server.Host;
 using Custodian.Server.Operating;
 using Custodian.Server.Restore;
 using Custodian.Vault.Service.Backup;
+using Custodian.Vault.Service.Contents;
 using Custodian.Vault.Service.Host;
 using Custodian.Vault.Service.Log;
 using Custodian.Vault.Service.Verify;
@@ -171,7 +172,8 @@ internal static class RestoreCommand
         if (copied.Unreadable.Count > 0)
         {
             Terminal.Note(
-                $"{copied.Missing}; put these files into {new ContentFolder(data).Content} if you find them, " + "else their owners must store them again"
+                $"{copied.Missing}; put these files into {new ContentFolder(data).Content} if you find them, "
+                    + "else their owners must store them again"
             );
         }
 

@@ -27,6 +27,7 @@ internal sealed partial class Housekeeping : BackgroundLoop
     private readonly TimeProvider _time;
     private readonly SteadyClock _clock;
     private readonly SemaphoreSlim _oneRound = new(1);
+    private DateTime _dayOfExpiredKeys;
 
     public Housekeeping(
         VaultStore store,
@@ -89,6 +90,13 @@ internal sealed partial class Housekeeping : BackgroundLoop
         foreach (long account in await _store.Database.ReadAsync(sql => GrantEventWriter.ReadUntoldAside(sql, Ms(now)), stop))
         {
             await _store.WriteAsync((sql, events) => TellAside(AccountTable.Find(sql, account), events, now), stop);
+        }
+
+        // This reads all grants, so it runs only once a day.
+        if (isSteady && _dayOfExpiredKeys != now.Date)
+        {
+            await ExpiredKeys.DeleteAsync(_store.Database, now, stop);
+            _dayOfExpiredKeys = now.Date;
         }
     }
 

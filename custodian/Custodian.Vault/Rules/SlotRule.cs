@@ -42,9 +42,14 @@ internal static class SlotRule
             _ => SlotStep.Add,
         };
 
-    /// <summary>The slots that a new one removes. An account has one owner slot.</summary>
+    /// <summary>
+    /// Whether an account has at most one slot of this kind. Such a slot lets nobody in, so it causes no notice and no log entry.
+    /// </summary>
+    internal static bool IsSingle(SlotKind kind) => kind is SlotKind.OwnerKey or SlotKind.HybridKey;
+
+    /// <summary>The slots that a new one removes.</summary>
     internal static IEnumerable<KnownSlot> ReplacedBy(SlotKind kind, IReadOnlyList<KnownSlot> known) =>
-        known.Where(each => kind == SlotKind.OwnerKey && each is { Kind: SlotKind.OwnerKey, IsRemoved: false });
+        known.Where(each => IsSingle(kind) && each.Kind == kind && !each.IsRemoved);
 
     /// <summary>Never refuses. If there is no room to remember an id, no slot is taken until the next Change either.</summary>
     internal static SlotStep Remove(AccountHead head, IReadOnlyList<KnownSlot> known, ObjectHash id) =>
@@ -61,10 +66,14 @@ internal static class SlotRule
     /// </summary>
     /// <param name="before">The account without the Change.</param>
     internal static bool AreEndedBy(AcceptedChange accepted, AccountHead before) =>
-        accepted.Change.ForgetKeyrings || (accepted.Keys is { } keys && keys.Signing.Thumbprint != before.Signing?.Thumbprint);
+        accepted.Change.ForgetKeyrings || ReplacesSigning(accepted, before);
+
+    /// <summary>Only such a Change also deletes the hybrid key, because that key does not depend on the root.</summary>
+    internal static bool ReplacesSigning(AcceptedChange accepted, AccountHead before) =>
+        accepted.Keys is { } keys && keys.Signing.Thumbprint != before.Signing?.Thumbprint;
 
     private static bool IsFull(IReadOnlyList<KnownSlot> known, SlotKind kind) =>
-        kind != SlotKind.OwnerKey && known.Count(each => each.Kind == kind && !each.IsRemoved) >= MostSlots;
+        !IsSingle(kind) && known.Count(each => each.Kind == kind && !each.IsRemoved) >= MostSlots;
 
     private static bool IsExhausted(AccountHead head, IReadOnlyList<KnownSlot> known) =>
         known.Count(each => each.Counter == head.Counter) >= MostOfChange;

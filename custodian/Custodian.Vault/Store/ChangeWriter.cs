@@ -88,7 +88,7 @@ internal sealed class ChangeWriter(
         WriteKeyrings(head, ready);
         if (SlotRule.AreEndedBy(ready.Accepted, ready.Head))
         {
-            SlotTable.DeleteAll(sql, head.Id);
+            SlotTable.DeleteAll(sql, head.Id, keepsHybridKey: !SlotRule.ReplacesSigning(ready.Accepted, ready.Head));
         }
 
         WriteItems(head, ready);

@@ -7,7 +7,7 @@ namespace Custodian.Vault.Service.Store;
 /// <param name="Account">The key of the owner's row.</param>
 /// <param name="Counter">The counter of the Change that brought it.</param>
 /// <param name="Reader">The name of the reader's row.</param>
-/// <param name="Key">The item's key for the reader; empty once the grant is withdrawn.</param>
+/// <param name="Key">The item's key for the reader; empty once the grant is withdrawn, or expired long ago.</param>
 /// <param name="Withdrawal">The withdrawal's JWS; empty while the grant is not withdrawn.</param>
 internal sealed record StoredGrant(long Id, long Account, long Counter, byte[] Reader, byte[] Signed, byte[] Key, byte[] Withdrawal)
 {

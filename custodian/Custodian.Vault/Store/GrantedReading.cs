@@ -41,7 +41,7 @@ internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
         VersionTable.Expect(sql, stored.Account, itemId, version);
         (byte[] owner, bool grantsCount) = FindOwner(stored.Account);
         StoredVersion? found = VersionTable.Find(sql, stored.Account, itemId, version);
-        bool isInForce = !stored.IsWithdrawn && grant.HoldsAt(nowMs);
+        bool isInForce = !stored.IsWithdrawn && stored.Key.Length > 0 && grant.HoldsAt(nowMs);
         return grantsCount && isInForce && found is not null && ObjectHash.Of(found.Manifest) == grant.Manifest
             ? new ReadableVersion(found, stored.Key) { Owner = owner }
             : throw new RefusedException(RefusalReason.GrantEnded);

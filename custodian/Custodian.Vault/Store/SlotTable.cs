@@ -79,7 +79,18 @@ internal static class SlotTable
     }
 
     /// <summary>Deletes all rows of an account. Only a Change may do that, because it makes the remembered removals needless.</summary>
-    internal static void DeleteAll(Sql sql, long account) => sql.Run("DELETE FROM slots WHERE account = ?1", account);
+    internal static void DeleteAll(Sql sql, long account, bool keepsHybridKey) =>
+        sql.Run($"DELETE FROM slots WHERE account = ?1{(keepsHybridKey ? $" AND NOT {IsHybridKey(sql)}" : "")}", account);
+
+    /// <summary>The JWS of the account's hybrid key; empty if it has published none.</summary>
+    internal static string ReadHybridKey(Sql sql, long account) =>
+        sql.ReadFirst(
+            $"SELECT slot FROM slots WHERE account = ?1 AND {IsHybridKey(sql)}",
+            found => Encoding.UTF8.GetString(found.Blob(0)),
+            account
+        ) ?? "";
+
+    private static string IsHybridKey(Sql sql) => $"({KindColumn(sql)} = {(int)SlotKind.HybridKey} AND length(slot) > 0)";
 
     private static void Insert(Sql sql, AccountHead head, ObjectHash id, string jws)
     {

@@ -17,6 +17,7 @@ public sealed class NewKeyTests : DeviceWithVaultTests
 
         using var usable = ECDsa.Create();
         usable.ImportFromPem(await File.ReadAllTextAsync(Key));
+        Assert.Matches("^Random [0-9a-f]{64}$", (await File.ReadAllLinesAsync(Key))[1]);
         Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(Key) == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
         await using DeviceWithVault next = await Device.AnotherAsync();
         await next.DoAsync("", "vault", "setup", next.VaultFile);
@@ -92,4 +93,19 @@ public sealed class NewKeyTests : DeviceWithVaultTests
     [Fact]
     public async Task Enroll_WithoutAFileAtATerminal_OffersANewKey() =>
         AssertSays(ExitCode.Usage, "make a new key, in private.pem", await Device.PersonAsync(["enroll"], ("type yes or no: ", "no")));
+
+    [Fact]
+    public async Task Root_ThatIsABarePrivateKey_GetsAWarningWhenItBeginsAVault_AndThenInCheck()
+    {
+        using var bare = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        await File.WriteAllTextAsync(Key, bare.ExportPkcs8PrivateKeyPem());
+        await Device.DoAsync("", "vault", "setup", Device.VaultFile);
+        await Device.DoAsync("secret\n", "enroll", Key);
+        Assert.DoesNotContain("quantum", (await Device.ScriptAsync("secret\n", "check")).Messages, StringComparison.Ordinal);
+
+        AssertSays(ExitCode.Done, "quantum", await Device.ScriptAsync("", "vault", "put", "--name", "Born", "--text", "1990-04-17"));
+
+        Assert.DoesNotContain("quantum", (await Device.ScriptAsync("", "vault", "list")).Messages, StringComparison.Ordinal);
+        AssertSays(ExitCode.Done, "quantum", await Device.ScriptAsync("secret\n", "check"));
+    }
 }

@@ -105,6 +105,21 @@ public sealed class VaultSharingTests : CustodyVaultTests
         Assert.Contains("permission has ended", (await _bank.SayAsync(["get", "--from", "anna"])).Messages, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Share_HybridOnly_IsRefusedUntilTheReaderHasPublishedTheKey()
+    {
+        await AskForBirthAsync();
+        string question = (await _anna.SayAsync([.. Share, "--json"])).Output;
+        string[] share = [.. Share, "--hybrid-only", "--agree", JsonDocument.Parse(question).RootElement.GetProperty("agree").GetString()!];
+        Assert.Equal(ExitCode.Conflict, (await _anna.SayAsync(share)).Status);
+
+        Assert.True((await _bank.DoAsync("hybrid-key", "--publish")).GetProperty("published").GetBoolean());
+
+        Assert.Contains("the encryption is hybrid", (await _anna.SayAsync(share)).Messages, StringComparison.Ordinal);
+        Assert.False((await _bank.DoAsync("hybrid-key", "--remove")).GetProperty("published").GetBoolean());
+        Assert.Equal(Birth + "\n", (await _bank.SayAsync(["get", "--from", "anna"])).Output);
+    }
+
     private async Task ShareBirthAsync()
     {
         string question = (await _anna.SayAsync([.. Share, "--json"])).Output;

@@ -10,6 +10,7 @@ internal sealed class JwsTarget : Target
 {
     private static readonly JsonNode Vault = Vectors.OfVault("vault");
     private static readonly PrivateJwk Owner = Vault.Key("owner", "signing");
+    private static readonly VaultAccount Account = AccountKeys.Verify(Vault["keys"]!.Text("jws")).Account;
     private static readonly ECDsa Signer = Owner.OpenForSigning();
 
     internal override IEnumerable<byte[]> Seeds()
@@ -17,6 +18,7 @@ internal sealed class JwsTarget : Target
         string[] kinds = ["manifest", "grant", "withdrawal", "read", "keys", "change"];
         IEnumerable<string> objects = kinds
             .Select(kind => Vault[kind]!.Text("jws"))
+            .Append(Vectors.OfVault("hybrid").Text("slot"))
             .Append(Vectors.OfVault("consent")["request"]!.Text("jws"));
         return objects.Select(Compact.SignedPart).Append(Vault["reader_keys"]!.Text("jws")).Select(Compact.ToInput);
     }
@@ -52,6 +54,7 @@ internal sealed class JwsTarget : Target
             "vault-withdraw+jws" => Withdrawal.Verify(jws, Owner.Public).Sign,
             "vault-read+jws" => GrantedRead.Verify(jws, Owner.Public).Sign,
             "vault-keys+jws" => AccountKeys.Verify(jws).Sign,
+            HybridKeySlot.Type => HybridKeySlot.Verify(jws, Account, Owner.Public).Sign,
             SignedRequest.Type when SignedRequest.ReadUnverified(jws).Request is var request => key => request.Sign(key).Jws,
             _ => VaultChange.Verify(jws, Owner.Public).Sign,
         };

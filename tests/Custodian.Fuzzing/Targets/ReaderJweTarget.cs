@@ -2,12 +2,22 @@ using Custodian.Vault.Protocol;
 
 namespace Custodian.Fuzzing.Targets;
 
-/// <summary>A JWE for a reading key, of P-256 or RSA. Our code checks the header, and jose-jwt decrypts.</summary>
+/// <summary>A JWE for a reading key: P-256, RSA or hybrid. Our code checks the header, and jose-jwt decrypts the first two.</summary>
 internal sealed class ReaderJweTarget : Target
 {
     private static readonly JsonNode Vault = Vectors.OfVault("vault");
-    private static readonly PrivateJwk[] Keys = [Vault.Key("owner", "reading"), Vault.Key("reader", "reading")];
-    private static readonly string[] Genuine = [Vault["key"]!.Text("reader"), Vault["ask"]!.Text("jwe")];
+    private static readonly IPrivateReadingKey[] Keys =
+    [
+        Vault.Key("owner", "reading"),
+        Vault.Key("reader", "reading"),
+        new HybridPrivateKey(Base64Text.Decode(Vault.Text("own")), VaultId.Parse(Vault.Text("vault"))),
+    ];
+    private static readonly string[] Genuine =
+    [
+        Vault["key"]!.Text("reader"),
+        Vault["ask"]!.Text("jwe"),
+        Vectors.OfVault("hybrid").Text("jwe"),
+    ];
 
     /// <summary>As in <c>custody</c>, our own code reads the header for jose-jwt.</summary>
     internal ReaderJweTarget() => HeaderMapper.UseEverywhere();

@@ -55,7 +55,7 @@ public sealed class BusinessEventTests : BusinessTests
         await anna.App.WithdrawAsync(given.Shares[0].Id);
         using var other = PrivateJwk.GeneratePoint();
         using var calls = new Transport.VaultCalls(Vault.OptionsFor("anna"));
-        PublicJwk own = AccountKeys.Verify(await calls.GetKeysAsync(await calls.AccountAsync(default), default)).Signing;
+        PublicJwk own = AccountKeys.Verify((await calls.GetKeysAsync(await calls.AccountAsync(default), default)).Keys).Signing;
         (string ours, string another) = (given.Shares[0].SignedGrant, given.Shares[1].SignedGrant);
 
         Assert.Equal((0, 1), await CountAsync(ours, newSigning: null));

@@ -60,7 +60,8 @@ public sealed class BusinessPageTests : BusinessTests
         using ClientCredentialsTokens tokens = new("https://login.example", "bank", clientSecret);
         VaultOptions options = vault.ToOptions(cancellation => tokens.GetAsync(vault.Login, cancellation));
         BusinessSite site = new("bank.example") { App = new("https://app.example/") };
-        using BusinessClient bank = new(root, options with { LogKeys = CustodianLogKeys.Load("vault-keys.json") }, site);
+        options = options with { LogKeys = CustodianLogKeys.Load("vault-keys.json"), PublishHybridKey = true };
+        using BusinessClient bank = new(root, options, site);
         // client: end
     }
 

@@ -114,7 +114,7 @@ public sealed class LyingCustomerTests : BusinessTests
     {
         SignedRequest request = RequestLink.Find(await LinkAsync("session"));
         using var calls = new Transport.VaultCalls(Vault.OptionsFor("mallory"));
-        return new Forger(request, AccountKeys.Verify(await calls.GetKeysAsync(request.Request.Asker, default)).Reading[0]);
+        return new Forger(request, AccountKeys.Verify((await calls.GetKeysAsync(request.Request.Asker, default)).Keys).Reading[0]);
     }
 
     /// <summary>The vault tells each list as the grants of one Change.</summary>

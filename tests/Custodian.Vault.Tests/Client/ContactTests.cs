@@ -173,7 +173,7 @@ public sealed class ContactTests : VaultUserTests
     private static VaultAccount AccountOf(string user) => new(VaultId.Parse("test-vault"), "https://login.test", user);
 
     private static async Task<PublicJwk> ReadingKeyAsync(VaultSession session, string user) =>
-        AccountKeys.Verify(await session.Calls.GetKeysAsync(AccountOf(user), default)).Reading[0];
+        AccountKeys.Verify((await session.Calls.GetKeysAsync(AccountOf(user), default)).Keys).Reading[0];
 
     /// <summary>Anna lets the bank read the passport, with an app that does not check what it signs.</summary>
     private async Task GrantAsync(PublicJwk reader, byte[] consent, long until)

@@ -15,7 +15,7 @@ internal static class EnrollCommand
         custodians keep a key already, or if you have a vault. The key opens your vault too: custody vault put needs no further setup.
 
         The key is encrypted on this device, and what opens it is split over the custodians under your secret. The secret is asked twice. Choose
-        one that you will know without this device: four or more random words are good, a birthday is not. The file itself is left as it is.
+        one that you will know without this device: five or more random words are good, a birthday is not. The file itself is left as it is.
 
         The owner key is a small file that proves that the key is yours. When the secret is forgotten, a device that has the private key and
         this file can set a new secret, or delete what the custodians keep. It cannot open the key. After custody setup, this device keeps it

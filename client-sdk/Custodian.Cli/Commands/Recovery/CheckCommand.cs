@@ -1,6 +1,7 @@
 using Custodian.Cli.Commands.Sheets;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
+using Custodian.Cli.State.Vaults;
 
 namespace Custodian.Cli.Commands.Recovery;
 
@@ -35,6 +36,7 @@ internal static class CheckCommand
         (mayRenew ? null : secret)?.Dispose();
         sheets.Tell();
         call.Note(recovered);
+        WarnOfBareRoot(call, recovered.PrivateKey);
         await SheetPassRepair.AfterAsync(call, sheets, recovered, cancellation);
         await OwnerKeyInVault.KeepAsync(call, recovered.PrivateKey, recovered.Record.Id, recovered.OwnerKey, cancellation);
         using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
@@ -47,6 +49,14 @@ internal static class CheckCommand
         bool isRenewed =
             mayRenew && settlement.IsRenewalDue && await RenewalOffer.OfferAsync(call, recovered, secret, ownerKeyPath: null, cancellation);
         return isRenewed || await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
+    }
+
+    private static void WarnOfBareRoot(KeyCommandContext call, SecretBytes key)
+    {
+        if (key.WithBytes(BareRoot.Is) && KnownVault.All(call.Environment).Any(vault => vault.OpensWith(key) == Tristate.Yes))
+        {
+            BareRoot.Warn(call.Reporter);
+        }
     }
 
     private static void Report(

@@ -25,6 +25,7 @@ internal static class VaultCommand
             VaultRemoveCommand.Build(environment),
             VaultOpenCommand.Build(environment),
             VaultContactCommand.Build(environment),
+            VaultHybridKeyCommand.Build(environment),
             VaultShareCommand.Build(environment),
             VaultWithdrawCommand.Build(environment),
             VaultAskCommand.Build(environment),

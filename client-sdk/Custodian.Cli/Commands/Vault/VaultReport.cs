@@ -66,6 +66,7 @@ internal static class VaultReport
             ["until"] = Wording.Iso(share.Until),
             ["withdrawn"] = share.Withdrawn is { } time ? Wording.Iso(time) : null,
             ["consent"] = ToJson(share.Consent),
+            ["hybrid"] = share.IsHybrid,
             ["question"] = share.Question is { } question ? ToJson(question) : null,
         };
 
@@ -90,6 +91,7 @@ internal static class VaultReport
             ["consent"] = ToJson(item.Consent),
             ["signed_grant"] = item.SignedGrant,
             ["signed_consent"] = item.SignedConsent,
+            ["hybrid"] = item.IsHybrid,
         };
 
     internal static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonObject> toJson) => new([.. items.Select(toJson)]);

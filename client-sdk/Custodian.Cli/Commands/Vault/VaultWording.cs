@@ -1,4 +1,5 @@
 using System.Globalization;
+using Custodian.Vault;
 using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -16,4 +17,10 @@ internal static class VaultWording
     /// <summary>Words of a contact, on one line. Several blanks become one: they could fill a row, so that a forged line begins the next.</summary>
     internal static string Words(string text) =>
         string.Join(' ', Wording.Line(text).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    /// <summary>Says for which kind of key an item was shared.</summary>
+    internal static string KindOf(VaultShare share) =>
+        share.IsHybrid
+            ? "the encryption is hybrid, which is made to withstand quantum computers"
+            : "the encryption is classical, because the reader has published no hybrid key: a future quantum computer could break it";
 }

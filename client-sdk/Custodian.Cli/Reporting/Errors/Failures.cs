@@ -161,7 +161,7 @@ internal static class Failures
                 ExitCode.Usage,
                 "unsupported_secret",
                 error.Message,
-                "nothing was sent; choose another one, such as four random words. --allow-weak-secret takes this one"
+                "nothing was sent; choose another one, such as five random words. --allow-weak-secret takes this one"
             ),
             UnsupportedSecretException => (ExitCode.Usage, "unsupported_secret", error.Message, "no attempt was spent"),
             TooLittleMemoryException => (

@@ -67,6 +67,12 @@ internal static class VaultFailures
                 "open your vault in the app, and finish the move there; or run custody vault change-root --finish FILE with this key's file, "
                     + "and --own-root if you keep it yourself. If you saw the move finish, the vault shows older data: tell the makers of the app"
             ),
+            VaultCause.NoHybridKey => new(
+                ExitCode.Conflict,
+                "no_hybrid_key",
+                message,
+                "ask the reader to publish one, or leave --hybrid-only out"
+            ),
             VaultCause.BeforeNewKey => new(ExitCode.Conflict, "root_is_changing", message, AfterRestore),
             VaultCause.Suspended => new(
                 ExitCode.Failed,

@@ -17,9 +17,9 @@ test("FirstUse_WithTheSuggestedWords_OpensAVaultThatTheyBringBack", async () => 
   await tab.fill("New secret", "qwertyui");
   await tab.press("Continue");
   await tab.sees("That is easy to guess");
-  await tab.press("Suggest four words");
+  await tab.press("Suggest five words");
   const secret = await tab.page.getByLabel("Your suggested secret").filter({ hasText: /\w/ }).innerText();
-  expect(secret).toMatch(/^[a-z]+( [a-z]+){3}$/);
+  expect(secret).toMatch(/^[a-z]+( [a-z]+){4}$/);
   await tab.inspect("choose-secret");
   await tab.press("Continue");
   await tab.fill("Type the secret once more", `${secret}s`);
@@ -31,7 +31,8 @@ test("FirstUse_WithTheSuggestedWords_OpensAVaultThatTheyBringBack", async () => 
 
   await tab.seesHeading("My items");
   await tab.inspect("first-vault");
-  expect((await person.recover(secret)).list()).toEqual([]);
+  const vault = await person.recover(secret);
+  expect([vault.list(), await vault.hybridKey.isPublished()]).toEqual([[], true]);
   await tab.page.reload();
   await tab.sees("You have 10 attempts");
   await tab.inspect("unlock");

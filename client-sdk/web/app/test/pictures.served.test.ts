@@ -27,7 +27,7 @@ test("Manual_ItsMainPath_LeadsToTheScreenOfEachPicture", async () => {
   await tab.seesHeading("Who should keep your key?");
   await picture("levels", main);
   await tab.press(/^Custodians keep my key/);
-  await tab.press("Suggest four words");
+  await tab.press("Suggest five words");
   await tab.page.getByLabel("Your suggested secret").filter({ hasText: /\w/ }).waitFor();
   await picture("choose-secret", main);
   const secret = await tab.page.getByLabel("Your suggested secret").innerText();

@@ -274,3 +274,27 @@ test("Contacts_AfterNewKeys_GetNothingUntilTheirOwnLinkConfirmsThem", async () =
   expect(await anna.contacts.list()).toMatchObject([{ name: "Ben Miller" }]);
   expect(await anna.contacts.unconfirmed()).toEqual([]);
 });
+
+test("HybridKey_OfAnOlderVault_IsOfferedOnceAndCanBeTurnedOnAndOff", async () => {
+  const { person, anna, ben } = await annaAndBen();
+  const offer = "Protect what others share with you for longer";
+  await meet(anna, "Ben", ben);
+  const tab = await (await app.newDevice()).enter(person);
+  await tab.press("Shared");
+  await tab.sees(offer);
+  await tab.inspect("hybrid-offer");
+  await tab.press("No, thanks");
+  await tab.seesNoMore(offer);
+  expect(await anna.hybridKey.isPublished()).toBe(false);
+
+  await tab.press("With me");
+  await tab.press("Turn on");
+  await tab.sees("is on for new shares");
+  await ben.shares.share(await ben.put("2 Hill Road", { name: "Address" }), await meet(ben, "Anna", anna), WORDS, tomorrow());
+  await tab.press("Turn off");
+
+  await tab.sees("encryption is off");
+  await tab.sees(/^Quantum-safe encryption$/);
+  await tab.inspect("hybrid-share");
+  expect(await anna.hybridKey.isPublished()).toBe(false);
+});

@@ -94,7 +94,8 @@ test("Demo_LinkOfTheBank_ReachesTheAppAndItsAnswerOpensAnAccount", async () => {
     items.push(await vault.put(content, { name }));
   }
   const request = await vault.requests.open(link);
-  const { returnAddress } = await vault.requests.answer(request, items, request.warnings);
+  const { returnAddress, shares } = await vault.requests.answer(request, items, request.warnings);
+  expect(shares.map(({ isHybrid }) => isHybrid)).toEqual([true, true, true]);
   await tab.page.goto(returnAddress!);
 
   await tab.sees("Your account is open");

@@ -43,6 +43,11 @@ internal sealed class VaultAccess
             "believe what the vault shows now, after its operator restored a backup, or after you deleted your vault on another device",
     };
 
+    private readonly Option<bool> _hybridOnly = new("--hybrid-only")
+    {
+        Description = "send nothing unless the reader has published a hybrid key, which withstands quantum computers",
+    };
+
     private SavedVault? _read;
 
     /// <summary>The options for the custodians and the tokens.</summary>
@@ -54,11 +59,19 @@ internal sealed class VaultAccess
     /// <summary>The option that allows requests from this computer; null for a command that opens no request.</summary>
     internal Option<bool>? AllowsLocalRequests { get; init; }
 
+    /// <summary>Whether the command encrypts for somebody else.</summary>
+    internal bool Sends { get; init; }
+
     /// <summary>The option that names the root's file.</summary>
     internal static Option<string> RootOption(string description) => new(RootName) { Description = description, HelpName = "FILE" };
 
     internal void AddTo(Command command)
     {
+        if (Sends)
+        {
+            command.Add(_hybridOnly);
+        }
+
         AddPlaceTo(command);
         command.Add(_root);
         command.Add(Caller.SecretStdinOption("if the custodians are asked: read your secret from standard input, one line"));
@@ -272,6 +285,7 @@ internal sealed class VaultAccess
             UploadFolder = StateFolder.Of(environment)?[$"vaults/{place.Id}.uploads"],
             IsKeyHeldByPlatform = NamesService(parsed),
             AllowLocalRequests = AllowsLocalRequests is not null && parsed.GetValue(AllowsLocalRequests),
+            RequireHybridKey = Sends && parsed.GetValue(_hybridOnly),
             NewWebHandler = environment.NewWebHandler,
             TimeProvider = environment.Time,
             ReadingKeyBits = environment.ReadingKeyBits,

@@ -92,6 +92,11 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
             _watch.Forget(options.Vault);
         }
 
+        if (BareRoot.Is(root.Bytes))
+        {
+            BareRoot.Warn(caller.Reporter);
+        }
+
         Note(client, root.Bytes);
         return client;
     }

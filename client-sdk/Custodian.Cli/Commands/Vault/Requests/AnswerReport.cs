@@ -30,6 +30,10 @@ internal static class AnswerReport
             },
             earlier + state
         );
+        if (open is [var first, ..])
+        {
+            call.Reporter.Step(VaultWording.KindOf(first));
+        }
     }
 
     private static string NextStep(GivenAnswer answer) =>

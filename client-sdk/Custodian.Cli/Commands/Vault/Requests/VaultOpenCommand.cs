@@ -39,8 +39,11 @@ internal static class VaultOpenCommand
         command.Add(new Option<bool>(ConfirmName) { Description = "answer although the business has another key, or is not confirmed" });
         command.Add(ConsentQuestion.NewOption());
         command.Add(local);
-        VaultCommandRunner.Attach(command, environment, new VaultAccess { AllowsLocalRequests = local }, (call, cancellation) =>
-            RunAsync(call, call.Parsed.GetRequiredValue(link), answers, cancellation)
+        VaultCommandRunner.Attach(
+            command,
+            environment,
+            new VaultAccess { AllowsLocalRequests = local, Sends = true },
+            (call, cancellation) => RunAsync(call, call.Parsed.GetRequiredValue(link), answers, cancellation)
         );
         return command;
     }

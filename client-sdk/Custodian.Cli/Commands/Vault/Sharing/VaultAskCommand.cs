@@ -30,7 +30,7 @@ internal static class VaultAskCommand
             place,
             text,
         };
-        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, new VaultAccess { Sends = true }, async (call, cancellation) =>
         {
             VaultContact owner = call.ReadContacts().Find(call.Parsed.GetRequiredValue(contact));
             ContactAdvice.RequireConfirmed(call, owner);

@@ -31,7 +31,7 @@ internal static class VaultShareCommand
             result => new[] { with, purpose }.Any(option => result.GetValue(option) is null == result.GetResult(ask) is null),
             "say who may read it and what for with --with and --for, or answer an ask with --ask"
         );
-        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, new VaultAccess { Sends = true }, async (call, cancellation) =>
         {
             DateTimeOffset end = LastDay.EndOf(until, call)!.Value;
             ContactNames contacts = call.ReadContacts();
@@ -57,6 +57,7 @@ internal static class VaultShareCommand
         members["invitation_to_send"] = invitation;
         string done = invitation is null ? $"{reader} can read {what}" : $"you share {what} with {reader}";
         call.Reporter.Result(members, $"{done} until {VaultWording.LastDay(proposal.End)}\n{ContactAdvice.Remind(reader, invitation)}");
+        call.Reporter.Step(VaultWording.KindOf(share));
     }
 
     private static async Task<VaultShare> ShareAsync(

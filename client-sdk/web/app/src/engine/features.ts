@@ -15,6 +15,7 @@ import { KeyActions } from "./protection/key.js";
 import { Safety } from "./protection/safety.js";
 import { Arrivals } from "./sharing/arrivals.js";
 import { Contacts } from "./sharing/contacts.js";
+import { HybridKeyChoice } from "./sharing/hybrid-key.js";
 import { Requests } from "./sharing/requests.js";
 import { Shares } from "./sharing/shares.js";
 import { SheetMaking } from "./sheets/making.js";
@@ -46,6 +47,7 @@ export function featuresOfVault(session: Session, watch: SheetWatch) {
     contacts: new Contacts(session),
     deletion: new Deletion(session, transfers),
     export: new Export(session),
+    hybridKey: new HybridKeyChoice(session),
     import: new Import(session),
     unfinishedWalks: new UnfinishedWalks(session),
     passkeys: new Passkeys(session),

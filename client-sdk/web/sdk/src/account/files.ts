@@ -10,7 +10,7 @@ import type { UserServers } from "../new-key/options.js";
 import type { TrustOptions } from "../transport/address.js";
 import { checkToken, type SubjectClaim, type User } from "../transport/token.js";
 import { IndexedDbVaultStore } from "../vault/indexed-db-store.js";
-import { VaultPlace } from "../vault/options.js";
+import { type VaultOptions, VaultPlace } from "../vault/options.js";
 import { IndexedDbNoteStore, type NoteStore } from "./notes.js";
 
 /** Each is a file's text, or its parsed JSON. Ship them with the app: whoever can change them can take the keys of all users. */
@@ -32,7 +32,10 @@ type Token = (server: string) => string | Promise<string>;
 /** A login at an OpenID provider, or a function that gives the access token for a node or for the vault, by its name. */
 export type AccountLogin = Pick<OpenIdTokens, "forNodes" | "forVault"> | Token;
 
-export type FilesOptions = TrustOptions & CallOptions & Omit<CustodianClientOptions, "token" | "logKeys" | "attemptStore">;
+export type FilesOptions = TrustOptions &
+  CallOptions &
+  Omit<CustodianClientOptions, "token" | "logKeys" | "attemptStore"> &
+  Pick<VaultOptions, "publishHybridKey" | "requireHybridKey">;
 
 /** @internal */
 export async function partsOf(files: PublishedFiles, login: AccountLogin, options: FilesOptions): Promise<[UserServers, NoteStore?]> {
@@ -56,6 +59,8 @@ export async function partsOf(files: PublishedFiles, login: AccountLogin, option
   const vault = atVault && {
     ...{ attemptTimeoutMs, maxRetries, retryDelayMs, fetch, vault: place, logKeys: vaultKeys },
     ...{ token: atVault.token, audience: forVault.audience, subjectClaim: forVault.subjectClaim },
+    publishHybridKey: options.publishHybridKey,
+    requireHybridKey: options.requireHybridKey,
     store: notes && new IndexedDbVaultStore(`${place.id} ${user}`),
   };
   const custodians = set && new CustodianClient(set, ofNodes);

@@ -26,6 +26,7 @@ import { Contacts } from "./sharing/contacts.js";
 import { Requests } from "./sharing/requests.js";
 import type { GrantId } from "./sharing/results.js";
 import { Shares } from "./sharing/shares.js";
+import { HybridKey } from "./slots/hybrid-key.js";
 import { Passes } from "./slots/passes.js";
 import { Slots } from "./slots/slots.js";
 
@@ -53,6 +54,7 @@ export class VaultClient {
   readonly asks: Asks;
   readonly requests: Requests;
   readonly slots: Slots;
+  readonly hybridKey: HybridKey;
   /** @internal */
   readonly passes: Passes;
   /** For all that a sheet's pass allows. */
@@ -72,6 +74,7 @@ export class VaultClient {
     this.asks = new Asks(session);
     this.requests = new Requests(session);
     this.slots = new Slots(session);
+    this.hybridKey = new HybridKey(session);
   }
 
   /**
@@ -79,7 +82,12 @@ export class VaultClient {
    * @param root The client keeps no copy of it.
    */
   static async open(root: Uint8Array, options: VaultOptions): Promise<VaultClient> {
-    return new VaultClient(await open(root, options));
+    let isWanted = options.publishHybridKey === true;
+    const client = new VaultClient(await open(root, options, () => (isWanted ||= options.publishHybridKey === "ifNew")));
+    if (isWanted) {
+      await client.hybridKey.publishIfMissing();
+    }
+    return client;
   }
 
   /**

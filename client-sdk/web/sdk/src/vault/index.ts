@@ -31,6 +31,7 @@ export type { Requests } from "./sharing/requests.js";
 export type * from "./sharing/results.js";
 export type { SharedReadOptions, Shares } from "./sharing/shares.js";
 export { findSlots } from "./slots/finding.js";
+export type { HybridKey } from "./slots/hybrid-key.js";
 export type * from "./slots/results.js";
 export type { Slots } from "./slots/slots.js";
 export { TabKeys } from "./tab-keys.js";

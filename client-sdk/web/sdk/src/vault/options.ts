@@ -68,6 +68,14 @@ export interface VaultOptions extends TransportOptions {
   readonly logKeys?: CustodianLogKeys;
   /** Makes the account if the vault has none. Default true. */
   readonly createAccount?: boolean;
+  /**
+   * Publishes the account's hybrid key whenever the client opens the account and finds none; with `ifNew`, only if this client begins the
+   * account. Others then share so that a quantum computer cannot read it later. A program of version 1.4 or earlier skips these shares. If
+   * publishing fails, the account still opens. Default false.
+   */
+  readonly publishHybridKey?: boolean | "ifNew";
+  /** Shares, answers and asks only if the reader has published a hybrid key; else fails with the cause `noHybridKey`. Default false. */
+  readonly requireHybridKey?: boolean;
   /** Believes a vault that shows older data than the store has. Set it only when the user knows that a backup was restored. Default false. */
   readonly discardStore?: boolean;
   /**

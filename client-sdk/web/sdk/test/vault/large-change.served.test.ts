@@ -20,7 +20,7 @@ test("Change_ObjectsOfMoreThan8Mib_UploadsThoseThatDoNotFit", async () => {
 
   await session.change(async (draft) => {
     for (let count = 0; count < 6; count++) {
-      await give(draft, gift, reader, { consent: writeConsent(terms, draft.now) }, tomorrow().getTime());
+      await give(draft, gift, reader, reader.reading[0]!, { consent: writeConsent(terms, draft.now) }, tomorrow().getTime());
     }
   });
 

@@ -5,9 +5,11 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { agreedNameOf } from "../../../app/src/engine/sharing/agreed-name.js";
 import { hashOf } from "../../src/vault/formats/forms.js";
+import { VAULT } from "../harness/line.js";
 import { custody, realm, User } from "../harness/user.js";
+import { openWithHpke } from "./hpke.js";
 import { opened } from "./opened.js";
-import { sharedText, tomorrow, WORDS } from "./people.js";
+import { keyringOf, partsOf, record, sharedText, tomorrow, WORDS } from "./people.js";
 
 async function commandUser() {
   const home = await new User().home();
@@ -37,6 +39,26 @@ test("Share_BetweenTheBrowserAndTheCommand_EachReadsTheOthersGrantAndAsk", async
   expect(await vault.shares.sharedWithMe()).toMatchObject([{ consent: { purpose: WORDS.purpose } }]);
   expect(agreedNameOf((await vault.shares.sharedWithMe())[0]!.consent.text)).toBe("Note");
   expect(await vault.asks.list()).toMatchObject([{ from: toBen, kind: "passport", consent: { purpose: "a trip" } }]);
+});
+
+test("HybridShare_BetweenTheBrowserAndTheCommand_IsReadByTheOtherAndByAnotherLibrary", async () => {
+  const [anna, { command }] = [await opened(), await commandUser()];
+  const { vault } = anna;
+  await vault.hybridKey.publish();
+  await command("put", "--name", "Note", "--text", "from the command");
+  await command("hybrid-key", "--publish");
+  await command("contact", "add", "Anna", await vault.contacts.invitation());
+  const toBen = await vault.contacts.add("Ben", await command("contact"));
+
+  const given = await vault.shares.share(await vault.put("from the browser", { name: "Note" }), toBen, WORDS, tomorrow());
+  const share = ["share", "Note", "--with", "Anna", "--for", "a trip", "--until", "30d", "--json"];
+  await command(...share, "--agree", await command(...share).catch(({ stdout }) => JSON.parse(stdout).agree));
+
+  expect(given.isHybrid).toBe(true);
+  expect(await command("get", "--from", "Anna")).toContain("from the browser");
+  const read = await record(anna.line, "Read", async () => expect(await sharedText(vault)).toBe("from the command"));
+  const wrappedKey = Buffer.from(partsOf(read, "start")[0].key).toString();
+  expect(await openWithHpke(wrappedKey, (await keyringOf(anna)).own, VAULT)).toMatch(/^{"dek":"[\w-]{43}"}$/);
 });
 
 test("AnswerRequest_MadeByTheCommand_GivesItAReceiptWithTheQuestion", async () => {

@@ -63,6 +63,8 @@ export class Account {
       store: new IndexedDbVaultStore(`${vault.id} ${this.#person}`),
       allowLocalRequests: trial,
       fetchContactFile: fetchInWorker,
+      // For an older vault, the person decides: they may still use a program that skips hybrid shares.
+      publishHybridKey: "ifNew",
     };
     this.sdk = new CustodianAccount(
       { custodians: this.firstCustody, service: this.service, vault: this.vaultOptions, ...this.reporting },

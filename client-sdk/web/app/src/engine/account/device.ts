@@ -15,6 +15,8 @@ interface Notes extends AccountNotes, SafetyNotes {
   readonly sheetLabels?: readonly (readonly [string, string])[];
   /** The ids of the shares, asks and introductions that need no banner any more. */
   readonly seenArrivals?: readonly string[];
+  /** Whether the person has said no to a hybrid key. */
+  readonly declinesHybridKey?: boolean;
 }
 
 export type DeviceStore = IndexedDbNoteStore<Notes>;

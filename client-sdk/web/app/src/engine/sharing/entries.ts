@@ -17,6 +17,7 @@ export interface Entry {
   /** A business's domain, or the person's name for a contact. Empty if the contact was removed. */
   readonly reader: string;
   readonly isBusiness: boolean;
+  readonly isHybrid: boolean | undefined;
   readonly purpose: string | undefined;
   readonly state: "running" | "stopped" | "over";
   /** When it ends, or has ended. */
@@ -37,6 +38,7 @@ export function entriesOf(shares: readonly VaultShare[], newest: readonly VaultI
       id,
       reader: question?.domain ?? share.reader.name,
       isBusiness: question !== undefined,
+      isHybrid: share.isHybrid,
       purpose: share.consent?.purpose,
       ...ending,
       items: [],

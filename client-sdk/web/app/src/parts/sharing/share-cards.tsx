@@ -111,3 +111,8 @@ export function Select(props: { label: string; value: string; onChange: (value: 
     </div>
   );
 }
+
+export function Encryption({ isHybrid }: { isHybrid: boolean | undefined }): ReactNode {
+  const t = useTexts().hybridKey;
+  return <p className="muted small">{isHybrid ? t.hybrid : t.classical}</p>;
+}

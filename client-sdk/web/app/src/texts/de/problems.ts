@@ -71,7 +71,7 @@ export const problems: typeof english.problems = {
   ],
   "secret.hiddenCharacter": ["Das Geheimnis enthält ein unsichtbares Zeichen", "Tippen Sie es ein, statt es einzufügen."],
   "secret.blankAtEnd": ["Das Geheimnis beginnt oder endet mit einem Leerzeichen", "Entfernen Sie es, denn man vergisst es leicht."],
-  "secret.tooShort": ["Das ist zu kurz", "Nehmen Sie mindestens 6 Zeichen. Am besten sind vier Wörter."],
+  "secret.tooShort": ["Das ist zu kurz", "Nehmen Sie mindestens 6 Zeichen. Am besten sind fünf Wörter."],
   "secret.sequence": ["Das ist leicht zu erraten", "Vermeiden Sie Folgen und Tastaturreihen."],
   "secret.common": ["Das ist eines der häufigsten Passwörter", "Wählen Sie etwas, das nur Sie verwenden würden."],
   "custody.wrongSecret": ["Das ist nicht Ihr Geheimnis", "Prüfen Sie Ihre Eingabe. Haben Sie es geändert, nehmen Sie das neue."],

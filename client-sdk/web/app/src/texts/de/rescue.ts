@@ -33,7 +33,7 @@ export const cantGetIn: typeof english.cantGetIn = {
   },
   nothing: ["Ich habe nichts davon", "Ohne die alten Daten neu anfangen"],
   noReset: "Niemand kann Ihnen Ihr Geheimnis sagen. Auf einem dieser Wege wählen Sie ein neues.",
-  look: "Sehen Sie im Passwortmanager nach und suchen Sie eine Notiz. Es können vier Wörter mit Leerzeichen sein.",
+  look: "Sehen Sie im Passwortmanager nach und suchen Sie eine Notiz. Es können vier oder fünf Wörter mit Leerzeichen sein.",
   type: "Drücken Sie auf das Auge, um Ihre Eingabe zu sehen. Großbuchstaben und Leerzeichen zählen.",
   notPassword: "Es ist nicht das Passwort Ihrer Anmeldung. Haben Sie das Geheimnis geändert, nehmen Sie das neueste.",
   help: "Support fragen",

@@ -118,3 +118,16 @@ export const receiptDialog: typeof english.receiptDialog = {
   download: "Herunterladen",
   file: "nachweis",
 };
+
+export const hybridKey: typeof english.hybridKey = {
+  offer: "Schützen Sie länger, was andere mit Ihnen teilen",
+  why: "Quantensichere Verschlüsselung hält auch den Computern stand, die es in einigen Jahren geben kann.",
+  olderPrograms: "Programme, die Sie nicht aktualisiert haben, zeigen quantensicher Geteiltes nicht an.",
+  turnOn: "Einschalten",
+  turnOff: "Ausschalten",
+  decline: "Nein, danke",
+  on: "Quantensichere Verschlüsselung ist für neu Geteiltes eingeschaltet.",
+  off: "Quantensichere Verschlüsselung ist ausgeschaltet.",
+  hybrid: "Quantensichere Verschlüsselung",
+  classical: "Übliche Verschlüsselung, nicht quantensicher",
+};

@@ -71,8 +71,8 @@ export const levels: typeof english.levels = (name) => ({
 
 export const newSecret: typeof english.newSecret = {
   label: "Neues Geheimnis",
-  advice: "Vier zufällige Wörter sind stark und leicht zu tippen. Nehmen Sie nicht das Passwort Ihrer Anmeldung.",
-  suggest: "Vier Wörter vorschlagen",
+  advice: "Fünf zufällige Wörter sind stark und leicht zu tippen. Nehmen Sie nicht das Passwort Ihrer Anmeldung.",
+  suggest: "Fünf Wörter vorschlagen",
   another: "Andere Wörter vorschlagen",
   suggested: "Ihr vorgeschlagenes Geheimnis",
   next: "Weiter",

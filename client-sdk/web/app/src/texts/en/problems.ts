@@ -52,7 +52,7 @@ export const problems: Record<ProblemKind, Pair> = {
   "secret.unassignedCodePoint": ["This device does not know one of the characters", "Use another character, or a newer browser."],
   "secret.hiddenCharacter": ["The secret has an invisible character", "Type it, and do not paste it."],
   "secret.blankAtEnd": ["The secret begins or ends with a space", "Remove the space, because it is easily forgotten."],
-  "secret.tooShort": ["That is too short", "Use at least 6 characters. Four words are best."],
+  "secret.tooShort": ["That is too short", "Use at least 6 characters. Five words are best."],
   "secret.sequence": ["That is easy to guess", "Avoid sequences and rows of the keyboard."],
   "secret.common": ["That is one of the most common passwords", "Choose something that only you would use."],
   "custody.wrongSecret": ["That is not your secret", "Check what you typed. If you have changed it, use the new one."],

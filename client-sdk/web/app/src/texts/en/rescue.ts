@@ -32,7 +32,7 @@ export const cantGetIn = {
   } satisfies Record<string, Pair>,
   nothing: typed<Pair>(["I have none of these", "Begin again, with nothing in it"]),
   noReset: "Nobody can tell you your secret. With one of these, you choose a new one.",
-  look: "Look in your password manager, and for a note. It may be four words with spaces between them.",
+  look: "Look in your password manager, and for a note. It may be four or five words with spaces between them.",
   type: "Press the eye to see what you type. Capital letters and spaces count.",
   notPassword: "It is not the password with which you sign in. If you have changed your secret, use the newest one.",
   help: "Ask support",

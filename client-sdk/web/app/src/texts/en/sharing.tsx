@@ -117,3 +117,16 @@ export const receiptDialog = {
   download: "Download",
   file: "receipt",
 };
+
+export const hybridKey = {
+  offer: "Protect what others share with you for longer",
+  why: "Quantum-safe encryption also withstands the computers that may exist in some years.",
+  olderPrograms: "Programs that you have not updated do not show quantum-safe shares.",
+  turnOn: "Turn on",
+  turnOff: "Turn off",
+  decline: "No, thanks",
+  on: "Quantum-safe encryption is on for new shares.",
+  off: "Quantum-safe encryption is off.",
+  hybrid: "Quantum-safe encryption",
+  classical: "Standard encryption, not quantum-safe",
+};

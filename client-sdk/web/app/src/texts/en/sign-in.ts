@@ -68,8 +68,8 @@ export const levels = (name: string): Record<Level, LevelTexts> => ({
 
 export const newSecret = {
   label: "New secret",
-  advice: "Four random words are strong and easy to type. Do not use the password with which you sign in.",
-  suggest: "Suggest four words",
+  advice: "Five random words are strong and easy to type. Do not use the password with which you sign in.",
+  suggest: "Suggest five words",
   another: "Suggest other words",
   suggested: "Your suggested secret",
   next: "Continue",

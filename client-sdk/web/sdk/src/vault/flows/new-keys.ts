@@ -15,6 +15,7 @@ import { hashOf } from "../formats/forms.js";
 import { checkKeys, MOST_KEYS, withOwn } from "../formats/keyring.js";
 import { drawPoint, thumbprintOf } from "../formats/keys.js";
 import { withReplacementTag } from "../formats/root.js";
+import { HybridKey } from "../slots/hybrid-key.js";
 
 export async function markRoot(session: Session, root: Uint8Array): Promise<Uint8Array> {
   // The replacement tag would make a root that is too short long enough.
@@ -121,6 +122,16 @@ export async function isFormerRoot(session: Session, root: Uint8Array): Promise<
 /** One Change replaces every key of the account, wraps the items' keys again, and ends all grants. */
 export async function replaceKeys(session: Session): Promise<void> {
   await session.refresh();
+  // New keys end the hybrid key. A crash before its successor is published leaves the account without one.
+  const hybridKey = new HybridKey(session);
+  const isWanted = session.calls.options.publishHybridKey === true || (await hybridKey.isPublished());
+  await changeAllKeys(session);
+  if (isWanted) {
+    await hybridKey.publishIfMissing();
+  }
+}
+
+async function changeAllKeys(session: Session): Promise<void> {
   return session.withNewest(() =>
     session.inTurn((turn) =>
       turn.change(async (draft) => {

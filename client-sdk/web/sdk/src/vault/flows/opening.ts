@@ -41,7 +41,8 @@ export async function openExactly(root: Uint8Array, calls: Calls): Promise<Sessi
   });
 }
 
-export async function open(root: Uint8Array, options: VaultOptions): Promise<Session> {
+/** @param onBegun Runs if this call has begun the account. */
+export async function open(root: Uint8Array, options: VaultOptions, onBegun?: () => unknown): Promise<Session> {
   const calls = new Calls(options);
   return begin(root, calls, async (session) => {
     await session.refresh();
@@ -58,6 +59,7 @@ export async function open(root: Uint8Array, options: VaultOptions): Promise<Ses
       throw noAccount();
     }
     await session.change(() => undefined);
+    onBegun?.();
   });
 }
 

@@ -6,8 +6,8 @@ import { FieldError, textThat, wholeNumber } from "../../base/json.js";
 import { type Consent, isSameTerms, writeConsent } from "./consent.js";
 import { binary, type Hash, hashOf, isSameUser, listOf, words } from "./forms.js";
 import type { Grant } from "./grant.js";
-import { isOfKind, openPadded, readJson, SealedKind, sealPadded } from "./jose.js";
-import { type PrivateKey, type PublicKey, PublicPoint } from "./keys.js";
+import { isOfKind, openPadded, type PrivateReadingKey, type PublicReadingKey, readJson, SealedKind, sealPadded } from "./jose.js";
+import { PublicPoint } from "./keys.js";
 import { LONGEST_REQUEST, MOST_QUESTIONS, readRequest, type SignedRequest } from "./request.js";
 
 const BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
@@ -77,7 +77,7 @@ export function readAnswer(json: Uint8Array, consent: Consent, grant: Pick<Grant
   return answer;
 }
 
-export async function sealForReader({ consent, answer }: Agreement, reader: PublicKey): Promise<string> {
+export async function sealForReader({ consent, answer }: Agreement, reader: PublicReadingKey): Promise<string> {
   return answer
     ? readersCopies.seal({ v: 1, consent: toBase64Url(consent), answer: toBase64Url(answer) }, reader)
     : sealPadded("consent", consent, reader);
@@ -87,7 +87,7 @@ export async function sealForReader({ consent, answer }: Agreement, reader: Publ
  * Decrypts the reader's copy of a consent, of either kind. It checks neither part.
  * @throws {FieldError}
  */
-export async function openAsReader(jwe: string, keys: readonly PrivateKey[]): Promise<Agreement> {
+export async function openAsReader(jwe: string, keys: readonly PrivateReadingKey[]): Promise<Agreement> {
   if (!isOfKind("answer", jwe)) {
     return { consent: await openPadded("consent", jwe, keys) };
   }

@@ -8,6 +8,7 @@ import { fromBase64Url, isBase64Url } from "../../base/base64.js";
 import { bytesOf, pad, unpad, zero } from "../../base/bytes.js";
 import { FieldError, parseJson, read } from "../../base/json.js";
 import { Hash } from "./forms.js";
+import { HYBRID_ALGORITHM, type HybridPrivateKey, type HybridPublicKey, isHybrid, kidOf } from "./hybrid-key.js";
 import { withoutLeadingZeros, type PrivateKey, type PrivatePoint, publicOf, type PublicKey, PublicPoint, thumbprintOf } from "./keys.js";
 
 /** Padded data has a multiple of this length. */
@@ -77,11 +78,14 @@ export class SignedKind<T> {
   }
 }
 
+export type PublicReadingKey = PublicKey | HybridPublicKey;
+export type PrivateReadingKey = PrivateKey | HybridPrivateKey;
+
 /** A symmetric key, or a reading key. */
-export type SealingKey = Uint8Array | PublicKey;
+export type SealingKey = Uint8Array | PublicReadingKey;
 
 /** A symmetric key, or the private reading keys of an account. */
-export type OpeningKey = Uint8Array | readonly PrivateKey[];
+export type OpeningKey = Uint8Array | readonly PrivateReadingKey[];
 
 /**
  * Encrypts bytes.
@@ -90,9 +94,13 @@ export type OpeningKey = Uint8Array | readonly PrivateKey[];
  */
 export async function seal(name: string, plain: Uint8Array, key: SealingKey, grant?: Hash): Promise<string> {
   const header = { alg: algorithmOf(key), enc: "A256GCM", typ: `vault-${name}+jwe`, ...(grant ? { grant } : {}) };
-  return key instanceof Uint8Array
-    ? new CompactEncrypt(plain).setProtectedHeader(header).encrypt(key)
-    : new CompactEncrypt(plain).setProtectedHeader({ ...header, kid: thumbprintOf(key) }).encrypt(publicOf(key));
+  if (key instanceof Uint8Array) {
+    return new CompactEncrypt(plain).setProtectedHeader(header).encrypt(key);
+  }
+  const named = { ...header, kid: kidOf(key) };
+  return key.kty === "hybrid"
+    ? (await import("./hybrid-jwe.js")).sealHybrid(named, plain, key)
+    : new CompactEncrypt(plain).setProtectedHeader(named).encrypt(publicOf(key));
 }
 
 /**
@@ -101,13 +109,40 @@ export async function seal(name: string, plain: Uint8Array, key: SealingKey, gra
  */
 export async function open(name: string, jwe: string, keys: OpeningKey, grant?: Hash): Promise<Uint8Array> {
   const [header = ""] = partsOf(jwe, 5, name);
-  const key = keys instanceof Uint8Array ? keys : readingKeyFor(fromBase64Url(header), keys, name);
-  if (grant || !(key instanceof Uint8Array)) {
-    checkHeader(name, header, key, grant);
+  if (!(keys instanceof Uint8Array)) {
+    return openAsReader(name, jwe, header, keys, grant);
+  }
+  if (grant) {
+    checkHeader(name, header, keys, grant);
   } else if (header !== goodHeaders.get(name)) {
-    checkHeader(name, header, key);
+    checkHeader(name, header, keys);
     goodHeaders.set(name, header);
   }
+  return decrypt(name, jwe, keys);
+}
+
+async function openAsReader(
+  name: string,
+  jwe: string,
+  header: string,
+  keys: readonly PrivateReadingKey[],
+  grant?: Hash,
+): Promise<Uint8Array> {
+  const { kid } = readJson(v.object({ kid: Hash }), fromBase64Url(header), `${name}.header`);
+  if (isHybrid(kid)) {
+    checkHeader(name, header, { kty: "hybrid" }, grant);
+    const hybrid = keys.filter((key) => key.kty === "hybrid");
+    return (await import("./hybrid-jwe.js")).openHybrid(name, jwe, kid, hybrid);
+  }
+  const key = keys.filter((one) => one.kty !== "hybrid").find((one) => thumbprintOf(one) === kid);
+  if (!key) {
+    throw new FieldError(`${name}.header.kid`, "a reading key of this account");
+  }
+  checkHeader(name, header, key, grant);
+  return decrypt(name, jwe, withoutLeadingZeros(key));
+}
+
+async function decrypt(name: string, jwe: string, key: Uint8Array | PrivateKey): Promise<Uint8Array> {
   try {
     return (await compactDecrypt(jwe, key)).plaintext;
   } catch {
@@ -199,7 +234,9 @@ export async function orNothing<T>(reading: Promise<T>): Promise<T | undefined> 
   }
 }
 
-function checkHeader(name: string, header: string, key: Uint8Array | PrivateKey, grant?: Hash): void {
+type KindOfKey = Uint8Array | Pick<PublicReadingKey, "kty">;
+
+function checkHeader(name: string, header: string, key: KindOfKey, grant?: Hash): void {
   const fields: v.ObjectEntries = {
     alg: v.literal(algorithmOf(key)),
     enc: v.literal("A256GCM"),
@@ -210,17 +247,8 @@ function checkHeader(name: string, header: string, key: Uint8Array | PrivateKey,
   readJson(v.strictObject(fields), fromBase64Url(header), `${name}.header`);
 }
 
-function algorithmOf(key: SealingKey): string {
-  return key instanceof Uint8Array ? "dir" : key.kty === "EC" ? "ECDH-ES+A256KW" : "RSA-OAEP-256";
-}
-
-function readingKeyFor(header: Uint8Array, keys: readonly PrivateKey[], name: string): PrivateKey {
-  const { kid } = readJson(v.object({ kid: Hash }), header, `${name}.header`);
-  const key = keys.find((candidate) => thumbprintOf(candidate) === kid);
-  if (!key) {
-    throw new FieldError(`${name}.header.kid`, "a reading key of this account");
-  }
-  return withoutLeadingZeros(key);
+function algorithmOf(key: KindOfKey): string {
+  return key instanceof Uint8Array ? "dir" : { EC: "ECDH-ES+A256KW", RSA: "RSA-OAEP-256", hybrid: HYBRID_ALGORITHM }[key.kty];
 }
 
 function partsOf(compact: string, count: number, name: string): string[] {

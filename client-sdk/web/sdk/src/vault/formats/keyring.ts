@@ -5,9 +5,10 @@ import { fromBase64Url } from "../../base/base64.js";
 import { labelled, sha256, zero } from "../../base/bytes.js";
 import { FieldError, wholeNumber } from "../../base/json.js";
 import { ACCOUNT, type Account, binary, Hash, hashOf, isSameAccount, listOf, words } from "./forms.js";
-import { orNothing, SealedKind, SignedKind } from "./jose.js";
+import { orNothing, type PrivateReadingKey, SealedKind, SignedKind } from "./jose.js";
 import { PrivateKey, PrivatePoint, PublicKey, PublicPoint, thumbprintOf } from "./keys.js";
 import { SHORTEST_ROOT } from "./root.js";
+import { HybridKeySlot } from "./slot.js";
 
 export const MOST_KEYS = 100;
 
@@ -48,6 +49,7 @@ export type AccountKeys = v.InferOutput<typeof AccountKeys>;
 
 export const keyrings = new SealedKind("keyring", Keyring, 1024 * 1024);
 export const accountKeys = new SignedKind("keys", AccountKeys);
+export const hybridKeys = new SignedKind("hybrid-key", HybridKeySlot);
 export const confirmations = new SealedKind("confirmations", Confirmations);
 
 /** The key of the keyring, for the caller to zero. */
@@ -93,12 +95,14 @@ export async function checkKeys(jws: string, known: Account & { signing: Hash; c
   return keys;
 }
 
-/** The key for which others encrypt. */
-export function readingKeyOf({ reading: [newest] }: AccountKeys): PublicKey {
-  if (!newest) {
-    throw new FieldError("keys.reading", "at least one key");
-  }
-  return newest;
+/** All keys that decrypt objects from others: classical and hybrid, present and former. */
+export function readingKeysOf({ reading, own, former = [] }: Keyring, vault: string): PrivateReadingKey[] {
+  return [...reading, ...[{ own }, ...former].map((one) => ({ kty: "hybrid" as const, own: one.own, vault }))];
+}
+
+/** A keyring that opens only what is for the present reading keys. A thief may have the former ones. */
+export function withoutFormerKeys(keyring: Keyring): Keyring {
+  return { ...keyring, reading: keyring.reading.slice(0, 1), former: [] };
 }
 
 /** The marks of the confirmed contacts. Undefined if the list is none of the present `own`, and so does not count. */

@@ -26,6 +26,8 @@ export const SlotRemoval = v.strictObject({ v: v.literal(1), ...ACCOUNT, slot: H
 export const OwnerSlot = v.strictObject({ v: v.literal(1), ...ACCOUNT, change: Hash, set: VaultName, record: Id, key: SEALED_ROOT.root });
 /** The pass of a recovery sheet (sheets.md, section 6). */
 export const Pass = v.strictObject({ v: v.literal(1), ...ACCOUNT, change: Hash, set: VaultName, record: Id, key: binary(33), time: Time });
+/** An account's published hybrid key (hybrid.md, section 4). */
+export const HybridKeySlot = v.strictObject({ v: v.literal(1), ...ACCOUNT, change: Hash, key: binary(1216), time: Time });
 
 export type Pass = v.InferOutput<typeof Pass>;
 export type HeldPass = Pass & Pick<HeldSlot, "id" | "jws">;
@@ -51,6 +53,11 @@ export function readOwnerSlot(jws: string): OwnerSlot | undefined {
 /** The same for a pass. */
 export function readPass(jws: string): HeldPass | undefined {
   return readPayload(Pass, jws);
+}
+
+/** The same for a hybrid key. */
+export function readHybridKeySlot(jws: string): Pick<HeldSlot, "id"> | undefined {
+  return readPayload(HybridKeySlot, jws);
 }
 
 function readPayload<T>(form: v.GenericSchema<unknown, T>, jws: string): (T & Pick<HeldSlot, "id" | "jws">) | undefined {

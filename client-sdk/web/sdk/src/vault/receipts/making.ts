@@ -16,7 +16,7 @@ import { readConsent } from "../formats/consent.js";
 import { hashOf, Id, isSameUser } from "../formats/forms.js";
 import { type Grant, grants, withdrawals } from "../formats/grant.js";
 import { openPadded } from "../formats/jose.js";
-import { accountKeys, type Keyring, withAnyOwn } from "../formats/keyring.js";
+import { accountKeys, type Keyring, readingKeysOf, withAnyOwn } from "../formats/keyring.js";
 import { publicOf, type PublicPoint } from "../formats/keys.js";
 import { findContact } from "../sharing/contact-rules.js";
 import type { GrantId } from "../sharing/results.js";
@@ -68,7 +68,9 @@ async function assemble(session: Session, response: GetGrantResponse, held: Rece
   if (grant.vault !== session.account.vault || !(isOwn || isSameUser(grant.reader, session.account))) {
     throw new FieldError("grant", "by the user or for the user");
   }
-  const { consent, answer } = await (isOwn ? openAsOwner(response, keyring) : openAsReader(decoder.decode(held.consent), keyring.reading));
+  const { consent, answer } = await (isOwn
+    ? openAsOwner(response, keyring)
+    : openAsReader(decoder.decode(held.consent), readingKeysOf(keyring, grant.vault)));
   return {
     v: 1,
     grant: held.grant,

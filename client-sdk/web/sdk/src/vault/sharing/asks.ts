@@ -6,9 +6,9 @@ import { VaultError } from "../errors.js";
 import { asks, dismissals, MOST_DISMISSED } from "../formats/ask.js";
 import { userOf } from "../formats/forms.js";
 import { sealPadded } from "../formats/jose.js";
-import { readingKeyOf } from "../formats/keyring.js";
 import { keep, knownContact, withKeys } from "./contact-rules.js";
 import { keysOf } from "./contacts.js";
+import { readingKeyOf } from "./reading-key.js";
 import { openAsks } from "./received.js";
 import type { VaultContact } from "../results.js";
 import type { ChosenItem, VaultAsk, VaultConsent, VaultShare } from "./results.js";
@@ -43,13 +43,14 @@ export class Asks {
     const users = { vault: account.vault, asker: userOf(account), owner: userOf(contact) };
     const jws = await asks.sign({ v: 1, ...users, kind, consent: { ...termsOf(consent), time }, time }, keyring.signing);
     const keys = await keysOf(calls, contact);
+    const reading = await readingKeyOf(keys, calls.options);
     if (keys.counter > contact.counter && !this.#session.isReadOnly) {
       await this.#session.change((draft) => {
         const known = knownContact(draft.keyring, owner);
         keep(draft, known.signing === contact.signing ? withKeys(known, keys) : known);
       });
     }
-    await calls.unary(Vault.method.ask, { ...userOf(contact), ask: await sealPadded("ask", bytesOf(jws), readingKeyOf(keys)) });
+    await calls.unary(Vault.method.ask, { ...userOf(contact), ask: await sealPadded("ask", bytesOf(jws), reading) });
   }
 
   /** Shares an item under the words that the contact proposed, and removes the ask for all devices. */

@@ -11,7 +11,7 @@ import { isSameAccount, isSameUser, userOf } from "../formats/forms.js";
 import { drawNumber, introductions, readNumber } from "../formats/introduction.js";
 import { decodeFile, findInvitation, type Invitation, linkOf } from "../formats/invitation.js";
 import { sealPadded } from "../formats/jose.js";
-import { type AccountKeys, checkKeys, type Contact, readingKeyOf } from "../formats/keyring.js";
+import { checkKeys, type Contact, withoutFormerKeys } from "../formats/keyring.js";
 import { publicOf, thumbprintOf } from "../formats/keys.js";
 import {
   contactOf,
@@ -25,6 +25,7 @@ import {
   unconfirmedIn,
   withKeys,
 } from "./contact-rules.js";
+import { type ContactKeys, readingKeyOf } from "./reading-key.js";
 import { openAsks, type OpenedIntroduction, openGrants, openIntroductions } from "./received.js";
 import type { VaultContact } from "../results.js";
 
@@ -97,7 +98,7 @@ export class Contacts {
     const number = (await openIntroductions(this.#session, keyring)).some((one) => isFrom(known, one)) ? undefined : drawNumber();
     const signing = publicOf(keyring.signing);
     const jws = await introductions.sign({ v: 1, ...account, signing, to: userOf(known), number }, keyring.signing);
-    const ask = await sealPadded("ask", bytesOf(jws), readingKeyOf(await keysOf(calls, known)));
+    const ask = await sealPadded("ask", bytesOf(jws), await readingKeyOf(await keysOf(calls, known), calls.options));
     await calls.unary(Vault.method.ask, { ...userOf(known), ask });
     return number;
   }
@@ -170,7 +171,7 @@ export class Contacts {
     const keyring = await this.#session.openKeyring();
     const known = knownContact(keyring, contact);
     // Their device encrypts for the newest reading key only after it has checked that key against the invitation.
-    const narrowed = { ...keyring, reading: keyring.reading.slice(0, 1), contacts: [known] };
+    const narrowed = { ...withoutFormerKeys(keyring), contacts: [known] };
     return (
       (await openIntroductions(this.#session, keyring)).some((one) => isFrom(known, one)) ||
       (await openAsks(this.#session, narrowed)).length > 0 ||
@@ -209,9 +210,10 @@ export class Contacts {
  * A contact's keys from the vault, checked against their invitation.
  * @throws {VaultError}
  */
-export async function keysOf(calls: Calls, contact: Contact): Promise<AccountKeys> {
+export async function keysOf(calls: Calls, contact: Contact): Promise<ContactKeys> {
   try {
-    return await checkKeys((await calls.unary(Vault.method.getKeys, userOf(contact))).keys, contact);
+    const { keys, hybridKey } = await calls.unary(Vault.method.getKeys, userOf(contact));
+    return { ...(await checkKeys(keys, contact)), hybridSlot: hybridKey };
   } catch (thrown) {
     if (isFailure(thrown, "notFound")) {
       throw new VaultError("notFound", "the vault has no such account: the contact has deleted it, or the invitation was changed");

@@ -4,6 +4,7 @@ import type { GivenGrant } from "../account/device-state.js";
 import { type Answer, readAnswer } from "../formats/answer.js";
 import { readConsent } from "../formats/consent.js";
 import { moment } from "../formats/forms.js";
+import { isHybrid } from "../formats/hybrid-key.js";
 import { openPadded, orNothing } from "../formats/jose.js";
 import { type Keyring, withAnyOwn } from "../formats/keyring.js";
 import { describeContact } from "./contact-rules.js";
@@ -53,6 +54,7 @@ async function openOne({ grant, signed, withdrawn, ...sealed }: GivenGrant, keyr
     withdrawn: withdrawn === undefined ? undefined : moment(withdrawn),
     consent: consent && consentOf(consent),
     question: request && { domain: request.domain, reference: request.reference, index: answer.item, kind: answer.kind },
+    isHybrid: isHybrid(grant.reader.key),
     signedGrant: signed,
   };
   return { share, answer };

@@ -9,11 +9,11 @@ import { contradiction } from "../errors.js";
 import { type Agreement, sealForReader } from "../formats/answer.js";
 import type { ItemKey } from "../formats/item.js";
 import { ciphertextSize } from "../formats/content.js";
-import { drawId, type Hash, hashOf, userOf } from "../formats/forms.js";
+import { drawId, type Hash, hashOf, type User, userOf } from "../formats/forms.js";
 import { type Grant, grants } from "../formats/grant.js";
-import { sealPadded } from "../formats/jose.js";
-import { type AccountKeys, readingKeyOf, withOwn } from "../formats/keyring.js";
-import { thumbprintOf } from "../formats/keys.js";
+import { kidOf } from "../formats/hybrid-key.js";
+import { type PublicReadingKey, sealPadded } from "../formats/jose.js";
+import { withOwn } from "../formats/keyring.js";
 import type { ChosenItem } from "./results.js";
 
 /** One version of the owner's, with its key. */
@@ -37,18 +37,18 @@ export async function findVersionToShare(session: Session, { id, version }: Chos
 
 /**
  * Signs a grant that begins now, and adds it with the objects that belong to it.
- * @param reader Checked against the contact's invitation.
+ * @param reading Checked against the contact's invitation.
  * @returns The hash of the grant.
  */
 export async function give(
   draft: ChangeDraft,
   gift: VersionToShare,
-  reader: AccountKeys,
+  reader: User,
+  reading: PublicReadingKey,
   agreement: Agreement,
   until: number,
 ): Promise<Hash> {
   const { account, keyring } = draft;
-  const reading = readingKeyOf(reader);
   // Another device may have removed the version meanwhile.
   heldVersion(draft.state, gift.id, gift.version);
   const grant: Grant = {
@@ -56,7 +56,7 @@ export async function give(
     id: drawId(),
     vault: account.vault,
     owner: userOf(account),
-    reader: { ...userOf(reader), key: thumbprintOf(reading) },
+    reader: { ...userOf(reader), key: kidOf(reading) },
     attribute: gift.id,
     version: gift.version,
     manifest: gift.manifest,

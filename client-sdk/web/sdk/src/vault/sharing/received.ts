@@ -8,10 +8,11 @@ import { asks } from "../formats/ask.js";
 import { readConsent } from "../formats/consent.js";
 import { type Account, type Hash, hashOf, isSameAccount, moment } from "../formats/forms.js";
 import { type Grant, grants } from "../formats/grant.js";
+import { isHybrid } from "../formats/hybrid-key.js";
 import { type Introduction, introductions } from "../formats/introduction.js";
 import type { Invitation } from "../formats/invitation.js";
 import { openPadded, orNothing } from "../formats/jose.js";
-import type { Keyring } from "../formats/keyring.js";
+import { type Keyring, readingKeysOf, withoutFormerKeys } from "../formats/keyring.js";
 import { thumbprintOf } from "../formats/keys.js";
 import { contactOf, describeContact, findContact, presentKey } from "./contact-rules.js";
 import type { SharedItem, VaultAsk } from "./results.js";
@@ -58,8 +59,8 @@ export interface OpenedIntroduction extends Pick<Introduction, "number"> {
 }
 
 /** The introductions among those asks, also of strangers. A thief may have a former reading key, so only the newest one counts. */
-export async function openIntroductions({ told, account }: Session, { reading }: Keyring): Promise<OpenedIntroduction[]> {
-  const opened = await mapInBatches(told.asks, (received) => orNothing(openIntroduction(received, account, reading.slice(0, 1))));
+export async function openIntroductions({ told, account }: Session, keyring: Keyring): Promise<OpenedIntroduction[]> {
+  const opened = await mapInBatches(told.asks, (received) => orNothing(openIntroduction(received, account, withoutFormerKeys(keyring))));
   return opened.filter((introduction) => introduction !== undefined);
 }
 
@@ -105,7 +106,7 @@ async function openGrant(
   if (!grant) {
     return undefined;
   }
-  const { consent } = await openAsReader(decoder.decode(received.consent), keyring.reading);
+  const { consent } = await openAsReader(decoder.decode(received.consent), readingKeysOf(keyring, account.vault));
   consents?.set(received.grant, consent);
   return {
     id: grant.id,
@@ -114,12 +115,13 @@ async function openGrant(
     until: moment(grant.until),
     isWithdrawn,
     consent: consentOf(readConsent(consent, grant)),
+    isHybrid: isHybrid(grant.reader.key),
     signedGrant: received.grant,
   };
 }
 
 async function openAsk({ askId, ask: jwe }: ReceivedAsk, account: Account, keyring: Keyring): Promise<VaultAsk | undefined> {
-  const jws = decoder.decode(await openPadded("ask", jwe, keyring.reading));
+  const jws = decoder.decode(await openPadded("ask", jwe, readingKeysOf(keyring, account.vault)));
   const asker = findContact(keyring, asks.readUnverified(jws).asker);
   const key = asker && presentKey(asker);
   if (!key || askId.length !== ASK_ID_LENGTH) {
@@ -134,9 +136,9 @@ async function openAsk({ askId, ask: jwe }: ReceivedAsk, account: Account, keyri
 async function openIntroduction(
   { askId, ask: jwe }: ReceivedAsk,
   account: Account,
-  reading: Keyring["reading"],
+  keyring: Keyring,
 ): Promise<OpenedIntroduction | undefined> {
-  const jws = decoder.decode(await openPadded("ask", jwe, reading));
+  const jws = decoder.decode(await openPadded("ask", jwe, readingKeysOf(keyring, account.vault)));
   const { vault, iss, sub, signing, to, number } = await introductions.verify(jws, introductions.readUnverified(jws).signing);
   return isSameAccount({ vault, ...to }, account) && askId.length === ASK_ID_LENGTH
     ? { id: toBase64Url(askId), from: { vault, iss, sub, signing: thumbprintOf(signing) }, number }

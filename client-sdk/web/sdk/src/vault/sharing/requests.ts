@@ -15,6 +15,7 @@ import { findUnconfirmed, keepConfirmed, standingOf, withKeys } from "./contact-
 import { keysOf } from "./contacts.js";
 import { answersAmong, openGiven } from "./given.js";
 import { findVersionToShare, type VersionToShare, give } from "./giving.js";
+import { readingKeyOf } from "./reading-key.js";
 import type { ChosenItem, GivenAnswer, OpenedRequest, RequestWarning } from "./results.js";
 import { consentOf } from "./words.js";
 
@@ -110,11 +111,12 @@ export class Requests {
   ): Promise<void> {
     const { calls } = this.#session;
     const keys = await keysOf(calls, contact);
+    const reading = await readingKeyOf(keys, calls.options);
     await keepConfirmed(draft, withKeys(contact, keys));
     const holder = this.#session.isOfService ? "platform" : (calls.options.holder ?? "user");
     const shared = { request, items: [...gifts.keys()], signing: publicOf(draft.signing), code, holder };
     for (const [item, gift] of gifts) {
-      await give(draft, gift, keys, writeAnswer({ ...shared, item }, draft.now), draft.now + request.request.read_for);
+      await give(draft, gift, keys, reading, writeAnswer({ ...shared, item }, draft.now), draft.now + request.request.read_for);
     }
   }
 }

@@ -39,6 +39,8 @@ export interface VaultShare {
   readonly consent: VaultConsent | undefined;
   /** Undefined if the grant answers no request of a business. */
   readonly question: AnsweredQuestion | undefined;
+  /** Whether it is for the reader's hybrid key. If not, a quantum computer could open this version in a copy of the vault. */
+  readonly isHybrid?: boolean;
   /** The grant as the user's key signed it. */
   readonly signedGrant: string;
 }
@@ -60,6 +62,8 @@ export interface SharedItem {
   readonly isWithdrawn: boolean;
   /** These words bind the user. */
   readonly consent: VaultConsent;
+  /** Whether it is for the reader's hybrid key. If not, a quantum computer could open this version in a copy of the vault. */
+  readonly isHybrid?: boolean;
   /** The grant as its owner signed it. */
   readonly signedGrant: string;
 }

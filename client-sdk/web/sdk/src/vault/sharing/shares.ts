@@ -10,13 +10,14 @@ import { writeConsent } from "../formats/consent.js";
 import { ciphertextSize } from "../formats/content.js";
 import { drawId, type Hash, hashOf, isSameAccount } from "../formats/forms.js";
 import { type Grant, readings } from "../formats/grant.js";
-import type { Contact, Keyring } from "../formats/keyring.js";
+import { type Contact, type Keyring, readingKeysOf } from "../formats/keyring.js";
 import type { DownloadOptions } from "../options.js";
 import type { VaultContact, VaultItem } from "../results.js";
 import { keep, knownContact, unconfirmedIn, withKeys } from "./contact-rules.js";
 import { keysOf } from "./contacts.js";
 import { openGiven } from "./given.js";
 import { findVersionToShare, give } from "./giving.js";
+import { readingKeyOf } from "./reading-key.js";
 import { openGrants, verifyGrant } from "./received.js";
 import type { ChosenItem, GrantId, SharedItem, VaultConsent, VaultShare } from "./results.js";
 import { termsOf } from "./words.js";
@@ -62,8 +63,9 @@ export class Shares {
       .change(async (draft) => {
         const contact = await requireReader(draft, reader, seen);
         const keys = await keysOf(session.calls, contact);
+        const reading = await readingKeyOf(keys, session.calls.options);
         keep(draft, withKeys(contact, keys));
-        hash = await give(draft, gift, keys, { consent: writeConsent(terms, draft.now) }, until.getTime());
+        hash = await give(draft, gift, keys, reading, { consent: writeConsent(terms, draft.now) }, until.getTime());
       })
       .finally(() => gift.key.dispose());
     const given = session.state.given.filter(({ item }) => item.grant === hash);
@@ -139,7 +141,7 @@ async function requireReader(draft: ChangeDraft, reader: VaultContact, seen: Con
 }
 
 /** @throws {FieldError} */
-async function openGranted(start: ReadStart, grant: Grant, hash: Hash, { reading }: Keyring): Promise<ExpectedDownload & { about: Card }> {
+async function openGranted(start: ReadStart, grant: Grant, hash: Hash, keyring: Keyring): Promise<ExpectedDownload & { about: Card }> {
   const manifest = manifests.readUnverified(start.manifest);
   const isOfGrant = isSameAccount(manifest, { vault: grant.vault, ...grant.owner }) && manifest.attribute === grant.attribute;
   if (hashOf(start.manifest) !== grant.manifest || !isOfGrant || manifest.version !== grant.version) {
@@ -148,7 +150,7 @@ async function openGranted(start: ReadStart, grant: Grant, hash: Hash, { reading
   if (hashOf(start.card) !== manifest.card) {
     throw new FieldError("card", "the one that the manifest names");
   }
-  const key = await ItemKey.unwrap(decoder.decode(start.key), reading, manifest, hash);
+  const key = await ItemKey.unwrap(decoder.decode(start.key), readingKeysOf(keyring, grant.vault), manifest, hash);
   try {
     const about = await key.openCard(decoder.decode(start.card));
     return { key, about, content: manifest.content, size: ciphertextSize(about.size) };

@@ -4,7 +4,7 @@ import { VaultError } from "../errors.js";
 import { keyOfRoot } from "../formats/keyring.js";
 import { SHORTEST_ROOT } from "../formats/root.js";
 import type { HeldPass, Pass } from "../formats/slot.js";
-import { putSigned, removeSigned, signedPasses, verifiedSlots } from "./slots.js";
+import { isTooOld, putSigned, removeSigned, signedPasses, verifiedSlots } from "./slots.js";
 
 /** A pass and the sheet that it belongs to. */
 export type SheetPass = Pick<Pass, "set" | "record" | "key">;
@@ -57,8 +57,7 @@ export class Passes {
       );
       return true;
     } catch (thrown) {
-      const outcome = thrown instanceof VaultError ? thrown.outcome : undefined;
-      if (outcome?.isUnknownCall || outcome?.refusal?.reason === "INVALID_REQUEST") {
+      if (isTooOld(thrown)) {
         return false;
       }
       throw thrown;

@@ -1,0 +1,67 @@
+namespace Custodian.Vault.Flows;
+
+/// <summary>Publishes and removes the account's own hybrid key (hybrid.md, section 4).</summary>
+internal sealed class HybridKeyFlow(VaultSession session)
+{
+    internal async Task<bool> IsPublishedAsync(CancellationToken cancellation) =>
+        await FindAsync(cancellation).ConfigureAwait(false) is not null;
+
+    internal async Task PublishAsync(CancellationToken cancellation)
+    {
+        session.Calls.RequireLogin();
+        await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
+        try
+        {
+            await SlotDelivery.PutAsync(session, Sign, cancellation).ConfigureAwait(false);
+        }
+        catch (VaultException old) when (SlotDelivery.IsTooOld(old))
+        {
+            throw new VaultException(VaultFailure.Refused, "the vault is too old for hybrid keys; its operator must upgrade it", old);
+        }
+    }
+
+    /// <summary>Publishes the key if it is missing. The caller's own work matters more, so a failure throws nothing.</summary>
+    /// <param name="wasPublished">Whether the account had a hybrid key before its keys were replaced.</param>
+    /// <param name="cancellation">Cancels.</param>
+    internal async Task PublishIfWantedAsync(bool wasPublished, CancellationToken cancellation)
+    {
+        bool isWanted = (wasPublished || session.Options.PublishHybridKey) && !session.IsReadOnly && session.Options.Pass is null;
+        try
+        {
+            if (isWanted && !await IsPublishedAsync(cancellation).ConfigureAwait(false))
+            {
+                await SlotDelivery.PutAsync(session, Sign, cancellation).ConfigureAwait(false);
+            }
+        }
+        catch (Exception failure) when (failure is VaultException or OperationCanceledException)
+        {
+            // Others share with the classical key meanwhile. A client with the option tries again when it opens the account.
+        }
+    }
+
+    internal async Task RemoveAsync(CancellationToken cancellation)
+    {
+        await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
+        if (await FindAsync(cancellation).ConfigureAwait(false) is { } slot)
+        {
+            using Keyring keyring = session.OpenKeyring();
+            string removal = new SlotRemoval(session.Account, HybridKeySlot.IdOf(slot)).Sign(keyring.Signing);
+            await session.Calls.RemoveSlotAsync(removal, cancellation).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>The slot that the vault shows; null unless the account's present key has signed it.</summary>
+    private async Task<string?> FindAsync(CancellationToken cancellation)
+    {
+        session.Calls.RequireLogin();
+        string slot = (await session.Calls.GetKeysAsync(session.Account, cancellation).ConfigureAwait(false)).HybridKey;
+        using Keyring keyring = session.OpenKeyring();
+        return slot.Length > 0 && Jws.IsSignedBy(HybridKeySlot.Type, slot, keyring.Signing.Public) ? slot : null;
+    }
+
+    private string Sign(Keyring keyring, ObjectHash change, long timeMs)
+    {
+        HybridPublicKey key = new HybridPrivateKey(keyring.Own, session.Account.Vault).DerivePublic();
+        return new HybridKeySlot(session.Account, change, key, timeMs).Sign(keyring.Signing);
+    }
+}

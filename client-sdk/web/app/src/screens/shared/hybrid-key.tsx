@@ -1,0 +1,46 @@
+import type { ReactNode } from "react";
+import { engine } from "../../page/engine.js";
+import { useTexts } from "../../page/language.js";
+import { useAction, useQuery } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { Notice } from "../../ui/notice.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
+
+/**
+ * Offers the hybrid key until the person has answered.
+ * @param showsAnswer Whether it then shows the answer, with a button to change it.
+ */
+export function HybridKeyChoice({ showsAnswer }: { showsAnswer: boolean }): ReactNode {
+  const t = useTexts().hybridKey;
+  const { data: state } = useQuery(() => engine().hybridKey.state());
+  const { run, isRunning, problem } = useAction();
+  const button = (label: string, isOn: boolean): ReactNode => (
+    <Button look={isOn ? "plain" : "quiet"} isPending={isRunning} onPress={() => run(() => engine().hybridKey.choose(isOn))}>
+      {label}
+    </Button>
+  );
+  const answers = (
+    <>
+      {button(t.turnOn, true)}
+      {button(t.decline, false)}
+    </>
+  );
+  return (
+    <>
+      {state === "offered" && (
+        <Notice title={t.offer} actions={answers}>
+          {t.why} {t.olderPrograms}
+        </Notice>
+      )}
+      {showsAnswer && (state === "on" || state === "off") && (
+        <div className="stack tight">
+          <p className="muted small">
+            {t[state]} {t.olderPrograms}
+          </p>
+          <div className="actions">{state === "on" ? button(t.turnOff, false) : button(t.turnOn, true)}</div>
+        </div>
+      )}
+      <ProblemNotice problem={problem} />
+    </>
+  );
+}
