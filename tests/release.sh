@@ -29,7 +29,9 @@ for program in node:custodian/Custodian.Node custody:client-sdk/Custodian.Cli va
 done
 if [ -d "$source/client-sdk/web/app" ]; then
   install_npm_packages "$source/client-sdk/web"
-  (cd "$source/client-sdk/web" && npm run --silent build --workspace sdk --workspace app) >&2
+  for workspace in "$source"/client-sdk/web/{sdk,manual,app}; do
+    [ ! -d "$workspace" ] || (cd "$workspace" && npm run --silent build) >&2
+  done
   mv "$source/client-sdk/web/app/dist" "$folder.new/app"
   (
     cd "$source/client-sdk/web"

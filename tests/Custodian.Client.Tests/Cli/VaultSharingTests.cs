@@ -115,9 +115,23 @@ public sealed class VaultSharingTests : CustodyVaultTests
 
         Assert.True((await _bank.DoAsync("hybrid-key", "--publish")).GetProperty("published").GetBoolean());
 
-        Assert.Contains("the encryption is hybrid", (await _anna.SayAsync(share)).Messages, StringComparison.Ordinal);
+        Assert.Contains("is hybrid, which", (await _anna.SayAsync(share)).Messages, StringComparison.Ordinal);
+        Assert.Contains("(hybrid)", (await _bank.SayAsync(["list"])).Output, StringComparison.Ordinal);
         Assert.False((await _bank.DoAsync("hybrid-key", "--remove")).GetProperty("published").GetBoolean());
         Assert.Equal(Birth + "\n", (await _bank.SayAsync(["get", "--from", "anna"])).Output);
+    }
+
+    [Fact]
+    [Trait("Stage", "client")]
+    public async Task Share_HybridAfterAClassicalShareOfThatVersion_PromisesNothing()
+    {
+        await AskForBirthAsync();
+        await ShareBirthAsync();
+        await _bank.DoAsync("hybrid-key", "--publish");
+        string[] share = ["share", "Date of birth", "--with", "bank", "--for", "a loan", "--until", Days.NextMonth];
+        string code = JsonDocument.Parse((await _anna.SayAsync([.. share, "--json"])).Output).RootElement.GetProperty("agree").GetString()!;
+
+        Assert.Contains("could still open it", (await _anna.SayAsync([.. share, "--agree", code])).Messages, StringComparison.Ordinal);
     }
 
     private async Task ShareBirthAsync()

@@ -18,9 +18,21 @@ internal static class VaultWording
     internal static string Words(string text) =>
         string.Join(' ', Wording.Line(text).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    /// <summary>Says for which kind of key an item was shared.</summary>
-    internal static string KindOf(VaultShare share) =>
-        share.IsHybrid
-            ? "the encryption is hybrid, which is made to withstand quantum computers"
-            : "the encryption is classical, because the reader has published no hybrid key: a future quantum computer could break it";
+    /// <summary>
+    /// Says for which kind of key items were shared. All shares of a version wrap the same key, so the user's others count too.
+    /// </summary>
+    internal static string KindOf(VaultShare[] made, IEnumerable<VaultShare> all)
+    {
+        if (made.Any(share => !share.IsHybrid))
+        {
+            return "the encryption is classical, because the reader has published no hybrid key: a future quantum computer could break it";
+        }
+
+        return all.Any(other => !other.IsHybrid && made.Any(share => (share.Attribute, share.Version) == (other.Attribute, other.Version)))
+            ? "the encryption is hybrid, but you have shared the same version classically: a future quantum computer could still open it"
+            : "the encryption is hybrid, which is made to withstand quantum computers";
+    }
+
+    /// <summary>Marks a hybrid share in a list.</summary>
+    internal static string Hybrid(bool isHybrid) => isHybrid ? " (hybrid)" : "";
 }

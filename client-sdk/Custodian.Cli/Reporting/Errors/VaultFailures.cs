@@ -1,4 +1,5 @@
 using Custodian.Vault;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Reporting.Errors;
 
@@ -133,6 +134,12 @@ internal static class VaultFailures
                 "vault_unavailable",
                 message,
                 "check your connection, and try again in a few minutes; nothing in your vault is lost"
+            ),
+            VaultFailure.Untrustworthy when error.InnerException is VaultFormatException { Fault.Field: "keys.signing" } => new(
+                ExitCode.Failed,
+                "vault_untrustworthy",
+                message,
+                "add their new invitation with custody vault contact add. If they have none, tell the makers of the app"
             ),
             VaultFailure.Untrustworthy => new(
                 ExitCode.Failed,

@@ -85,6 +85,11 @@ internal static class VaultChangeRootCommand
         string path = root.Name;
         NewRoot.RequireSecret(call.Caller, path, root.Bytes);
         await call.Client.ChangeRootAsync(root.Bytes, cancellation);
+        if (BareRoot.Is(root.Bytes))
+        {
+            BareRoot.Warn(call.Reporter);
+        }
+
         if (Saved(call) is { } saved)
         {
             // If this fails, the same command can be run again.

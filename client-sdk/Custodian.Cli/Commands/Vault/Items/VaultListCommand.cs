@@ -128,7 +128,10 @@ internal static class VaultListCommand
             foreach (VaultShare share in shares[item.Id])
             {
                 string reader = contacts.Of(share.Reader);
-                text.Append(CultureInfo.InvariantCulture, $"  {reader} can read it until {VaultWording.LastDay(share.Until)}\n");
+                text.Append(
+                    CultureInfo.InvariantCulture,
+                    $"  {reader} can read it until {VaultWording.LastDay(share.Until)}{VaultWording.Hybrid(share.IsHybrid)}\n"
+                );
                 if (share.Question is { } question)
                 {
                     string asked = RequestKinds.NameOf(question.Kind);
@@ -145,11 +148,9 @@ internal static class VaultListCommand
         foreach (SharedItem item in received.Where(item => !item.IsWithdrawn && item.Until > now))
         {
             string owner = contacts.Of(item.Owner);
+            string until = VaultWording.LastDay(item.Until) + VaultWording.Hybrid(item.IsHybrid);
             string purpose = VaultWording.Words(item.Consent.Purpose);
-            text.Append(
-                CultureInfo.InvariantCulture,
-                $"{owner} shares something with you until {VaultWording.LastDay(item.Until)}: {purpose}\n"
-            );
+            text.Append(CultureInfo.InvariantCulture, $"{owner} shares something with you until {until}: {purpose}\n");
         }
 
         return text.ToString();

@@ -30,9 +30,9 @@ internal static class AnswerReport
             },
             earlier + state
         );
-        if (open is [var first, ..])
+        if (open.Length > 0)
         {
-            call.Reporter.Step(VaultWording.KindOf(first));
+            call.Reporter.Step(VaultWording.KindOf(open, call.Client.Shares));
         }
     }
 

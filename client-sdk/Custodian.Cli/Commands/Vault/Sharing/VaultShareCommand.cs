@@ -57,7 +57,7 @@ internal static class VaultShareCommand
         members["invitation_to_send"] = invitation;
         string done = invitation is null ? $"{reader} can read {what}" : $"you share {what} with {reader}";
         call.Reporter.Result(members, $"{done} until {VaultWording.LastDay(proposal.End)}\n{ContactAdvice.Remind(reader, invitation)}");
-        call.Reporter.Step(VaultWording.KindOf(share));
+        call.Reporter.Step(VaultWording.KindOf([share], call.Client.Shares));
     }
 
     private static async Task<VaultShare> ShareAsync(

@@ -1,6 +1,6 @@
 using Custodian.Vault.Protocol;
 
-namespace Custodian.Cli.Reporting.Warnings;
+namespace Custodian.Cli.Commands.Vault.Opening;
 
 /// <summary>
 /// Warns of a root that is only a private key. A quantum computer could rebuild it from its public key (hybrid.md, section 1).
@@ -17,6 +17,7 @@ internal static class BareRoot
     internal static void Warn(Reporter reporter) =>
         reporter.Warn(
             "your vault's root is only a private key: if others know its public key, a future quantum computer opens a copy of the vault",
-            "if you use that key for anything else, give the vault a new root before you store more: see custody stolen --help"
+            "if you use that key for anything else, replace it as after a theft, and store your items again. See custody stolen --help; "
+                + "without custodians, custody vault change-root --help"
         );
 }
