@@ -91,9 +91,10 @@ public sealed class CommandTests : IDisposable
             UPDATE log SET account = 1.5 WHERE id = 1;
             PRAGMA writable_schema = ON;
             UPDATE sqlite_schema SET sql = sql || 'STRICT' WHERE name = 'log';
-            """
+            """,
+        5
     )]
-    public async Task Restore_OwnNewestDataWithADamagedLog_SignsTheLogAgain(string edit)
+    public async Task Restore_OwnNewestDataWithADamagedLog_SignsTheLogAgain(string edit, int statusOfBackup = 0)
     {
         string backup = _folder.At("damaged");
         var person = new Person("anna");
@@ -106,7 +107,7 @@ public sealed class CommandTests : IDisposable
 
         _folder.Edit(edit);
         Assert.Equal(5, await _folder.RunAsync("verify"));
-        Assert.Equal(0, await _folder.RunAsync("backup", "--to", backup));
+        Assert.Equal(statusOfBackup, await _folder.RunAsync("backup", "--to", backup));
         _folder.DeleteDatabase();
         Assert.Equal(5, await _folder.RunAsync("restore", "--from", backup));
         Assert.False(File.Exists(Path.Combine(_folder.Data, "vault.db")));
