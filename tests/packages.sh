@@ -17,6 +17,7 @@ if [ $# -gt 0 ]; then
 fi
 cache=$(dotnet nuget locals global-packages --list | sed 's/^[^:]*: //')
 end() {
+  [ -z "${trial_PID:-}" ] || kill "$trial_PID"
   rm -rf "$folder"
   [ -z "$cache" ] || rm -rf "$cache"/custodian.{cryptography,protocol,client,client.testing,cli,vault.protocol,vault.client}/"$version"
 }
@@ -82,6 +83,17 @@ if [ $# -gt 0 ]; then
   cp nuget.config "$folder/bank"
   quiet dotnet add "$folder/bank" package Custodian.Vault.Client --version "$version" --no-restore
   quiet dotnet build "$folder/bank"
+fi
+
+# This page's program needs trial nodes. Only a release takes the time for that too.
+if [ $# -gt 0 ]; then
+  page=docs/apps/own-accounts.md
+  quiet dotnet tool install Custodian.Trial --version "$version" --tool-path "$folder/tools"
+  coproc trial { exec "$folder/tools/custodian-trial"; }
+  grep -q '^ready at' <&"${trial[0]}"
+  block "$page" csharp 1 >Program.cs
+  quiet dotnet run --no-restore
+  block "$page" text 1 | diff --ignore-case - "$folder/log" || { echo "failed: the program of $page prints something else"; exit 1; }
 fi
 
 quiet dotnet tool install Custodian.Cli --version "$version" --tool-path "$folder/tools"

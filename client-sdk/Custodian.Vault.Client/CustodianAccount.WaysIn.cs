@@ -1,4 +1,5 @@
 using Custodian.Client;
+using Custodian.Client.Access;
 using Custodian.Client.Secrets;
 using Custodian.Vault.NewKeys;
 using Custodian.Vault.Unlocking;
@@ -24,28 +25,25 @@ public sealed partial class CustodianAccount
         ReadOnlySpan<char> secret,
         SecretBytes? key = null,
         CancellationToken cancellation = default
-    ) => TypedSecret.UseAsync(secret, async typed =>
-        {
-            using SecretBytes root = key is null ? VaultRoots.Make(RootHolder.Custodians) : new(key.Span);
-            AccountException.ThrowIf(_device.HasVault && root.Length < Keyring.MinRootSize, AccountProblem.ShortKey);
+    ) => TypedSecret.UseAsync(secret, typed => EnrolAsync(typed, key, isFreshStart: false, cancellation));
 
-            // Another device may have been faster.
-            AccountState state = await FindAsync(cancellation).ConfigureAwait(false);
-
-            // Custodians would add nothing to a key that the service knows.
-            bool isKeyOfVault =
-                state is { Level: RootHolder.Own, Loss: not KeyLoss.Certain }
-                && VaultRoots.MadeFor(root.Span) != RootHolder.Service
-                && await _device.FitsVaultAsync(root, cancellation).ConfigureAwait(false);
-            AccountException.ThrowIf(state.Status != AccountStatus.New && !isKeyOfVault, AccountProblem.NotNew);
-            await _device.EnrolAsync(state.Start, root, typed, cancellation).ConfigureAwait(false);
-            return await RecoverAsync(typed, beginsVault: true, cancellation).ConfigureAwait(false);
-        });
+    /// <summary>
+    /// Gives a new key to a user who has lost both secret and key. It is a fresh start under the lowest free number, and deletes nothing:
+    /// the former secret still gives the former key. Tell the user the present number of <see cref="StartsAsync"/>.
+    /// </summary>
+    /// <inheritdoc cref="CreateAsync" path="/param"/>
+    /// <exception cref="AccountException">No number is free, or the user has a vault, which must be reset first.</exception>
+    public Task<UnlockedAccount> BeginAgainAsync(
+        ReadOnlySpan<char> secret,
+        SecretBytes? key = null,
+        CancellationToken cancellation = default
+    ) => TypedSecret.UseAsync(secret, typed => EnrolAsync(typed, key, isFreshStart: true, cancellation));
 
     /// <summary>Has the service keep a new user's key. <b>The service, and anybody with the login, can then open the vault.</b></summary>
     /// <exception cref="AccountException">The user is not new, or the service must not or cannot keep the key.</exception>
     public async Task<UnlockedAccount> CreateWithServiceAsync(CancellationToken cancellation = default)
     {
+        CallToken.BeginCall();
         AccountState state = await RequireNewAsync(cancellation).ConfigureAwait(false);
         AccountException.ThrowIf(!state.MayUseService, AccountProblem.NotAtService);
 
@@ -69,6 +67,7 @@ public sealed partial class CustodianAccount
             throw new ArgumentException("the file should have a key that was made for Own, and the account a vault", nameof(file));
         }
 
+        CallToken.BeginCall();
         await RequireNewAsync(cancellation).ConfigureAwait(false);
         UnlockedAccount account = new(_device, key, RootHolder.Own, isFromLevel: true) { MayBeginVault = true };
         return await account.BeginAsync(beginsVault: true, cancellation).ConfigureAwait(false);
@@ -81,12 +80,27 @@ public sealed partial class CustodianAccount
     /// </summary>
     /// <inheritdoc cref="RecoverySession.RecoverAsync(ReadOnlySpan{char}, CancellationToken)" path="/exception"/>
     public Task<UnlockedAccount> UnlockAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
-        TypedSecret.UseAsync(secret, typed => RecoverAsync(typed, beginsVault: false, cancellation));
+        TypedSecret.UseAsync(secret, async typed =>
+        {
+            CallToken.BeginCall();
+            try
+            {
+                return await RecoverAsync(typed, beginsVault: false, cancellation).ConfigureAwait(false);
+            }
+            catch (CustodyException refusal) when (refusal is WrongSecretException or LockedException)
+            {
+                refusal.FreshStarts = await OtherStartsAsync(_device.Start, cancellation).ConfigureAwait(false);
+                throw;
+            }
+        });
 
     /// <summary>Unlocks with the content of a key file, or with a key that the app has kept. It never begins a vault.</summary>
     /// <exception cref="AccountException"><see cref="AccountProblem.OtherKey"/>. Without a vault, nothing can check the key.</exception>
-    public Task<UnlockedAccount> UnlockWithKeyAsync(SecretBytes key, CancellationToken cancellation = default) =>
-        EnterWithKeyAsync(key, isFile: true, cancellation);
+    public async Task<UnlockedAccount> UnlockWithKeyAsync(SecretBytes key, CancellationToken cancellation = default)
+    {
+        CallToken.BeginCall();
+        return await EnterWithKeyAsync(key, isFile: true, cancellation).ConfigureAwait(false);
+    }
 
     /// <summary>Unlocks with the user's own sheet. Unless it is for the drawer, first claim it with <see cref="SheetHolder"/>.</summary>
     /// <exception cref="AccountException"><see cref="AccountProblem.OtherSheet"/>: anybody can make a sheet with any key.</exception>
@@ -94,6 +108,7 @@ public sealed partial class CustodianAccount
     public Task<UnlockedAccount> UnlockWithSheetAsync(ReadOnlySpan<char> code, CancellationToken cancellation = default) =>
         TypedSecret.UseAsync(code, async typed =>
         {
+            CallToken.BeginCall();
             using SheetCode parsed = SheetCode.Parse(typed.Span);
             using SheetHolder holder = new(_device.Custodians(0).Custodians, parsed, _device.Custodians(0).Options);
             using OpenedSheet sheet = await holder.OpenAsync(cancellation).ConfigureAwait(false);
@@ -108,12 +123,38 @@ public sealed partial class CustodianAccount
     /// <exception cref="AccountException"><see cref="AccountProblem.NotAtService"/>: the user is at another level. Look again.</exception>
     public async Task<UnlockedAccount> UnlockWithServiceAsync(CancellationToken cancellation = default)
     {
+        CallToken.BeginCall();
+
         // Another device may have moved up since the last look.
         bool isAtService =
             (await FindAsync(cancellation).ConfigureAwait(false)).Level == RootHolder.Service
             || await IsMoveBrokenOffAsync(cancellation).ConfigureAwait(false);
         AccountException.ThrowIf(!isAtService, AccountProblem.NotAtService);
         return await RecoverAtServiceAsync(beginsVault: false, cancellation).ConfigureAwait(false);
+    }
+
+    private async Task<UnlockedAccount> EnrolAsync(TypedSecret typed, SecretBytes? key, bool isFreshStart, CancellationToken cancellation)
+    {
+        CallToken.BeginCall();
+        using SecretBytes root = key is null ? VaultRoots.Make(RootHolder.Custodians) : new(key.Span);
+        AccountException.ThrowIf(_device.HasVault && root.Length < Keyring.MinRootSize, AccountProblem.ShortKey);
+        if (_device.OwnerKeys?.MaySealUnder(root) == false)
+        {
+            throw new ArgumentException("with OwnerKeyStore, it needs 32 random bytes or more, and IsKeyRandom must be set", nameof(key));
+        }
+
+        // Another device may have been faster.
+        int start = isFreshStart ? await _device.FreeStartAsync(cancellation).ConfigureAwait(false) : _device.Start;
+        AccountState state = await FindAsync(start, cancellation).ConfigureAwait(false);
+
+        // Custodians would add nothing to a key that the service knows.
+        bool isKeyOfVault =
+            state is { Level: RootHolder.Own, Loss: not KeyLoss.Certain }
+            && VaultRoots.MadeFor(root.Span) != RootHolder.Service
+            && await _device.FitsVaultAsync(root, cancellation).ConfigureAwait(false);
+        AccountException.ThrowIf(state.Status != AccountStatus.New && !isKeyOfVault, AccountProblem.NotNew);
+        await _device.EnrolAsync(state.Start, root, typed, cancellation).ConfigureAwait(false);
+        return await RecoverAsync(typed, beginsVault: true, cancellation).ConfigureAwait(false);
     }
 
     private async Task<AccountState> RequireNewAsync(CancellationToken cancellation) =>
@@ -160,7 +201,7 @@ public sealed partial class CustodianAccount
         ShownKeyrings? shown = _device.HasVault ? await ShownKeyrings.AskAsync(_device.Vault, cancellation).ConfigureAwait(false) : null;
         using SecretBytes? fitting = shown?.SpellingOfAny(given);
         RootHolder level = VaultRoots.MadeFor(repaired.Span) ?? RootHolder.Custodians;
-        if (level == RootHolder.Custodians && await _device.LacksRecordAsync(cancellation).ConfigureAwait(false))
+        if (level == RootHolder.Custodians && _device.HasVault && await _device.LacksRecordAsync(cancellation).ConfigureAwait(false))
         {
             level = RootHolder.Own;
         }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Custodian.Client;
+using Custodian.Client.Access;
 using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;
@@ -47,6 +48,7 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     /// <summary>Says whether the user is new or locked, and at which level. It costs no attempt, and throws only if cancelled.</summary>
     public async Task<AccountState> LookAsync(CancellationToken cancellation = default)
     {
+        CallToken.BeginCall();
         Task<AccountState> found = FindAsync(cancellation);
         Task<ImmutableArray<KeptStart>> starts = StartsToChooseAsync(cancellation);
         await Task.WhenAll(found, starts).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -66,7 +68,11 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     /// <summary>
     /// Lists the keys that the custodians keep, by the numbers of their fresh starts. The first key has the number 0. It costs no attempt.
     /// </summary>
-    public Task<AccountStarts> StartsAsync(CancellationToken cancellation = default) => _device.StartsAsync(cancellation);
+    public async Task<AccountStarts> StartsAsync(CancellationToken cancellation = default)
+    {
+        CallToken.BeginCall();
+        return await _device.StartsAsync(cancellation).ConfigureAwait(false);
+    }
 
     /// <summary>
     /// Uses the fresh start that the user has picked by its number; null takes the choice back. Never try numbers on your own: a thief of
@@ -95,10 +101,11 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     /// <summary>False if this device has seen the user at a higher level. The service could pretend that they never left.</summary>
     private bool MayAskService => _device.Servers.Service is not null && _device.Notes.Read().Level is (null or RootHolder.Service);
 
+    private Task<AccountState> FindAsync(CancellationToken cancellation) => FindAsync(_device.Start, cancellation);
+
     /// <summary>It asks the custodians first. Somebody who has a key there must never be led to the service.</summary>
-    private async Task<AccountState> FindAsync(CancellationToken cancellation)
+    private async Task<AccountState> FindAsync(int start, CancellationToken cancellation)
     {
-        int start = _device.Start;
         AccountDescription? kept = _device.HasCustodians
             ? (await _device.Custodians(start).DescribeAsync(null, cancellation).ConfigureAwait(false)).Certain()
             : null;
@@ -131,6 +138,20 @@ public sealed partial class CustodianAccount : IAsyncDisposable
         }
 
         return new(AccountStatus.New, null, start) { MayUseService = start == 0 && service?.Record is null };
+    }
+
+    /// <summary>The fresh starts that hold a key, without this one. A failure here must not hide that of a recovery.</summary>
+    private async Task<ImmutableArray<int>> OtherStartsAsync(int start, CancellationToken cancellation)
+    {
+        try
+        {
+            var found = await _device.Custodians(0).DescribeRestartsAsync(cancellation).ConfigureAwait(false);
+            return [.. AccountDevice.Kept(found).Select(kept => kept.Number).Where(number => number != start)];
+        }
+        catch (Exception failure) when (failure is CustodyException or OperationCanceledException)
+        {
+            return [];
+        }
     }
 
     /// <summary>A new device does not know the user's number.</summary>

@@ -30,6 +30,7 @@ public sealed partial class UnlockedAccount
                 NewKeyOptions walk = options.For(
                     Level,
                     Key,
+                    Device.OwnerKeys,
                     lockOut => Device.NoteLoginsToEnd(lockOut.Nodes),
                     (at, steps) =>
                     {

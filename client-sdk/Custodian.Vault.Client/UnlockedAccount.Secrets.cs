@@ -86,23 +86,25 @@ public sealed partial class UnlockedAccount
 
     /// <summary>Whether <see cref="ChangeForgottenSecretAsync"/> works now.</summary>
     public Task<bool> CanChangeForgottenSecretAsync(CancellationToken cancellation = default) =>
-        StepQueue.TakeAsync(
-            () => HasSecret && Device.HasVault ? Servers.CanChangeForgottenSecretAsync(Key, cancellation) : Task.FromResult(false),
-            cancellation
-        );
+        StepQueue.TakeAsync(() => HasOwnerKeyAsync(cancellation), cancellation);
 
     /// <summary>Sets a new secret without asking for the former one, which stops working. It also works if no attempts are left.</summary>
-    /// <exception cref="AccountException"><see cref="AccountProblem.NeedsFreshStart"/>: no vault has the record's owner key.</exception>
+    /// <exception cref="AccountException"><see cref="AccountProblem.NeedsFreshStart"/>: the record's owner key is not stored.</exception>
     public Task ChangeForgottenSecretAsync(ReadOnlySpan<char> newSecret, CancellationToken cancellation = default) =>
         WithSecretAsync(
             newSecret,
             async typed =>
             {
                 AccountException.ThrowIf(!HasSecret, AccountProblem.NoSecret);
-                AccountException.ThrowIf(!Device.HasVault, AccountProblem.NeedsFreshStart);
                 try
                 {
-                    if (await Servers.ChangeForgottenSecretAsync(Key, typed.Memory, cancellation).ConfigureAwait(false) is { } recovered)
+                    if (!Device.HasVault)
+                    {
+                        await ChangeWithoutVaultAsync(typed, cancellation).ConfigureAwait(false);
+                    }
+                    else if (
+                        await Servers.ChangeForgottenSecretAsync(Key, typed.Memory, cancellation).ConfigureAwait(false) is { } recovered
+                    )
                     {
                         Keep(new(recovered, IsEndangered: false));
                     }
@@ -133,8 +135,7 @@ public sealed partial class UnlockedAccount
 
                 // Another device may have replaced this key.
                 AccountException.ThrowIf(!await Device.FitsVaultAsync(Key, cancellation).ConfigureAwait(false), AccountProblem.OtherKey);
-                number ??= (await Device.StartsAsync(cancellation).ConfigureAwait(false)).Free.Cast<int?>().FirstOrDefault();
-                int start = number ?? throw new AccountException(AccountProblem.NoFreeStart);
+                int start = number ?? await Device.FreeStartAsync(cancellation).ConfigureAwait(false);
                 await Device.EnrolAsync(start, Key, typed, cancellation).ConfigureAwait(false);
                 _recovered?.Dispose();
                 (_start, _recovered, Level, _isFromLevel, IsEndangered) = (start, null, RootHolder.Custodians, false, false);
@@ -145,6 +146,55 @@ public sealed partial class UnlockedAccount
             },
             cancellation
         );
+
+    private async Task ChangeWithoutVaultAsync(TypedSecret secret, CancellationToken cancellation)
+    {
+        using SecretBytes ownerKey = await FindOwnerKeyAsync(cancellation).ConfigureAwait(false)
+            ?? throw new AccountException(AccountProblem.NeedsFreshStart);
+        (
+            await Custodians.ReplaceAsync(ownerKey, Key.Span, secret.Span, null, Device.Progress, cancellation).ConfigureAwait(false)
+        ).Dispose();
+
+        // The new secret counts by now. If this recovery fails, the next one gives the app the new owner key.
+        await ((Task)RecoverAgainAsync(secret, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private Task<SecretBytes?> FindOwnerKeyAsync(CancellationToken cancellation) =>
+        Device.HasVault
+            ? Servers.FindOwnerKeyAsync(Key, cancellation)
+            : Device.OwnerKeys?.FindAsync(Servers, Key, cancellation) ?? Task.FromResult<SecretBytes?>(null);
+
+    private async Task<bool> HasOwnerKeyAsync(CancellationToken cancellation)
+    {
+        using SecretBytes? ownerKey = HasSecret ? await FindOwnerKeyAsync(cancellation).ConfigureAwait(false) : null;
+        return ownerKey is not null;
+    }
+
+    /// <inheritdoc cref="AccountFindings.StepToNewSecret"/>
+    private async Task<NextStep?> StepToNewSecretAsync(AccountDescription? kept, CancellationToken cancellation)
+    {
+        if (!HasSecret || kept is null or { Doubt: not null } or { Record: not null, IsExhausted: false })
+        {
+            return null;
+        }
+
+        try
+        {
+            if (kept.Record is not null && await HasOwnerKeyAsync(cancellation).ConfigureAwait(false))
+            {
+                return NextStep.ChangeForgottenSecret;
+            }
+
+            return (await Device.StartsAsync(cancellation).ConfigureAwait(false)).Free.IsEmpty
+                ? NextStep.TellOperator
+                : NextStep.FreshStart;
+        }
+        catch (Exception) when (!cancellation.IsCancellationRequested)
+        {
+            // The app's store may throw anything, and the user must still get the warning.
+            return null;
+        }
+    }
 
     private Task<T> WithSecretAsync<T>(ReadOnlySpan<char> secret, Func<TypedSecret, Task<T>> step, CancellationToken cancellation) =>
         TypedSecret.UseAsync(secret, typed => StepQueue.TakeAsync(() => step(typed), cancellation));

@@ -105,6 +105,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                 {
                     IsTheftUnfinished = await FindTheftAsync(cancellation).ConfigureAwait(false),
                     Custody = kept,
+                    StepToNewSecret = await StepToNewSecretAsync(kept, cancellation).ConfigureAwait(false),
                     Custodians = Device.Servers.Custodians?.Custodians.Nodes ?? [],
                     Missed = Device.Notes.Read().Missed,
                     IsRenewalUnchecked = _beforeRenewal is not null && _recovered is null,
@@ -256,7 +257,9 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     }
 
     private Task KeepOwnerKeyAsync() =>
-        _recovered is null ? Task.CompletedTask : _vault?.KeepOwnerKeyAsync(_recovered) ?? Task.CompletedTask;
+        _recovered is null
+            ? Task.CompletedTask
+            : _vault?.KeepOwnerKeyAsync(_recovered) ?? Device.OwnerKeys?.SaveAsync(_recovered, isAlone: false) ?? Task.CompletedTask;
 
     private Task TidySheetsAsync() => Device.HasCustodians ? Sheets.TidyAsync(CancellationToken.None) : Task.CompletedTask;
 

@@ -29,6 +29,11 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
             return kept.Text;
         }
 
+        if (kept is not null)
+        {
+            Forget(node);
+        }
+
         (string? given, string audience) = await AskAsync(node, cancellation).ConfigureAwait(false);
         string token = (given ?? "").Trim();
         TokenClaims claims = TokenClaims.Read(token, options.SubjectClaim)
@@ -67,9 +72,15 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
         }
     }
 
-    public bool IsKept(NodeId node) => _tokens.ContainsKey(node);
+    public bool IsKept(NodeId node) => _tokens.ContainsKey(node) || OfCall(node).IsKept;
 
-    public void Forget(NodeId node) => _tokens.TryRemove(node, out _);
+    public void Forget(NodeId node)
+    {
+        _tokens.TryRemove(node, out _);
+        OfCall(node).Forget();
+    }
+
+    private CallToken OfCall(NodeId node) => CallToken.For(options.User, node.Value);
 
     [SuppressMessage(
         "Design",
@@ -80,7 +91,8 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
     {
         try
         {
-            return (await options.Token!(node, cancellation).ConfigureAwait(false), options.Audience(node));
+            string token = await OfCall(node).GetAsync(stop => options.Token!(node, stop), cancellation).ConfigureAwait(false);
+            return (token, options.Audience(node));
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {

@@ -10,6 +10,7 @@ internal static class AccountReading
         new()
         {
             Record = view.Choice.Chosen is { } chosen ? RecordSummary.Of(chosen.Header) : null,
+            Header = view.Choice.Chosen?.Header,
             Absence = view.Choice.Chosen is null ? MissingRecordReason.Explain(operation.Set, view) : null,
             AttemptsLeft = view.Choice.Chosen?.AttemptsLeft ?? 0,
             Delay = view.Choice.Chosen?.Wait,

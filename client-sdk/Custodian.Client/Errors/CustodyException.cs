@@ -17,6 +17,18 @@ public abstract class CustodyException : Exception
     /// <summary>How each node fared; empty when none was asked.</summary>
     public IReadOnlyDictionary<NodeId, NodeOutcome> Nodes { get; }
 
+    /// <summary>
+    /// If an account's unlocking met a wrong secret or a locked key: the numbers of other fresh starts. Ask the user whether they made one,
+    /// and only then choose it.
+    /// </summary>
+    public ImmutableArray<int> FreshStarts { get; internal set; } = [];
+
+    /// <inheritdoc/>
+    public override string Message =>
+        FreshStarts.IsEmpty
+            ? base.Message
+            : $"{base.Message}; if the user has made the fresh start {string.Join(" or ", FreshStarts)}, call ChooseStart";
+
     /// <summary>Whether the same call may succeed soon without anyone doing anything.</summary>
     public virtual bool IsTransient => false;
 

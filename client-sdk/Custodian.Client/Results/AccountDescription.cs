@@ -68,4 +68,7 @@ public sealed record AccountDescription
 
     /// <summary>Whether ceil((n+t)/2) nodes show the record as ACTIVE.</summary>
     internal bool IsInEffect { get; init; }
+
+    /// <summary>The header of <see cref="Record"/>.</summary>
+    internal Header? Header { get; init; }
 }

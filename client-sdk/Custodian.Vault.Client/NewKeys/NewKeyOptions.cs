@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Custodian.Client;
+using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;
 
@@ -103,10 +104,14 @@ public sealed class NewKeyOptions
     /// <summary>Called when a step begins, with its index and all steps of this walk. To stop the walk, throw.</summary>
     public Action<int, ImmutableArray<NewKeyStep>>? OnStep { get; init; }
 
+    /// <summary>Gets the new record at the end of a walk without a vault.</summary>
+    internal AppOwnerKeys? OwnerKeys { get; private init; }
+
     /// <summary>A copy for an account, which knows the present key, and hears of each step first.</summary>
     internal NewKeyOptions For(
         RootHolder holder,
         SecretBytes root,
+        AppOwnerKeys? ownerKeys,
         Action<LockOut> onLockOut,
         Action<int, ImmutableArray<NewKeyStep>> onStep
     ) =>
@@ -117,6 +122,7 @@ public sealed class NewKeyOptions
             Holder = holder,
             NewHolder = NewHolder,
             Root = root,
+            OwnerKeys = ownerKeys,
             NewKey = NewKey,
             MayExtendNewKey = MayExtendNewKey,
             Enroll = Enroll,

@@ -45,24 +45,22 @@ internal static class OwnerKeySlot
         return session is not null && await StoreAsync(session, owned, cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>The same, at the end of work that is done without it.</summary>
-    internal static async Task TryStoreAsync(VaultSession session, RecoverResult recovered, bool isAlone, CancellationToken cancellation)
-    {
-        try
-        {
-            await StoreAsync(session, recovered, isAlone, cancellation).ConfigureAwait(false);
-        }
-        catch (Exception failure) when (failure is VaultException or OperationCanceledException)
-        {
-            // The next recovery tries again.
-        }
-    }
-
     /// <summary>
     /// The owner key of the present record, for the caller to dispose; null if the vault has none, or another record is held.
     /// </summary>
     /// <exception cref="CustodyException">A node does not answer.</exception>
     internal static async Task<SecretBytes?> FindAsync(UserServers servers, SecretBytes root, CancellationToken cancellation)
+    {
+        Header? record = await FindRecordAsync(servers, cancellation).ConfigureAwait(false);
+        using VaultSession? session = (await ShownKeyrings.OpenAsync(servers.Vault!, root, cancellation).ConfigureAwait(false)).Session;
+        return session is null || record is null
+            ? null
+            : await ReadAsync(session, record.SetId, record.RecordId, root, cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>The record that its owner key may replace now; null if there is none, or if another record is held.</summary>
+    /// <exception cref="CustodyException">Too few nodes answer for a change.</exception>
+    internal static async Task<Header?> FindRecordAsync(UserServers servers, CancellationToken cancellation)
     {
         CustodianSet set = servers.Custodians!.Custodians;
         AccountDescription account = await servers.Custodians.DescribeAsync(servers.Progress, cancellation).ConfigureAwait(false);
@@ -79,10 +77,7 @@ internal static class OwnerKeySlot
             throw account.Absence as TokenRejectedException ?? (CustodyException)new TooFewNodesException(needed, answered, account.Nodes);
         }
 
-        using VaultSession? session = (await ShownKeyrings.OpenAsync(servers.Vault!, root, cancellation).ConfigureAwait(false)).Session;
-        return session is not null && account is { Record: { } record, Leftovers.IsEmpty: true }
-            ? await ReadAsync(session, set.Id, record.Id, root, cancellation).ConfigureAwait(false)
-            : null;
+        return account.Leftovers.IsEmpty ? account.Header : null;
     }
 
     /// <summary>See <see cref="UserServers.ChangeForgottenSecretAsync"/>.</summary>

@@ -56,10 +56,15 @@ internal sealed class Walk : IDisposable
         bool wasFromBefore = _session?.IsFromBeforeNewKey == true;
         await TakeAsync(steps, cancellation).ConfigureAwait(false);
         RecoverResult? recovered = (_to as RecordLevel)?.Recovered;
-        if (_session is not null && recovered is not null && NewLevel == RootHolder.Custodians)
+        if (recovered is not null && NewLevel == RootHolder.Custodians)
         {
             bool isAlone = _options.Goal is NewKeyGoal.Theft or NewKeyGoal.Move;
-            await OwnerKeySlot.TryStoreAsync(_session, recovered, isAlone, cancellation).ConfigureAwait(false);
+            Task? storing = _session is null
+                ? _options.OwnerKeys?.SaveAsync(recovered, isAlone)
+                : OwnerKeySlot.StoreAsync(_session, recovered, isAlone, cancellation);
+
+            // The walk is done without the owner key, and the next recovery tries again.
+            await (storing ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         return new NewKeyResult(new SecretBytes(_kept.Root.Span))

@@ -14,10 +14,12 @@ internal sealed class VaultTokens(VaultOptions options)
     private volatile TokenClaims? _claims;
 
     /// <summary>Whether the next call may use a token that was asked for before.</summary>
-    internal bool IsKept => _token is not null;
+    internal bool IsKept => _token is not null || OfCall.IsKept;
 
     /// <summary>When the last token expired; null if the device's clock has not reached that time. Only the vault's clock decides.</summary>
     internal DateTimeOffset? Expired => _claims?.Expires is { } end && end <= options.TimeProvider.GetUtcNow() ? end : null;
+
+    private CallToken OfCall => CallToken.For(options.User, options.Vault.Value);
 
     /// <summary>The account that the token names.</summary>
     internal async ValueTask<VaultAccount> AccountAsync(CancellationToken cancellation)
@@ -34,7 +36,12 @@ internal sealed class VaultTokens(VaultOptions options)
             return kept.Text;
         }
 
-        string token = (await options.Token(cancellation).ConfigureAwait(false)).Trim();
+        if (_token is not null)
+        {
+            Forget();
+        }
+
+        string token = (await OfCall.GetAsync(options.Token, cancellation).ConfigureAwait(false)).Trim();
         TokenClaims claims = TokenClaims.Read(token, options.SubjectClaim)
             ?? throw VaultException.NoToken($"it is no JWT with iss and {options.SubjectClaim}");
         string audience = options.Audience ?? options.Vault.Value;
@@ -54,5 +61,9 @@ internal sealed class VaultTokens(VaultOptions options)
     }
 
     /// <summary>Forgets the token, after the vault has rejected it.</summary>
-    internal void Forget() => _token = null;
+    internal void Forget()
+    {
+        _token = null;
+        OfCall.Forget();
+    }
 }

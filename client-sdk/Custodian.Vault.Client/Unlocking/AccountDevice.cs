@@ -25,6 +25,8 @@ internal sealed class AccountDevice : IAsyncDisposable
         bool isSameSet =
             servers is { Custodians: { } own, Service: { } service } && own.Custodians.OwnId == service.Client.Custodians.OwnId;
         UserServers.Require(!isSameSet, "the set_id of the service should differ from that of the custodians");
+        UserServers.Require(servers.Vault is null || options.OwnerKeyStore is null, "OwnerKeyStore is for an account without a vault");
+        OwnerKeys = options.OwnerKeyStore is { } store ? new(store, options.IsKeyRandom) : null;
         (Notes, _allowsWeakSecret) = (new(options.Store("notes.json")), options.AllowWeakSecret);
 
         // Custodians, service and vault may each know the user under another name.
@@ -40,6 +42,8 @@ internal sealed class AccountDevice : IAsyncDisposable
     internal UserServers Servers { get; }
 
     internal NoteStore Notes { get; }
+
+    internal AppOwnerKeys? OwnerKeys { get; }
 
     /// <summary>The number that the user has picked. The device notes it once it has proved right.</summary>
     internal int? ChosenStart { get; set; }
@@ -110,6 +114,11 @@ internal sealed class AccountDevice : IAsyncDisposable
         var taken = all.Where(at => at.Value.Certain().Absence is not RecordNotFoundException { Remains: [] }).ToDictionary();
         return new(Start, Kept(taken), [.. Enumerable.Range(0, SetId.MaxFreshStarts + 1).Except(taken.Keys)]);
     }
+
+    internal async Task<int> FreeStartAsync(CancellationToken cancellation) =>
+        (await StartsAsync(cancellation).ConfigureAwait(false)).Free is [int lowest, ..]
+            ? lowest
+            : throw new AccountException(AccountProblem.NoFreeStart);
 
     /// <summary>Whether the custodians certainly keep no key under this device's number.</summary>
     internal async Task<bool> LacksRecordAsync(CancellationToken cancellation)

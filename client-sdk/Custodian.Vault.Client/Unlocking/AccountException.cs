@@ -29,7 +29,7 @@ public enum AccountProblem
     /// <summary>This needs the user's secret.</summary>
     NeedsSecret,
 
-    /// <summary>The vault cannot change this secret.</summary>
+    /// <summary>No stored owner key can change this secret.</summary>
     NeedsFreshStart,
 
     /// <summary>The custodians keep a key under every number.</summary>
@@ -74,7 +74,7 @@ public sealed class AccountException : Exception
             AccountProblem.ServiceFails => "the service's nodes failed; the inner exception says how",
             AccountProblem.NoSecret => "this key has no secret; to give the user one, call ReplaceKeyAsync with the goal Move",
             AccountProblem.NeedsSecret => "this needs the user's secret; call ConfirmAsync first",
-            AccountProblem.NeedsFreshStart => "the vault cannot change this secret; offer the user FreshStartAsync",
+            AccountProblem.NeedsFreshStart => "no stored owner key can change this secret; offer the user FreshStartAsync",
             AccountProblem.NoFreeStart => "the custodians keep a key under every number",
             AccountProblem.NodesMissing => "a deletion needs every custodian; nothing was deleted",
             _ => "the key stays, because it opens a vault that a reset has set aside",

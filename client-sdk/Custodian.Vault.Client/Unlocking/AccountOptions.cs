@@ -15,6 +15,17 @@ public sealed class AccountOptions
     /// <summary>Whether a new secret may be weak. Default false, whatever the options of the custodians' client say.</summary>
     public bool AllowWeakSecret { get; init; }
 
+    /// <summary>
+    /// Lets an account without a vault change a forgotten secret. It gets the record's owner key, sealed under the user's key. Whoever has
+    /// this text, the key and the login can replace or delete what the custodians keep.
+    /// </summary>
+    public OwnerKeyStore? OwnerKeyStore { get; init; }
+
+    /// <summary>
+    /// Declares that the app's own keys have 32 random bytes or more, and come from no password. <see cref="OwnerKeyStore"/> needs that.
+    /// </summary>
+    public bool IsKeyRandom { get; init; }
+
     /// <summary>Changes the settings for the nodes that <see cref="CustodianAccount.FromFiles"/> has made, such as the audience.</summary>
     public Action<CustodianClientOptions>? ConfigureNodes { get; init; }
 

@@ -131,6 +131,9 @@ public enum NextStep
 
     /// <summary>Show <see cref="AccountNotices.ToConfirmAsync"/>.</summary>
     ConfirmAddresses,
+
+    /// <summary>Call <see cref="UnlockedAccount.FreshStartAsync"/>.</summary>
+    FreshStart,
 }
 
 /// <summary>One entry of <see cref="UnlockedAccount.AttentionAsync"/>. Its kind says which of the other values it has.</summary>

@@ -30,6 +30,9 @@ internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool Is
 
     internal bool IsRenewalUnchecked { get; init; }
 
+    /// <summary>The step that would give the key a secret again; null if it needs none, or if servers are silent.</summary>
+    internal NextStep? StepToNewSecret { get; init; }
+
     /// <summary>The records that the last recovery has proved to hold the same key.</summary>
     internal IReadOnlyList<RecordId> SameKey { get; init; } = [];
 
@@ -129,7 +132,7 @@ internal static class AttentionRule
             _ when !kept.UnknownNodes.IsEmpty => new(OutdatedSet, NextStep.UpdateApp, Nodes: kept.UnknownNodes),
             { IsEndangered: true } when isLost => new(KeyNotKept, NextStep.Renew),
             _ when kept.Doubt is not null => null,
-            { HasSecret: true } when isLost => new(KeyNotKept, NextStep.ChangeForgottenSecret),
+            { HasSecret: true } when isLost => new(KeyNotKept, found.StepToNewSecret ?? NextStep.AskAgain),
             _ when isLost || isWalking => null,
             { Level: RootHolder.Own } => new(FormerKey, NextStep.DestroyFormerKey),
             _ when kept.Leftovers.Any(other => other.IsHeld && !waiting.Contains(other.Record.Id)) => new(Leftover, NextStep.Confirm),

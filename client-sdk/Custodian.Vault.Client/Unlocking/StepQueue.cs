@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Custodian.Client.Access;
 
 namespace Custodian.Vault.Unlocking;
 
@@ -9,6 +10,7 @@ internal sealed class StepQueue
     private readonly Channel<bool> _taken = Channel.CreateBounded<bool>(1);
     private readonly Queue<Func<Task>> _later = [];
     private bool _isClosed;
+    private bool _isFirstTurn = true;
 
     /// <summary>Runs a step between the present one and the next. If it fails, the next unlocking takes it again.</summary>
     internal void Later(Func<Task> step) => _later.Enqueue(step);
@@ -19,6 +21,13 @@ internal sealed class StepQueue
         try
         {
             ObjectDisposedException.ThrowIf(_isClosed, typeof(UnlockedAccount));
+
+            // The first turn belongs to the call that unlocks, and has its tokens.
+            if (!Interlocked.Exchange(ref _isFirstTurn, false))
+            {
+                CallToken.BeginCall();
+            }
+
             return await step().ConfigureAwait(false);
         }
         finally

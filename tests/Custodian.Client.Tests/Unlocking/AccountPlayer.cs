@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -21,6 +22,11 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
     private string _user = "user";
     private byte[] _saved = [];
     private string _code = "";
+    private string? _sealed;
+    private bool _isStoreBroken;
+
+    /// <summary>The servers whose tokens the last step has asked for.</summary>
+    private ConcurrentBag<string> _asked = [];
 
     /// <summary>What the step gives, in the words of the file.</summary>
     internal async Task<(string? Expect, string? Fails)> TakeAsync(JsonNode step)
@@ -44,8 +50,13 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
         string[] names = scenario["servers"]?.Deserialize<string[]>() ?? ["custodians", "service", "vault"];
         CustodianClientOptions options = TestCustodians.OptionsFor(_user);
         StrongBox<string> login = _login = new(_user);
-        options.Token = (node, cancellation) => TestCustodians.OptionsFor(login.Value!).Token!(node, cancellation);
+        options.Token = (node, cancellation) => TestCustodians.OptionsFor(UserFor(node.Value)).Token!(node, cancellation);
         options.MaxAttempts = (int?)scenario["maxAttempts"] ?? options.MaxAttempts;
+        string? ownerKeys = (string?)(step?["ownerKeys"] ?? scenario["ownerKeys"]);
+        OwnerKeyStore store = new(
+            () => Task.FromResult(_sealed),
+            text => _isStoreBroken ? throw new IOException() : Task.FromResult(_sealed = text)
+        );
         _account = Own(
             new CustodianAccount(
                 new UserServers
@@ -57,12 +68,19 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
                     Vault = names.Contains("vault")
                         ? vault.OptionsFor(_user) with
                         {
-                            Token = cancellation => vault.OptionsFor(login.Value!).Token(cancellation),
+                            Token = cancellation => vault.OptionsFor(UserFor("vault")).Token(cancellation),
                         }
                         : null,
-                }
+                },
+                new() { OwnerKeyStore = ownerKeys is null ? null : store, IsKeyRandom = ownerKeys == "random" }
             )
         );
+
+        string UserFor(string server)
+        {
+            _asked.Add(server);
+            return login.Value!;
+        }
     }
 
     public async ValueTask DisposeAsync()
@@ -91,7 +109,9 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             NewKeyException ofWalk => $"walk {Name(ofWalk.Obstacle)}",
             SheetNotClaimedException => "sheet notClaimed",
             SheetDeletedException => "sheet deleted",
-            CustodyException => failure.GetType().Name[..^nameof(Exception).Length],
+            ArgumentException => "argument",
+            CustodyException refusal =>
+                $"{failure.GetType().Name[..^nameof(Exception).Length]} {string.Join(' ', refusal.FreshStarts)}".Trim(),
             _ => failure.ToString(),
         };
 
@@ -106,11 +126,14 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
         string secret = (string?)step["secret"] ?? "";
         using SecretBytes? key = step["key"] is { } name ? new(KeyNamed((string)name!)) : null;
         using SecretBytes file = VaultRoots.Make(RootHolder.Own);
+        ConcurrentBag<string> asked = Interlocked.Exchange(ref _asked, []);
         return (string?)step["do"] switch
         {
+            "mostTokens" => asked.CountBy(server => server).Max(each => each.Value),
             "look" => Describe(await _account.LookAsync()),
             "attemptsLeft" => (await _account.LookAsync()).Description?.AttemptsLeft,
             "create" => await EnterAsync(_account.CreateAsync(secret, key)),
+            "beginAgain" => await EnterAsync(_account.BeginAgainAsync(secret, key)),
             "createWithKey" => await EnterAsync(_account.CreateWithKeyAsync(file)),
             "createWithService" => await EnterAsync(_account.CreateWithServiceAsync()),
             "unlock" => await EnterAsync(_account.UnlockAsync(secret)),
@@ -177,6 +200,9 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
                 break;
             case "saveKey":
                 _saved = _unlocked.Key.Span.ToArray();
+                break;
+            case "breakOwnerKeyStore":
+                _isStoreBroken = true;
                 break;
             case "otherLogin":
                 _login.Value += "+";

@@ -41,7 +41,7 @@ public sealed class AttentionRuleTests
 
         AssertList(own with { Custody = s_kept }, "FormerKey DestroyFormerKey");
         AssertList(own with { Custody = none });
-        AssertList(own with { Custody = none, HasSecret = true }, "KeyNotKept ChangeForgottenSecret");
+        AssertList(own with { Custody = none, HasSecret = true, StepToNewSecret = NextStep.FreshStart }, "KeyNotKept FreshStart");
     }
 
     [Fact]

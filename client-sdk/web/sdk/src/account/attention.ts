@@ -64,6 +64,7 @@ export type AttentionKind = (typeof KINDS)[number];
 export type NextStep =
   | "renew"
   | "changeForgottenSecret"
+  | "freshStart"
   | "stopSheet"
   | "replaceSheet"
   /** Show `notices.toConfirm()`. */
@@ -116,6 +117,8 @@ export interface Findings {
   readonly custodians: readonly CustodianNode[];
   readonly missed?: AccountNotes["missed"];
   readonly isRenewalUnchecked: boolean;
+  /** The step that would give the key a secret again. Undefined if it needs none, or if servers are silent. */
+  readonly stepToNewSecret?: NextStep;
   /** The records that the last recovery has proved to hold the same key. */
   readonly sameKey: readonly RecordId[];
   /** The counts of each node, from the last recovery and from now. One attempt goes to every node, so the highest counts. */
@@ -192,7 +195,7 @@ function ofCustody(found: Findings, isWalking: boolean): Attention | undefined {
     return undefined;
   }
   if (!record || isExhausted) {
-    return hasSecret ? { kind: "keyNotKept", next: "changeForgottenSecret" } : undefined;
+    return hasSecret ? { kind: "keyNotKept", next: found.stepToNewSecret ?? "askAgain" } : undefined;
   }
   if (isWalking || isRenewing) {
     return undefined;

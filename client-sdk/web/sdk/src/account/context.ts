@@ -4,9 +4,11 @@ import type { CallOptions } from "../custody/options.js";
 import type { AccountDescription } from "../custody/results.js";
 import { ServiceCustody } from "../custody/service-custody.js";
 import type { UserServers } from "../new-key/options.js";
+import { madeFor } from "../new-key/roots.js";
+import { TokenCache } from "../transport/token-cache.js";
 import { SHORTEST_ROOT } from "../vault/formats/root.js";
 import type { VaultOptions } from "../vault/options.js";
-import { ofService } from "./errors.js";
+import { AccountError, ofService } from "./errors.js";
 import { type AccountNotes, notesInMemory, type NoteStore } from "./notes.js";
 import type { AccountOptions } from "./options.js";
 import { requireKnownState, type Starts } from "./state.js";
@@ -26,6 +28,7 @@ export async function vaultCode(): Promise<typeof VaultCode> {
 export class Context {
   readonly servers: UserServers;
   readonly notes: NoteStore;
+  readonly tokens = new TokenCache();
   readonly inTurn: NonNullable<AccountOptions["inTurn"]>;
   /** For the steps that the user waits for. */
   readonly reporting: CallOptions;
@@ -40,6 +43,9 @@ export class Context {
     if (!custodians && !vault) {
       throw new TypeError("custodians or vault should be given");
     }
+    if (vault && options.ownerKeyStore) {
+      throw new TypeError("ownerKeyStore is for an account without a vault");
+    }
     // The service's public secret would use up the attempts of users who have custodians.
     if (service && custodians && ownNameOf(service.custodians.id) === ownNameOf(custodians.custodians.id)) {
       throw new RangeError("the set_id of service should differ from that of custodians");
@@ -47,9 +53,9 @@ export class Context {
     // The app may log in somebody else later. This user's secret and key must never go to that account.
     this.servers = {
       ...servers,
-      custodians: custodians?.with({ login: {} }),
-      service: service && new ServiceCustody(service.custodians, service.client.with({ login: {} }).settings),
-      vault: vault && { ...vault, login: {} },
+      custodians: custodians?.with({ login: {}, tokenCache: this.tokens }),
+      service: service && new ServiceCustody(service.custodians, service.client.with({ login: {}, tokenCache: this.tokens }).settings),
+      vault: vault && { ...vault, login: {}, tokenCache: this.tokens },
     };
     this.notes = options.notes ?? notesInMemory();
     this.inTurn = options.inTurn ?? ((change) => change());
@@ -99,6 +105,19 @@ export class Context {
       // The remains of a record open nothing, and still keep an enrolment out.
       free: all.flatMap(({ record, leftovers }, number) => (record || leftovers.length > 0 ? [] : [number])),
     };
+  }
+
+  async freeStart(): Promise<number> {
+    const [start] = (await this.starts()).free;
+    if (start === undefined) {
+      throw new AccountError("noFreeStart");
+    }
+    return start;
+  }
+
+  /** A sealed owner key lets its keeper test guesses of the user's key. So that key must be random. */
+  maySealUnder(key: Uint8Array): boolean {
+    return key.length >= SHORTEST_ROOT && (this.options.isKeyRandom === true || madeFor(key) === "custodians");
   }
 
   /** Throws unless the service says what it keeps. */

@@ -12,7 +12,7 @@ import { Context, vaultCode } from "./context.js";
 import { AccountError, ofService } from "./errors.js";
 import { type AccountLogin, type FilesOptions, partsOf, type PublishedFiles } from "./files.js";
 import { LevelFinder } from "./level-finder.js";
-import type { AccountOptions, KeyOptions } from "./options.js";
+import type { AccountOptions, KeyOptions, OwnerKeyOptions } from "./options.js";
 import type { AccountState, Starts } from "./state.js";
 import type { UnlockedAccount } from "./unlocked-account.js";
 
@@ -57,24 +57,30 @@ export class CustodianAccount {
    * The account of the user who is logged in now. In a browser, it remembers its notes, its attempts and the vault's list in IndexedDB.
    * @throws {FieldError} It names the file and the first field that is wrong. If the login gives no token, its own failure is thrown.
    */
-  static async fromFiles(files: PublishedFiles, login: AccountLogin, options: FilesOptions = {}): Promise<CustodianAccount> {
+  static async fromFiles(
+    files: PublishedFiles,
+    login: AccountLogin,
+    options: FilesOptions & OwnerKeyOptions = {},
+  ): Promise<CustodianAccount> {
     const [servers, notes] = await partsOf(files, login, options);
-    return new CustodianAccount(servers, { notes });
+    return new CustodianAccount(servers, { notes, ownerKeyStore: options.ownerKeyStore, isKeyRandom: options.isKeyRandom });
   }
 
   /** Says whether the user is new or locked, and at which level. It costs no attempt, and throws nothing. */
   async look(): Promise<AccountState> {
-    const [state, startsToChoose] = await Promise.all([
-      this.#finder.find().catch((error: unknown) => ({ status: "unknown" as const, error: error as Error, start: 0 })),
-      // A failure here must not keep anybody from their first key.
-      this.#finder.startsToChoose().catch(() => []),
-    ]);
+    const [state, startsToChoose] = await this.#call(() =>
+      Promise.all([
+        this.#finder.find().catch((error: unknown) => ({ status: "unknown" as const, error: error as Error, start: 0 })),
+        // A failure here must not keep anybody from their first key.
+        this.#finder.startsToChoose().catch(() => []),
+      ]),
+    );
     return { ...state, startsToChoose };
   }
 
   /** The numbers under which the custodians keep a key. It costs no attempt. */
   async starts(): Promise<Starts> {
-    return this.#context.starts();
+    return this.#call(() => this.#context.starts());
   }
 
   /**
@@ -109,27 +115,17 @@ export class CustodianAccount {
    * @throws {AccountError} `notNew`, `shortKey`
    */
   async create(secret: string, key?: Uint8Array): Promise<UnlockedAccount> {
-    const context = this.#context;
-    const root = key ? copyOf(key) : makeRoot("custodians");
-    try {
-      if (this.servers.vault && root.length < SHORTEST_ROOT) {
-        throw new AccountError("shortKey");
-      }
-      // Another device may have been faster.
-      const { status, level, loss, start } = await this.#finder.find();
-      // The remains of a lost key stay, because a gone node may come back. That user makes a fresh start.
-      const hasOwnKey = level === "own" && loss !== "certain";
-      // Custodians would add nothing to a key that the service knows.
-      const isKeyOfVault = hasOwnKey && key !== undefined && madeFor(root) !== "service" && (await context.fitsVault(root));
-      if (status !== "new" && !isKeyOfVault) {
-        throw new AccountError("notNew");
-      }
-      await context.custodians(start).enroll(root, secret, context.reporting);
-      await context.rememberStart(start);
-    } finally {
-      zero(root);
-    }
-    return this.#recover(secret, true);
+    return this.#call(() => this.#create(secret, key));
+  }
+
+  /**
+   * Gives a new key to a user who has lost both secret and key. It is a fresh start under the lowest free number, and deletes nothing: the
+   * former secret still gives the former key. Tell the user the `present` number of {@link starts}.
+   * @param key As for {@link create}.
+   * @throws {AccountError} `noFreeStart`; `notNew`: the user has a vault, which must be reset first.
+   */
+  async beginAgain(secret: string, key?: Uint8Array): Promise<UnlockedAccount> {
+    return this.#call(() => this.#create(secret, key, true));
   }
 
   /**
@@ -137,18 +133,20 @@ export class CustodianAccount {
    * @throws {AccountError} `notNew`, `notAtService`, `serviceFails`
    */
   async createWithService(): Promise<UnlockedAccount> {
-    if (!(await this.#finder.requireNew()).mayUseService) {
-      throw new AccountError("notAtService");
-    }
-    // This device may remember the level of a vault that was deleted elsewhere. After a crash, it must find the new record.
-    await this.#context.notes.note({ level: "service" });
-    const { service } = this.#context;
-    const root = makeRoot("service");
-    await service
-      .enroll(root)
-      .catch(ofService)
-      .finally(() => zero(root));
-    return this.#recoverAtService(true);
+    return this.#call(async () => {
+      if (!(await this.#finder.requireNew()).mayUseService) {
+        throw new AccountError("notAtService");
+      }
+      // This device may remember the level of a vault that was deleted elsewhere. After a crash, it must find the new record.
+      await this.#context.notes.note({ level: "service" });
+      const { service } = this.#context;
+      const root = makeRoot("service");
+      await service
+        .enroll(root)
+        .catch(ofService)
+        .finally(() => zero(root));
+      return this.#recoverAtService(true);
+    });
   }
 
   /**
@@ -157,17 +155,19 @@ export class CustodianAccount {
    * @throws {AccountError} `notNew`
    */
   async createWithKey(file: Uint8Array): Promise<UnlockedAccount> {
-    const key = rootInFile(file);
-    try {
-      if (madeFor(key) !== "own" || !this.servers.vault) {
-        throw new RangeError('file should have a key of makeRoot("own"), and the account a vault');
+    return this.#call(async () => {
+      const key = rootInFile(file);
+      try {
+        if (madeFor(key) !== "own" || !this.servers.vault) {
+          throw new RangeError('file should have a key of makeRoot("own"), and the account a vault');
+        }
+        await this.#finder.requireNew();
+        const source = { key, level: "own", isFromHolder: true, mayBeginVault: true } as const;
+        return await (await unlockedCode()).byKey(this.#context, source, { beginsVault: true });
+      } finally {
+        zero(key);
       }
-      await this.#finder.requireNew();
-      const source = { key, level: "own", isFromHolder: true, mayBeginVault: true } as const;
-      return await (await unlockedCode()).byKey(this.#context, source, { beginsVault: true });
-    } finally {
-      zero(key);
-    }
+    });
   }
 
   /**
@@ -176,27 +176,15 @@ export class CustodianAccount {
    * @throws {WrongSecretError | LockedError | RecordNotFoundError | RecordLostError | TooFewNodesError}
    */
   async unlock(secret: string): Promise<UnlockedAccount> {
-    return this.#recover(secret, false);
+    return this.#call(() => this.#recover(secret, false));
   }
 
   /**
    * Unlocks with the content of a key file, or with a key that the app has kept. It never begins a vault.
    * @throws {AccountError} `otherKey`. An account without a vault cannot check the key.
    */
-  async unlockWithKey(key: Uint8Array, { isCopy = false, level }: KeyOptions = {}): Promise<UnlockedAccount> {
-    const [given, normalised] = [copyOf(key), rootInFile(key)];
-    try {
-      // An editor may have changed the line ends of the file, or the vault may have begun under that very spelling.
-      const { vault } = this.servers;
-      const isExact = vault && !equalBytes(given, normalised) && (await (await vaultCode()).opensVault(given, vault));
-      const root = isExact ? given : normalised;
-      const made = madeFor(root) ?? "custodians";
-      level ??= made === "custodians" && (await this.#finder.lacksRecord()) ? "own" : made;
-      const source = { key: root, level, isFromHolder: level === "own" && !isCopy, mayBeginVault: false };
-      return await (await unlockedCode()).byKey(this.#context, source, { readAhead: this.#readAhead, checksKey: true });
-    } finally {
-      zero(given, normalised);
-    }
+  async unlockWithKey(key: Uint8Array, options: KeyOptions = {}): Promise<UnlockedAccount> {
+    return this.#call(() => this.#enterWith(key, options));
   }
 
   /**
@@ -204,8 +192,10 @@ export class CustodianAccount {
    * @throws {SheetCodeError | SheetError | AccountError} `otherSheet`: anybody can make a sheet with a key of their choice.
    */
   async unlockWithSheet(code: string): Promise<UnlockedAccount> {
-    const key = await (await import("./other-ways.js")).keyOfSheet(this.#context, code);
-    return this.unlockWithKey(key, { isCopy: true }).finally(() => zero(key));
+    return this.#call(async () => {
+      const key = await (await import("./other-ways.js")).keyOfSheet(this.#context, code);
+      return this.#enterWith(key, { isCopy: true }).finally(() => zero(key));
+    });
   }
 
   /**
@@ -214,8 +204,10 @@ export class CustodianAccount {
    * @throws {PasskeyError | AccountError} `passkeyRemoved`, `otherPasskey`
    */
   async unlockWithPasskey(touch?: PasskeyTouch): Promise<UnlockedAccount> {
-    const key = await (await import("./other-ways.js")).keyOfPasskey(this.#context, touch);
-    return this.unlockWithKey(key, { isCopy: true }).finally(() => zero(key));
+    return this.#call(async () => {
+      const key = await (await import("./other-ways.js")).keyOfPasskey(this.#context, touch);
+      return this.#enterWith(key, { isCopy: true }).finally(() => zero(key));
+    });
   }
 
   /**
@@ -223,11 +215,13 @@ export class CustodianAccount {
    * @throws {AccountError} `notAtService`: the user is at another level. Look again.
    */
   async unlockWithService(): Promise<UnlockedAccount> {
-    // Another device may have moved up since the last look.
-    if ((await this.#finder.find()).level !== "service" && !(await this.isMoveBrokenOff())) {
-      throw new AccountError("notAtService");
-    }
-    return this.#recoverAtService(false);
+    return this.#call(async () => {
+      // Another device may have moved up since the last look.
+      if ((await this.#finder.find()).level !== "service" && !(await this.isMoveBrokenOff())) {
+        throw new AccountError("notAtService");
+      }
+      return this.#recoverAtService(false);
+    });
   }
 
   /** Only then may somebody who has a key with the custodians use {@link unlockWithService}. They can only read, and move again. */
@@ -250,12 +244,62 @@ export class CustodianAccount {
     return { accept: (key) => this.fitsVault(key), acceptsOnlyRecord: true };
   }
 
+  /** One call asks the app once for each token. */
+  async #call<T>(work: () => Promise<T>): Promise<T> {
+    return this.#context.tokens.during(work);
+  }
+
+  async #create(secret: string, key?: Uint8Array, isFreshStart = false): Promise<UnlockedAccount> {
+    const context = this.#context;
+    const root = key ? copyOf(key) : makeRoot("custodians");
+    try {
+      if (this.servers.vault && root.length < SHORTEST_ROOT) {
+        throw new AccountError("shortKey");
+      }
+      if (context.options.ownerKeyStore && !context.maySealUnder(root)) {
+        throw new RangeError("with ownerKeyStore, key should have 32 random bytes or more, and isKeyRandom should be set");
+      }
+      // Another device may have been faster.
+      const { status, level, loss, start } = await this.#finder.find(isFreshStart ? await context.freeStart() : undefined);
+      // The remains of a lost key stay, because a gone node may come back. That user makes a fresh start.
+      const hasOwnKey = level === "own" && loss !== "certain";
+      // Custodians would add nothing to a key that the service knows.
+      const isKeyOfVault = hasOwnKey && key !== undefined && madeFor(root) !== "service" && (await context.fitsVault(root));
+      if (status !== "new" && !isKeyOfVault) {
+        throw new AccountError("notNew");
+      }
+      await context.custodians(start).enroll(root, secret, context.reporting);
+      await context.rememberStart(start);
+    } finally {
+      zero(root);
+    }
+    return this.#recover(secret, true);
+  }
+
+  async #enterWith(key: Uint8Array, { isCopy = false, level }: KeyOptions): Promise<UnlockedAccount> {
+    const [given, normalised] = [copyOf(key), rootInFile(key)];
+    try {
+      // An editor may have changed the line ends of the file, or the vault may have begun under that very spelling.
+      const { vault } = this.servers;
+      const isExact = vault && !equalBytes(given, normalised) && (await (await vaultCode()).opensVault(given, vault));
+      const root = isExact ? given : normalised;
+      const made = madeFor(root) ?? "custodians";
+      level ??= vault && made === "custodians" && (await this.#finder.lacksRecord()) ? "own" : made;
+      const source = { key: root, level, isFromHolder: level === "own" && !isCopy, mayBeginVault: false };
+      return await (await unlockedCode()).byKey(this.#context, source, { readAhead: this.#readAhead, checksKey: true });
+    } finally {
+      zero(given, normalised);
+    }
+  }
+
   async #recover(secret: string, beginsVault: boolean): Promise<UnlockedAccount> {
     const context = this.#context;
     // The code loads first. If the network went after the last attempt, nothing could hold the key.
     const [start, Unlocked] = await Promise.all([context.start(), unlockedCode()]);
     const recovery = this.#prepared?.start === start ? this.#prepared.recovery : context.custodians(start);
-    const recovered = await recovery.recover(secret, { ...context.reporting, ...this.#choosing });
+    const recovered = await recovery
+      .recover(secret, { ...context.reporting, ...this.#choosing })
+      .catch((thrown: unknown) => this.#finder.throwWithFreshStarts(thrown, start));
     this.#prepared = undefined;
     this.#finder.hasNoRecord = false;
     return Unlocked.byRecovery(context, start, recovered, secret, { beginsVault, readAhead: this.#readAhead });

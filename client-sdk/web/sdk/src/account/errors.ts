@@ -11,7 +11,7 @@ const PROBLEMS = {
   serviceFails: "the service's nodes failed; the cause says how",
   noSecret: "this key has no secret; to give the user one, call replaceKey with the goal move",
   needsSecret: "this needs the user's secret; call confirm first",
-  needsFreshStart: "the vault cannot change this secret; offer the user a freshStart",
+  needsFreshStart: "no stored owner key can change this secret; offer the user a freshStart",
   noFreeStart: "the custodians keep a key under every number",
   nodesMissing: "a deletion needs every custodian; nothing was deleted",
   keyStillNeeded: "the key stays, because it opens a vault that a reset has set aside",

@@ -1,11 +1,13 @@
 /** Gathers what the rule of the attention list needs to know. It costs no attempt. */
 import type { AccountDescription } from "../custody/results.js";
 import { listSheets } from "../sheets/listing.js";
-import type { Findings } from "./attention.js";
+import type { Findings, NextStep } from "./attention.js";
 import type { HeldKey } from "./held-key.js";
 import { AccountNotices } from "./notices.js";
 import type { Renewals } from "./renewal.js";
+import { canChangeForgottenSecret } from "./secrets.js";
 import type { AccountSheets } from "./sheets.js";
+import { doubtIn } from "./state.js";
 
 /** @internal */
 export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: AccountSheets): Promise<Findings> {
@@ -31,6 +33,7 @@ export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: Acco
   return {
     ...{ level, hasSecret, isTheftUnfinished, isEndangered: held.isEndangered, mayBeginVault: held.mayBeginVault },
     custody: found,
+    stepToNewSecret: found && hasSecret ? await stepToNewSecret(held, found).catch(() => undefined) : undefined,
     sameKey: recovered?.facts.sameKey ?? [],
     custodians: custodians?.custodians.nodes ?? [],
     missed: (await held.context.notes.read()).missed,
@@ -52,4 +55,14 @@ export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: Acco
 async function describe(held: HeldKey): Promise<AccountDescription> {
   const found = await held.custodians.describeAfter(held.recovered);
   return found.record || !held.beforeRenewal ? found : held.custodians.describeAfter(held.recovered);
+}
+
+async function stepToNewSecret(held: HeldKey, found: AccountDescription): Promise<NextStep | undefined> {
+  if (doubtIn(found) || (found.record && !found.isExhausted)) {
+    return undefined;
+  }
+  if (found.record && (await canChangeForgottenSecret(held))) {
+    return "changeForgottenSecret";
+  }
+  return (await held.context.starts()).free.length > 0 ? "freshStart" : "tellOperator";
 }

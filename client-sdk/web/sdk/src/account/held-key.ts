@@ -5,6 +5,7 @@ import type { RecoverResult } from "../custody/recover-result.js";
 import type { SettlementReport } from "../custody/results.js";
 import { isWalkUnfinished, mayBeginVault } from "../new-key/replacement-tag.js";
 import { madeFor, type RootHolder } from "../new-key/roots.js";
+import { sealForApp } from "../new-key/sealed-owner-key.js";
 import type { VaultClient } from "../vault/client.js";
 import { SHORTEST_ROOT } from "../vault/formats/root.js";
 import type { VaultOptions } from "../vault/options.js";
@@ -111,6 +112,26 @@ export class HeldKey {
     }
   }
 
+  /**
+   * Seals a record's owner key for the app's store, if there is one. It never rejects.
+   * @param isAlone The caller has destroyed all other records since the recovery.
+   */
+  async giveOwnerKeyToApp(recovered: RecoverResult, isAlone = false): Promise<void> {
+    const { context, ownerKeyStored: former } = this;
+    const store = context.options.ownerKeyStore;
+    if (!store) {
+      return;
+    }
+    const saving = recovered.use(async ({ header, owner, payload: { secret: key } }) => {
+      // A former owner key must not arrive after this one.
+      const [{ leftovers }] = await Promise.all([recovered.settlement, former]);
+      if (context.maySealUnder(key) && (isAlone || !leftovers.some(({ isHeld }) => isHeld))) {
+        await store.save(await sealForApp(owner.privateKey, key, header));
+      }
+    });
+    await (this.ownerKeyStored = saving.catch(() => undefined));
+  }
+
   /** Goes on with the key that a walk has given, and takes it over. The vault must open again. */
   replaceBy(key: Uint8Array, level: RootHolder): void {
     const { isDisposed } = this;
@@ -209,6 +230,8 @@ export class HeldKey {
       this.ownerKeyStored = vaultCode()
         .then(({ keepOwnerKey }) => keepOwnerKey(vault, recovered))
         .catch(() => undefined);
+    } else if (recovered) {
+      void this.giveOwnerKeyToApp(recovered);
     }
   }
 }

@@ -1,3 +1,4 @@
+import { LockedError, WrongSecretError } from "../custody/errors.js";
 import { type Context, vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
 import { type AccountState, requireKnownState, type KeptStart, stateWithoutCustodians, withLoss } from "./state.js";
@@ -13,10 +14,10 @@ export class LevelFinder {
   constructor(private readonly context: Context) {}
 
   /** It asks the custodians first. Somebody who has a key there must never be led to the service. */
-  async find(): Promise<Omit<AccountState, "startsToChoose">> {
+  async find(number?: number): Promise<Omit<AccountState, "startsToChoose">> {
     const { context } = this;
     const { custodians, vault } = context.servers;
-    const start = await context.start();
+    const start = number ?? (await context.start());
     const description = custodians && requireKnownState(await context.custodians(start).describe());
     this.hasNoRecord = !description?.record;
     if (description?.record) {
@@ -52,6 +53,21 @@ export class LevelFinder {
   async mayAskService(): Promise<boolean> {
     const { level = "service" } = await this.context.notes.read();
     return this.context.servers.service !== undefined && level === "service";
+  }
+
+  /** Names the other fresh starts in the error of a recovery, and throws it. The secret may be that of one of them. */
+  async throwWithFreshStarts(thrown: unknown, start: number): Promise<never> {
+    if (thrown instanceof WrongSecretError || thrown instanceof LockedError) {
+      const found = await this.context
+        .custodians(0)
+        .describeRestarts(this.context.reporting)
+        .catch(() => []);
+      thrown.freshStarts = [...found].flatMap(([number, { record }]) => (record && number !== start ? number : []));
+      if (thrown.freshStarts.length > 0) {
+        thrown.message += `; if the user has made the fresh start ${thrown.freshStarts.join(" or ")}, call chooseStart`;
+      }
+    }
+    throw thrown;
   }
 
   /** A new device does not know the user's number, and neither does a browser that has cleared its storage, as Safari does. */

@@ -15,6 +15,7 @@ export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Pro
     custodians: context.servers.custodians && context.custodians(start).patient(),
     // The user has just unlocked with the secret that they chose for this move.
     recovered: (goal === "finish" && held.recovered) || options.recovered,
+    keepOwnerKey: (recovered, isAlone) => held.giveOwnerKeyToApp(recovered, isAlone),
     onLockOut(result) {
       void context.note({ loginsToEnd: failedIn(result.nodes) });
       options.onLockOut?.(result);

@@ -2,7 +2,25 @@ import type { NewKeyOptions } from "../new-key/options.js";
 import type { RootHolder } from "../new-key/roots.js";
 import type { NoteStore } from "./notes.js";
 
-export interface AccountOptions {
+/** Keeps one text for one user, on the device or at the app's backend. Without the user's key, the text tells nothing. */
+export interface OwnerKeyStore {
+  /** The text that was saved last, if there is one. */
+  load(): string | null | undefined | Promise<string | null | undefined>;
+  /** It is called after each use of the secret. If it fails, the account goes on. */
+  save(sealed: string): unknown;
+}
+
+export interface OwnerKeyOptions {
+  /**
+   * Lets an account without a vault change a forgotten secret. It gets the record's owner key, sealed under the user's key. Whoever has
+   * this text, the key and the login can replace or delete what the custodians keep.
+   */
+  readonly ownerKeyStore?: OwnerKeyStore;
+  /** Declares that the app's own keys have 32 random bytes or more, and come from no password. {@link ownerKeyStore} needs that. */
+  readonly isKeyRandom?: boolean;
+}
+
+export interface AccountOptions extends OwnerKeyOptions {
   /** Default: the account remembers its notes only while it lives. */
   readonly notes?: NoteStore;
   /** Runs a change that the account makes in the background. An app with several tabs can take a lock here. Default: it runs at once. */

@@ -94,10 +94,14 @@ async function renew(held: HeldKey, recovered: RecoverResult, secret: string, un
     recovered.dispose();
     held.recovered = held.recovered === recovered ? undefined : held.recovered;
   });
-  // The app has closed the vault meanwhile. Without the new owner key there, nobody could change a forgotten secret.
+  // The app has locked the account meanwhile. Without the new owner key, nobody could change a forgotten secret.
   const { vault } = held.context.servers;
   if (held.isDisposed && vault) {
     const servers = { custodians: held.custodians, vault: { ...vault, store: undefined } };
     (await (await vaultCode()).recoverForOwnerKey(servers, secret, record.id))?.dispose();
+  } else if (held.isDisposed && held.context.options.ownerKeyStore) {
+    const renewed = await held.custodians.recover(secret, { record: record.id });
+    await held.giveOwnerKeyToApp(renewed);
+    renewed.dispose();
   }
 }

@@ -2,6 +2,8 @@
 import { equalBytes } from "../base/bytes.js";
 import { RecordChangedError } from "../custody/errors.js";
 import type { ForgottenSecretOptions } from "../new-key/owner-key.js";
+import { findOwner, type FoundOwner, ownerOf } from "../new-key/record-owner.js";
+import { openFromApp } from "../new-key/sealed-owner-key.js";
 import { vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
 import type { HeldKey } from "./held-key.js";
@@ -46,8 +48,13 @@ export async function renew(held: HeldKey, secret: string): Promise<void> {
 
 /** @internal */
 export async function canChangeForgottenSecret(held: HeldKey): Promise<boolean> {
-  if (!held.hasSecret || !held.context.servers.vault) {
+  if (!held.hasSecret) {
     return false;
+  }
+  if (!held.context.servers.vault) {
+    const owner = await ownerFromApp(held);
+    owner?.key.dispose();
+    return owner !== undefined;
   }
   return withOwnerKey(held, async (options) => (await vaultCode()).canChangeForgottenSecret(options));
 }
@@ -56,7 +63,7 @@ export async function canChangeForgottenSecret(held: HeldKey): Promise<boolean> 
 export async function changeForgottenSecret(held: HeldKey, secret: string): Promise<void> {
   requireSecret(held);
   if (!held.context.servers.vault) {
-    throw new AccountError("needsFreshStart");
+    return changeWithoutVault(held, secret);
   }
   const recovered = await withOwnerKey(held, async (options) =>
     (await vaultCode()).changeForgottenSecret({ ...options, ...held.context.reporting }, secret),
@@ -80,10 +87,7 @@ export async function freshStart(held: HeldKey, secret: string, number: number |
   if (!(await held.withKey((key) => context.fitsVault(key)))) {
     throw new AccountError("otherKey");
   }
-  const start = number ?? (await context.starts()).free[0];
-  if (start === undefined) {
-    throw new AccountError("noFreeStart");
-  }
+  const start = number ?? (await context.freeStart());
   await context.custodians(start).enroll(held.key, secret, context.reporting);
   await context.rememberStart(start);
   held.recovered?.dispose();
@@ -112,4 +116,28 @@ async function isStillExhausted({ custodians }: HeldKey): Promise<boolean> {
 async function withOwnerKey<T>(held: HeldKey, work: (options: ForgottenSecretOptions) => Promise<T>): Promise<T> {
   await held.ownerKeyStored;
   return held.withKey((root) => work({ custodians: held.custodians, vault: held.context.vault, root }));
+}
+
+async function changeWithoutVault(held: HeldKey, secret: string): Promise<void> {
+  const owner = await ownerFromApp(held);
+  if (!owner) {
+    throw new AccountError("needsFreshStart");
+  }
+  await held
+    .withKey((key) => held.custodians.replaceAsOwner(owner, key, secret, held.context.reporting))
+    .finally(() => owner.key.dispose());
+  // The new secret counts by now. If this recovery fails, the next one gives the app the new owner key.
+  await confirm(held, secret).catch(() => undefined);
+}
+
+/** The text opens only under the key that its record holds. So a wrong key cannot take the place of the user's. */
+async function ownerFromApp(held: HeldKey): Promise<FoundOwner["owner"]> {
+  const { options, reporting } = held.context;
+  await held.ownerKeyStored;
+  const sealed = await options.ownerKeyStore?.load();
+  if (!sealed) {
+    return undefined;
+  }
+  return (await findOwner(held.custodians, reporting, async (header) => ownerOf(header, await openFromApp(sealed, held.key, header))))
+    .owner;
 }

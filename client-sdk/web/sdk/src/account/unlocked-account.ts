@@ -162,12 +162,12 @@ export class UnlockedAccount {
 
   /** All that the user must know, the most urgent entry first. It asks the servers, waits for slow ones, and costs no attempt. */
   async attention(): Promise<Attention[]> {
-    return attentionOf(await findingsOf(this.#held, this.#renewals, this.sheets));
+    return attentionOf(await this.#call(() => findingsOf(this.#held, this.#renewals, this.sheets)));
   }
 
   /** Tries to open the vault again, with the key that is back. */
   async openVault(): Promise<void> {
-    return this.#open((client, key, options) => client.open(key, options));
+    return this.#call(() => this.#open((client, key, options) => client.open(key, options)));
   }
 
   /**
@@ -175,19 +175,23 @@ export class UnlockedAccount {
    * that, such as after a restore that the operator has confirmed. Then show them the vault's `lost`.
    */
   async believeVault(): Promise<void> {
-    const createAccount = await this.#renewals.apart(() => this.#held.mayStillBeginVault());
-    return this.#open((client, key, options) => client.open(key, { ...options, discardStore: true, createAccount }));
+    return this.#call(async () => {
+      const createAccount = await this.#renewals.apart(() => this.#held.mayStillBeginVault());
+      return this.#open((client, key, options) => client.open(key, { ...options, discardStore: true, createAccount }));
+    });
   }
 
   /** Ends a reset that somebody has asked for, or brings back the vault that it has set aside. */
   async undoReset(): Promise<void> {
-    const { context, recovered, vault, isFromHolder } = this.#held;
-    if (!vault) {
-      return this.#open((client, key, options) => client.undoReset(key, options, recovered ? !isBeingReplaced(recovered) : isFromHolder));
-    }
-    // The key may have been back for hours, so it must not decide between two roots.
-    (await this.#held.withKey(async (key) => (await vaultCode()).VaultClient.undoReset(key, context.vault))).dispose();
-    await vault.refresh();
+    return this.#call(async () => {
+      const { context, recovered, vault, isFromHolder } = this.#held;
+      if (!vault) {
+        return this.#open((client, key, options) => client.undoReset(key, options, recovered ? !isBeingReplaced(recovered) : isFromHolder));
+      }
+      // The key may have been back for hours, so it must not decide between two roots.
+      (await this.#held.withKey(async (key) => (await vaultCode()).VaultClient.undoReset(key, context.vault))).dispose();
+      await vault.refresh();
+    });
   }
 
   /**
@@ -195,8 +199,10 @@ export class UnlockedAccount {
    * @throws {WrongSecretError | RecordChangedError} The second: the secret opens another key by now.
    */
   async confirm(secret: string): Promise<void> {
-    await this.#renewals.apart(() => confirm(this.#held, secret));
-    this.#later(this.#renewals.after(secret));
+    return this.#call(async () => {
+      await this.#renewals.apart(() => confirm(this.#held, secret));
+      this.#later(this.#renewals.after(secret));
+    });
   }
 
   /** The same for a user who keeps their own key: whether this content of a file has it. */
@@ -214,25 +220,25 @@ export class UnlockedAccount {
    * @throws {AccountError} `needsSecret`: the user has not typed the present one. Call {@link confirm} first.
    */
   async changeSecret(newSecret: string): Promise<boolean> {
-    return this.#renewals.apart(() => changeSecret(this.#held, newSecret));
+    return this.#change(() => changeSecret(this.#held, newSecret));
   }
 
   /** Brings the key to the present custodians, with all attempts. Whenever this breaks off, the same secret unlocks. */
   async renew(secret: string): Promise<void> {
-    return this.#renewals.apart(() => renew(this.#held, secret));
+    return this.#change(() => renew(this.#held, secret));
   }
 
   /** Whether {@link changeForgottenSecret} works now. */
   async canChangeForgottenSecret(): Promise<boolean> {
-    return canChangeForgottenSecret(this.#held);
+    return this.#call(() => canChangeForgottenSecret(this.#held));
   }
 
   /**
    * Gives the key a new secret without the former one, which ends. It also cures a key that has no attempts left.
-   * @throws {AccountError} `needsFreshStart`: the vault has no owner key for this record, or the app has no vault.
+   * @throws {AccountError} `needsFreshStart`: neither the vault nor the `ownerKeyStore` has the owner key of this record.
    */
   async changeForgottenSecret(newSecret: string): Promise<void> {
-    return this.#renewals.apart(() => changeForgottenSecret(this.#held, newSecret));
+    return this.#change(() => changeForgottenSecret(this.#held, newSecret));
   }
 
   /**
@@ -241,7 +247,7 @@ export class UnlockedAccount {
    * @returns The number. Tell the user: a new device asks for it.
    */
   async freshStart(newSecret: string, number?: number): Promise<number> {
-    return this.#renewals.apart(() => freshStart(this.#held, newSecret, number));
+    return this.#change(() => freshStart(this.#held, newSecret, number));
   }
 
   /**
@@ -249,8 +255,10 @@ export class UnlockedAccount {
    * @throws {NewKeyError | CustodyError | VaultError}
    */
   async replaceKey(options: ReplaceKeyOptions): Promise<void> {
-    await this.#renewals.apart(() => replaceKey(this.#held, options));
-    await this.#begin({});
+    return this.#call(async () => {
+      await this.#renewals.apart(() => replaceKey(this.#held, options));
+      await this.#begin({});
+    });
   }
 
   /** Keeps the walk on the list of {@link attention} until the key is replaced. Call it if you lock a thief out before the walk. */
@@ -278,12 +286,21 @@ export class UnlockedAccount {
    * @throws {AccountError | SeveralKeysError} With `needsSecret`, `nodesMissing` and several keys, nothing was deleted.
    */
   async deleteEverything(): Promise<Pick<SheetsDeletion, "left" | "missing">> {
-    return this.#renewals.apart(() => deleteEverything(this.#held));
+    return this.#change(() => deleteEverything(this.#held));
   }
 
   /** Zeroes the keys. A renewal that has begun keeps its copies until {@link idle}. The next unlocking takes the other steps. */
   dispose(): void {
     this.#held.dispose();
+  }
+
+  /** One call asks the app once for each token. */
+  async #call<T>(work: () => Promise<T>): Promise<T> {
+    return this.#held.context.tokens.during(work);
+  }
+
+  async #change<T>(change: () => Promise<T>): Promise<T> {
+    return this.#call(() => this.#renewals.apart(change));
   }
 
   /** A vault that does not open must not cost the key, so it throws nothing. */
@@ -311,6 +328,6 @@ export class UnlockedAccount {
 
   /** If a step fails, the next unlocking takes it again. */
   #later(step: Promise<unknown>): void {
-    this.#background = Promise.all([this.#background, step.catch(() => undefined)]);
+    this.#background = Promise.all([this.#background, this.#held.context.tokens.keepFor(() => step).catch(() => undefined)]);
   }
 }

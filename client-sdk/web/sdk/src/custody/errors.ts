@@ -19,6 +19,8 @@ export abstract class CustodyError extends Error {
 /** The secret opens no record. This cost an attempt. */
 export class WrongSecretError extends CustodyError {
   override readonly name = "WrongSecretError";
+  /** From a `CustodianAccount`: the numbers of other fresh starts. Ask the user whether they made one, and only then choose it. */
+  freshStarts: readonly number[] = [];
   readonly attemptsLeft: number;
   /** The wait before the next attempt. */
   readonly delayMs: number;
@@ -43,6 +45,8 @@ export class WrongSecretError extends CustodyError {
 /** The record takes no attempt now, so the secret was not tried at it. */
 export class LockedError extends CustodyError {
   override readonly name = "LockedError";
+  /** As in {@link WrongSecretError}. */
+  freshStarts: readonly number[] = [];
   override readonly isTransient: boolean;
   readonly attemptsLeft: number;
   readonly delayMs: number;

@@ -12,6 +12,9 @@ import { openIfFitting } from "../vault/flows/opening.js";
 import type { VaultOptions } from "../vault/options.js";
 import type { LockOut, LoginsEnded, UserServers } from "./options.js";
 
+/** A kept token may be from before the new login, and would end too few. */
+const NEW_TOKENS = { tokenCache: undefined };
+
 /**
  * Has every server refuse the user's logins that are older than this device's. With a root, it also ends all sharing. It needs no secret
  * and no quorum, and it removes no way into the vault.
@@ -41,14 +44,14 @@ export async function endAtNodes(
   options: CallOptions,
   only?: readonly NodeId[],
 ): Promise<[NodeId, LoginsEnded][]> {
-  const operation = client.begin(options);
+  const operation = client.with(NEW_TOKENS).begin(options);
   const nodes = client.custodians.nodes.map(({ id }) => id).filter((node) => only?.includes(node) ?? true);
   await Promise.all(nodes.map((node) => operation.call(node, Custody.method.endLogins, {}, options.signal)));
   return nodes.map((node) => [node, resultOf(operation.outcomes.get(node))]);
 }
 
 async function lockOutOfVault(options: VaultOptions, root?: Uint8Array, signal?: AbortSignal): Promise<Omit<LockOut, "nodes">> {
-  const answer = await new Calls(options).unary(Vault.method.endLogins, {}, { signal }).catch(asValue);
+  const answer = await new Calls({ ...options, ...NEW_TOKENS }).unary(Vault.method.endLogins, {}, { signal }).catch(asValue);
   const isEnded = root && (await endSharingWith(root, options).catch(asValue));
   const [vault, paused] = answer instanceof VaultError ? [resultOf(answer.outcome), false] : (["ended", answer.paused] as const);
   return { vault, isSharingEnded: typeof isEnded === "boolean" ? isEnded : paused };

@@ -104,6 +104,11 @@ export interface NewKeyOptions extends FormerKeyOptions {
   readonly onLockOut?: (lockOut: LockOut) => void;
   /** These nodes may still have sheets of the former key. The walk goes on. Stop the sheets when the nodes are back. */
   readonly onSheetsLeft?: (left: readonly OwnSheet[], missing: readonly NodeId[]) => void;
+  /**
+   * Gets the new record at the end of a walk without a vault.
+   * @internal
+   */
+  readonly keepOwnerKey?: (recovered: RecoverResult, isAlone: boolean) => Promise<void>;
   /** A step begins. */
   readonly onStep?: (at: number, steps: readonly NewKeyStep[]) => void;
 }

@@ -1,15 +1,8 @@
 /** The owner key of the custodians' record, kept in the vault for the day when the secret is forgotten (new-key.md, section 7). */
-import { p256 } from "@noble/curves/nist.js";
 import { toBase64Url } from "../base/base64.js";
-import { zero } from "../base/bytes.js";
 import type { Header } from "../cryptography/header.js";
-import { SigningKey } from "../cryptography/signatures.js";
-import { chosenRecord } from "../custody/account/choice.js";
-import { obstacles } from "../custody/account/destroying.js";
+import type { SigningKey } from "../cryptography/signatures.js";
 import type { CustodianClient } from "../custody/client.js";
-import { RecordChangedError } from "../custody/errors.js";
-import { AccountQuery } from "../custody/flows/account-query.js";
-import { requireNodes } from "../custody/flows/usual-state.js";
 import type { CallOptions } from "../custody/options.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import { Calls } from "../vault/account/calls.js";
@@ -20,6 +13,7 @@ import { openOwnerSlot, type OwnerSlot, sealOwnerKey } from "../vault/formats/ow
 import type { VaultOptions } from "../vault/options.js";
 import { fetchSlots } from "../vault/slots/finding.js";
 import { putOwnerSlot } from "../vault/slots/owner-slot.js";
+import { findOwner, type FoundOwner, ownerOf } from "./record-owner.js";
 import { madeFor } from "./roots.js";
 
 export interface ForgottenSecretOptions extends CallOptions {
@@ -43,7 +37,7 @@ export async function keepOwnerKey(vault: VaultClient, recovered: RecoverResult)
  * @throws {TooFewNodesError} Both need as many nodes as a change.
  */
 export async function canChangeForgottenSecret(options: ForgottenSecretOptions): Promise<boolean> {
-  const { owner } = await findOwner(options);
+  const { owner } = await findOwnerInVault(options);
   owner?.key.dispose();
   return owner !== undefined;
 }
@@ -56,7 +50,7 @@ export async function canChangeForgottenSecret(options: ForgottenSecretOptions):
  */
 export async function changeForgottenSecret(options: ForgottenSecretOptions, newSecret: string): Promise<RecoverResult | undefined> {
   const { custodians, root, progress, signal } = options;
-  const { owner, refusal } = await findOwner(options);
+  const { owner, refusal } = await findOwnerInVault(options);
   if (!owner) {
     throw refusal;
   }
@@ -99,27 +93,13 @@ export async function storeOwnerKey(session: Session, recovered: RecoverResult, 
   });
 }
 
-async function findOwner({ custodians, vault, root, progress, signal }: ForgottenSecretOptions): Promise<{
-  owner?: { header: Header; key: SigningKey };
-  refusal: Error;
-}> {
-  const operation = custodians.begin({ progress, signal });
-  const [view, { ownerKey }] = await Promise.all([new AccountQuery(operation).whole(), fetchSlots(new Calls(vault), signal)]);
-  requireNodes(operation, view);
-  const header = chosenRecord(view)?.header;
-  const isAlone = header && obstacles({ view, present: header, dispensable: [] }, operation.settings.allowPartial).length === 0;
-  const key = isAlone ? await ownerIn(ownerKey, header, root) : undefined;
-  return { owner: header && key && { header, key }, refusal: new RecordChangedError(operation.outcomes) };
+async function findOwnerInVault({ custodians, vault, root, progress, signal }: ForgottenSecretOptions): Promise<FoundOwner> {
+  const { ownerKey } = await fetchSlots(new Calls(vault), signal);
+  return findOwner(custodians, { progress, signal }, (header) => ownerIn(ownerKey, header, root));
 }
 
 /** The record's header vouches for the key, and the root for the slot. So the slot's signature does not matter here. */
 async function ownerIn(slot: OwnerSlot | undefined, header: Header, root: Uint8Array): Promise<SigningKey | undefined> {
   const isOfRecord = slot?.set === header.setId && slot.record === toBase64Url(header.recordId);
-  const bytes = isOfRecord ? await openOwnerSlot(slot, root) : undefined;
-  const key = bytes && p256.utils.isValidSecretKey(bytes) ? new SigningKey(bytes) : undefined;
-  if (key?.owns(header)) {
-    return key;
-  }
-  zero(bytes);
-  return undefined;
+  return isOfRecord ? ownerOf(header, await openOwnerSlot(slot, root)) : undefined;
 }

@@ -229,8 +229,11 @@ class Walk {
   /** The walk is done without it, and the next recovery tries again. */
   async #storeOwnerKey(): Promise<void> {
     const { to } = this.#levels;
-    if (this.#session && this.newHolder === "custodians" && to instanceof RecordLevel) {
-      await storeOwnerKey(this.#session, to.recovered, { isAlone: ["theft", "move"].includes(this.options.goal) }).catch(() => undefined);
+    if (this.newHolder === "custodians" && to instanceof RecordLevel) {
+      const isAlone = ["theft", "move"].includes(this.options.goal);
+      await (this.#session
+        ? storeOwnerKey(this.#session, to.recovered, { isAlone }).catch(() => undefined)
+        : this.options.keepOwnerKey?.(to.recovered, isAlone));
     }
   }
 }

@@ -3,6 +3,7 @@ import { readFile } from "../base/json.js";
 import type { CustodianLogKeys } from "../log/log-keys.js";
 import { addressFields, type TrustOptions } from "../transport/address.js";
 import type { TransportOptions } from "../transport/server.js";
+import type { TokenCache } from "../transport/token-cache.js";
 import type { SubjectClaim, User } from "../transport/token.js";
 import type { ReadAhead } from "./account/read-ahead.js";
 import { VaultName } from "./formats/forms.js";
@@ -95,6 +96,8 @@ export interface VaultOptions extends TransportOptions {
    * @internal
    */
   readonly login?: { user?: User };
+  /** @internal */
+  readonly tokenCache?: TokenCache;
 }
 
 export type VaultStage = "encrypting" | "uploading" | "downloading" | "decrypting";

@@ -10,6 +10,8 @@ export interface Scenario {
   readonly name: string;
   readonly servers?: ("custodians" | "service" | "vault")[];
   readonly maxAttempts?: number;
+  /** The app has a store for owner keys. With `random`, it also declares its own keys random. */
+  readonly ownerKeys?: "made" | "random";
   readonly steps: Step[];
 }
 
@@ -25,6 +27,10 @@ export class Player {
   #saved = new Uint8Array();
   #kept: UnlockedAccount | undefined;
   #code = "";
+  /** The servers whose tokens the last step has asked for. */
+  #asked: string[] = [];
+  #sealed: string | undefined;
+  readonly #store = { load: () => this.#sealed, save: async (sealed: string) => (this.#sealed = sealed) };
   #login = { user: this.user };
 
   constructor(private readonly scenario: Omit<Scenario, "name" | "steps"> = {}) {}
@@ -53,13 +59,27 @@ export class Player {
     const files = Object.fromEntries(servers.map((name) => [name, all[name]]));
     const login = (this.#login = { user: this.user });
     const options = { ...PATIENT, trust: "browser", stretching: CHEAP, maxAttempts, fetch: this.line.fetch } as const;
-    this.account = await CustodianAccount.fromFiles(files, (server) => login.user.token(server), options);
+    const { ownerKeys = this.scenario.ownerKeys } = step;
+    const token = (server: string) => {
+      this.#asked.push(server);
+      return login.user.token(server);
+    };
+    this.account = await CustodianAccount.fromFiles(files, token, {
+      ...options,
+      ownerKeyStore: ownerKeys && this.#store,
+      isKeyRandom: ownerKeys === "random",
+    });
   }
 
   async #run(step: Step): Promise<unknown> {
     const { account, unlocked } = this;
     const enter = async (way: Promise<UnlockedAccount>) => void (this.unlocked = await way);
+    const asked = this.#asked.splice(0);
     switch (step.do) {
+      case "mostTokens":
+        return Math.max(...asked.map((server) => asked.filter((other) => other === server).length));
+      case "breakOwnerKeyStore":
+        return void (this.#store.save = cut);
       case "newUser":
         this.user = new User();
         return this.newDevice();
@@ -101,7 +121,8 @@ export class Player {
       case "chooseStart":
         return account.chooseStart(step.number);
       case "create":
-        return enter(account.create(step.secret, step.key && this.#key(step.key)));
+      case "beginAgain":
+        return enter(account[step.do](step.secret, step.key && this.#key(step.key)));
       case "createWithKey":
         return enter(account.createWithKey(makeRoot("own")));
       case "createWithService":
@@ -190,10 +211,14 @@ const namesOf = (numbers: number[]) => numbers.map((number) => `node-${number}`)
 
 function nameOf(thrown: any): string {
   const reasons: Record<string, string> = {
+    RangeError: "argument",
     AccountError: thrown.problem,
     VaultError: `vault ${thrown.failure}`,
     SheetError: `sheet ${thrown.problem}`,
     NewKeyError: `walk ${thrown.obstacle}`,
   };
-  return reasons[thrown.name] ?? (thrown.nodes ? thrown.name.replace(/Error$/, "") : String(thrown.stack));
+  return (
+    reasons[thrown.name] ??
+    (thrown.nodes ? [thrown.name.replace(/Error$/, ""), ...(thrown.freshStarts ?? [])].join(" ") : String(thrown.stack))
+  );
 }

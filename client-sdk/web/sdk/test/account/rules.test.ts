@@ -58,7 +58,7 @@ const SILENT = custody({ record: undefined, absence: { name: "TooFewNodesError" 
 
 test.each<[string, object, string[]]>([
   ["all is well", {}, []],
-  ["the custodians have lost the key", { custody: NO_RECORD }, ["keyNotKept changeForgottenSecret"]],
+  ["the custodians have lost the key", { custody: NO_RECORD, stepToNewSecret: "freshStart" }, ["keyNotKept freshStart"]],
   ["silent custodians have lost nothing", { custody: SILENT }, ["unchecked askAgain"]],
   ["they are silent after the last attempt", { custody: SILENT, isEndangered: true }, ["keyNotKept renew", "unchecked askAgain"]],
   ["only the answer to the last Confirm was lost", { isEndangered: true }, []],

@@ -1,7 +1,8 @@
 import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
 import { accountIdOf, type StretchingCost } from "../../cryptography/header.js";
 import { ANSWERED, type NodeOutcome, UNANSWERED } from "../../transport/outcome.js";
-import { Server } from "../../transport/server.js";
+import { type Reply, Server } from "../../transport/server.js";
+import type { TokenCache } from "../../transport/token-cache.js";
 import { checkToken, noToken, type User } from "../../transport/token.js";
 import { quorumOf } from "../account/destroying.js";
 import type { AttemptStore } from "../attempt-store.js";
@@ -24,6 +25,7 @@ export interface Settings extends CustodianClientOptions {
   readonly onStored?: (record: RecordId, missed: NodeId[]) => Promise<void>;
   /** The tokens of all operations must name the user of the first token. */
   readonly login?: { user?: User };
+  readonly tokenCache?: TokenCache;
 }
 
 /** Makes the calls of one operation of one user, and notes how each node fared. */
@@ -98,7 +100,14 @@ export class Operation {
       return undefined;
     }
     const server = new Server(address, this.settings);
-    const reply = await server.persist(() => server.unary(method, { ...request, setId: this.set.id }, { token, signal }), signal);
+    const send = (token: string): Promise<Reply<MessageShape<O>>> =>
+      server.persist(() => server.unary(method, { ...request, setId: this.set.id }, { token, signal }), signal);
+    let reply = await send(token);
+    const { tokenCache, token: ask, isBySheet } = this.settings;
+    if ("failure" in reply && !isBySheet && tokenCache?.dropIfRejected(ask, node, token, reply.failure)) {
+      const next = await this.#tokenFor(node);
+      reply = next && next !== token ? await send(next) : reply;
+    }
     this.note(node, "answer" in reply ? ANSWERED : reply.failure);
     return "answer" in reply ? reply.answer : undefined;
   }
@@ -143,12 +152,13 @@ export class Operation {
   }
 
   async #tokenFor(node: NodeId): Promise<string | undefined> {
-    const { token, audience, subjectClaim = "sub", login = {} } = this.settings;
+    const { token, audience, subjectClaim = "sub", login = {}, tokenCache } = this.settings;
     try {
       if (this.settings.isBySheet) {
         return await token(node);
       }
-      const checked = checkToken(await token(node), audience?.(node) ?? node, subjectClaim, this.#user ?? login.user);
+      const given = await (tokenCache?.get(token, node) ?? token(node));
+      const checked = checkToken(given, audience?.(node) ?? node, subjectClaim, this.#user ?? login.user);
       login.user ??= { issuer: checked.issuer, subject: checked.subject };
       this.#user ??= checked;
       return checked.text;

@@ -1,5 +1,5 @@
 import type { DescMessage, DescMethodStreaming, DescMethodUnary, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
-import { Server, type Sending } from "../../transport/server.js";
+import { type Reply, Server, type Sending } from "../../transport/server.js";
 import { type CheckedToken, checkToken, noToken, type User } from "../../transport/token.js";
 import { errorOf } from "../errors.js";
 import { type Account, moment } from "../formats/forms.js";
@@ -62,7 +62,18 @@ export class Calls {
   }
 
   async #persist<T>(exchange: (sending: Sending) => Promise<T>, extras: Extras): Promise<T> {
-    const reply = await this.#server.persist(async () => exchange({ ...extras, token: (await this.#token()).text }), extras.signal);
+    const { tokenCache, token: ask, vault } = this.options;
+    let token = "";
+    const send = (): Promise<Reply<T>> =>
+      this.#server.persist(async () => {
+        token = (await this.#token()).text;
+        return exchange({ ...extras, token });
+      }, extras.signal);
+    let reply = await send();
+    if ("failure" in reply && tokenCache?.dropIfRejected(ask, vault.id, token, reply.failure)) {
+      const next = await this.#token().catch(() => undefined);
+      reply = next && next.text !== token ? await send() : reply;
+    }
     if ("failure" in reply) {
       extras.signal?.throwIfAborted();
       throw this.explain(reply.failure);
@@ -71,9 +82,10 @@ export class Calls {
   }
 
   async #token(): Promise<CheckedToken> {
-    const { vault, token, audience = vault.audience, subjectClaim = vault.subjectClaim, login = {} } = this.options;
+    const { vault, token, audience = vault.audience, subjectClaim = vault.subjectClaim, login = {}, tokenCache } = this.options;
     try {
-      const checked = checkToken(await token(vault.id), audience, subjectClaim, this.#user ?? login.user);
+      const given = await (tokenCache?.get(token, vault.id) ?? token(vault.id));
+      const checked = checkToken(given, audience, subjectClaim, this.#user ?? login.user);
       login.user ??= { issuer: checked.issuer, subject: checked.subject };
       this.#user ??= checked;
       return checked;

@@ -1,0 +1,53 @@
+/** Whether a stored owner key may replace the custodians' record now (new-key.md, section 7). */
+import { p256 } from "@noble/curves/nist.js";
+import { zero } from "../base/bytes.js";
+import type { Header } from "../cryptography/header.js";
+import { SigningKey } from "../cryptography/signatures.js";
+import { chosenRecord } from "../custody/account/choice.js";
+import { obstacles } from "../custody/account/destroying.js";
+import type { CustodianClient } from "../custody/client.js";
+import { RecordChangedError } from "../custody/errors.js";
+import { AccountQuery } from "../custody/flows/account-query.js";
+import { requireNodes } from "../custody/flows/usual-state.js";
+import type { CallOptions } from "../custody/options.js";
+
+/** @internal */
+export interface FoundOwner {
+  /** The caller disposes its key. */
+  readonly owner?: { header: Header; key: SigningKey };
+  /** The error for a change without an owner. */
+  readonly refusal: Error;
+}
+
+/**
+ * Finds no owner if a second record could hold another key.
+ * @param read Opens the stored owner key, if it is that of this record.
+ * @throws {TooFewNodesError}
+ * @internal
+ */
+export async function findOwner(
+  custodians: CustodianClient,
+  options: CallOptions,
+  read: (header: Header) => Promise<SigningKey | undefined>,
+): Promise<FoundOwner> {
+  const operation = custodians.begin(options);
+  const view = await new AccountQuery(operation).whole();
+  requireNodes(operation, view);
+  const header = chosenRecord(view)?.header;
+  const isAlone = header && obstacles({ view, present: header, dispensable: [] }, operation.settings.allowPartial).length === 0;
+  const key = isAlone ? await read(header) : undefined;
+  return { owner: header && key && { header, key }, refusal: new RecordChangedError(operation.outcomes) };
+}
+
+/**
+ * Takes these bytes over. Undefined unless they are the record's owner key.
+ * @internal
+ */
+export function ownerOf(header: Header, bytes: Uint8Array | undefined): SigningKey | undefined {
+  const key = bytes && p256.utils.isValidSecretKey(bytes) ? new SigningKey(bytes) : undefined;
+  if (key?.owns(header)) {
+    return key;
+  }
+  zero(bytes);
+  return undefined;
+}
