@@ -69,7 +69,7 @@ tagged endtoend endtoend-restores "restores, witnesses, and faults of a node's d
 tagged endtoend endtoend-node "the operators' other commands, and overload"
 tagged endtoend endtoend-rest "what users do, broken connections, secrets in memory, and released data"
 
-tagged web web-browsers "the main story in Firefox and WebKit"
+tagged web web-browsers "the main story in Firefox and WebKit, and the SDK in an app's web view"
 tagged web web-extension "the browser extension in Chromium and Firefox, also after a break-in at the app's host"
 tagged web web-release "a release's browser profile, PostgreSQL and walks in this version; the story of recovery sheets" web_release
 tagged web web-theft "the steps after a theft, interrupted at each one"

@@ -74,7 +74,8 @@ install_glewlwyd() {
 # Only tests/long.sh runs the app in Firefox and WebKit. Debian has no geckodriver, so that comes from conda-forge.
 install_other_browsers() {
   local missing
-  mapfile -t missing < <(lacking firefox-esr:firefox-esr WebKitWebDriver:webkit2gtk-driver xvfb-run:xvfb xauth:xauth)
+  mapfile -t missing < <(lacking firefox-esr:firefox-esr WebKitWebDriver:webkit2gtk-driver xvfb-run:xvfb xauth:xauth \
+    /usr/lib/python3/dist-packages/gi:python3-gi /usr/lib/x86_64-linux-gnu/girepository-1.0/WebKit2-4.1.typelib:gir1.2-webkit2-4.1)
   need_packages "${missing[@]}"
   need_conda_program geckodriver geckodriver "$artifacts/geckodriver" https://github.com/mozilla/geckodriver/releases
 }

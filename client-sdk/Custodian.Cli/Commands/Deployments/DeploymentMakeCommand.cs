@@ -47,7 +47,7 @@ internal sealed class DeploymentMakeCommand
         var addresses = AppAddresses.Of(description.App);
         Warning[] ofMove = output.Former is { } version ? [.. addresses.WarningsAfter(AppAddresses.Read(version))] : [];
         Dictionary<string, byte[]> files = deployment.Files();
-        addresses.AddTo(files);
+        addresses.AddTo(files, hasOtherOrigins: !description.Origins.IsEmpty);
         MadeApp? app = null;
         if (description.App is not null)
         {

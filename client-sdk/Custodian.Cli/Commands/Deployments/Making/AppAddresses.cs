@@ -7,26 +7,43 @@ internal sealed record AppAddresses(string? Present, ImmutableArray<string> Form
     /// <summary>The file with the former addresses. <c>servers.json</c> has the present one, in every release.</summary>
     private const string FileName = "redirects.json";
 
+    /// <summary>A flag in that file: the first origin of <c>servers.json</c> belongs to another app than the web app.</summary>
+    private const string WithoutApp = "without_app";
+
     internal static AppAddresses Of(AppDescription? app) => new(app?.Origin, [.. app?.Former.Select(former => former.Address) ?? []]);
 
     /// <param name="folder">One of the numbered folders.</param>
     /// <exception cref="CommandFailedException">A file is damaged.</exception>
     internal static AppAddresses Read(string folder)
     {
-        return new AppAddresses(List(Deployment.ServersName, "origins").FirstOrDefault(), List(FileName, FormerAddress.Field));
+        Section redirects = Open(FileName);
+        return new AppAddresses(
+            redirects.Flag(WithoutApp) ? null : FirstOrigin(Open(Deployment.ServersName)),
+            redirects.Texts(FormerAddress.Field, WebOrigin.Form, text => WebOrigin.Of(text) is not null)
+        );
 
-        ImmutableArray<string> List(string name, string field) =>
-            Path.Combine(folder, name) is var file && File.Exists(file)
-                ? Section.Parse(file, InputFile.Read(file)).Texts(field, WebOrigin.Form, text => WebOrigin.Of(text) is not null)
-                : [];
+        Section Open(string name)
+        {
+            string file = Path.Combine(folder, name);
+            return Section.Parse(file, File.Exists(file) ? InputFile.Read(file) : "{}");
+        }
+
+        static string? FirstOrigin(Section servers)
+        {
+            string? first = servers.Texts("origins", PageOrigin.Form, text => PageOrigin.Of(text) is not null).FirstOrDefault();
+            return first is null || WebOrigin.Of(first) is not null ? first : throw servers.Wrong("origins[0]", WebOrigin.Form);
+        }
     }
 
     /// <summary>Adds the file that <see cref="Read"/> needs.</summary>
-    internal void AddTo(Dictionary<string, byte[]> files)
+    internal void AddTo(Dictionary<string, byte[]> files, bool hasOtherOrigins)
     {
-        if (!Former.IsEmpty)
+        JsonObject? json =
+            Present is null && hasOtherOrigins ? new() { [WithoutApp] = true }
+            : !Former.IsEmpty ? new() { [FormerAddress.Field] = FormerJson() }
+            : null;
+        if (json is not null)
         {
-            JsonObject json = new() { [FormerAddress.Field] = FormerJson() };
             files[FileName] = Encoding.UTF8.GetBytes(JsonText.Indented(json));
         }
     }

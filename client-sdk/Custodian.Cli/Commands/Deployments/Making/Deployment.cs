@@ -145,9 +145,12 @@ internal sealed record Deployment(
         JsonObject issuer = Description.Login.Copy("issuer", "subject_claim", "login_life_s", "vault_login_life_s", "continues");
         issuer.Insert(1, "client_ids", new JsonArray((JsonNode)Login.ClientId));
         JsonObject servers = new() { ["issuers"] = new JsonArray(issuer) };
-        if (Description.App is { } app)
+
+        // The web app's origin comes first, where AppAddresses looks for it.
+        string[] origins = [.. Description.Origins.Prepend(Description.App?.Origin).OfType<string>().Distinct()];
+        if (origins.Length > 0)
         {
-            servers["origins"] = new JsonArray((JsonNode)app.Origin);
+            servers["origins"] = new JsonArray([.. origins.Select(origin => (JsonNode)origin)]);
         }
 
         servers["sets"] = new JsonArray([.. Sets.Select(set => set.Json.DeepClone())]);
