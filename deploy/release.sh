@@ -55,6 +55,9 @@ rm -rf "$web/sdk/dist"
 "$here/package.sh" --app --out "$out" >/dev/null
 (cd "$web" && npm pack --silent --workspace sdk --pack-destination "$out" >/dev/null)
 
+echo "building custodian-trial for npx"
+"$here/trial-package.sh" "$out" >/dev/null
+
 echo "rendering the manual"
 manual="custodian-manual_$(product_version)"
 "$here/manual.sh" "$out/$manual" >/dev/null

@@ -9,14 +9,14 @@ lint_python() {
   files+=("$tests"/python/{check_consent,check_owner_slot,check_slot,consent_vectors,mail_server,verify_receipt}.py)
   files+=("$tests"/python/{check_sheets,claim_sheet,custodian_protocol/sheets}.py "$tests/mutation.py")
   files+=("$tests"/python/custodian_vault/{answer,fields,request,slot}.py)
-  files+=("$tests/python/at_terminal.py")
+  files+=("$tests/python/at_terminal.py" "$tests/python/web_view.py")
   /usr/bin/black --quiet --check --diff --line-length 140 "${files[@]}"
   /usr/bin/flake8 --max-line-length 140 --extend-ignore E203 "${files[@]}"
 }
 
 # The same for shell scripts.
 lint_shell() {
-  local files=("$root/.ci/audit" "$tests/fresh-machine.sh")
+  local files=("$root/.ci/audit" "$tests/fresh-machine.sh" "$root/deploy/trial-package.sh")
   files+=("$tests/fuzz.sh" "$root/deploy/manual.sh" "$root/.ci/run" "$tests"/{long,passes,selection,stages}.sh)
   /usr/bin/shfmt --diff --indent 2 --case-indent "${files[@]}"
   /usr/bin/shellcheck --external-sources --source-path SCRIPTDIR "${files[@]}"
@@ -67,7 +67,8 @@ build_parts() {
   for part in "$@"; do
     case $part in
       Packages | *.*) ;;
-      Web) build_web; quiet_build "$root/deploy/vault.slnf"; quiet_build "$tests/Custodian.Device" ;;
+      Web) build_web; quiet_build "$root/deploy/vault.slnf"; quiet_build "$tests/Custodian.Device"
+        quiet_build "$root/client-sdk/Custodian.Trial" ;;
       Hsm) quiet_build "$tests/Custodian.$part.Tests"; quiet_build "$root/custodian/Custodian.Node" ;;
       *) quiet_build "$tests/Custodian.$part.Tests" ;;
     esac

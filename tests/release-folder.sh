@@ -6,7 +6,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
 # shellcheck source=../deploy/prerequisites.sh
 . "$root/deploy/prerequisites.sh"
-program=release total_steps=7
+program=release total_steps=8
 # shellcheck source=../deploy/custodians.sh
 . "$root/deploy/custodians.sh"
 
@@ -83,6 +83,9 @@ for file in custody_*.deb custodian_*.deb custodian-vault_*.deb; do
     [[ $(dpkg-deb --field "$file" Depends) == *"$icu"* ]] || fail "$file does not take $icu"
   done
 done
+trial="custodian-trial-$version.tgz"
+has "$trial" nuget/Microsoft.AspNetCore.App.Runtime.
+for file in "$trial" "Custodian.Trial.$version.nupkg"; do has "$file" nuget/Microsoft.IdentityModel.Tokens@; done
 has "custodian-manual_$version.tar.gz" npm/minisearch@
 [ -s "$(echo "$work"/files/custodian-manual_*/*/index.html)" ] || fail "the manual has no first page"
 has "Custodian.Client.$version.nupkg" nuget/Grpc.Net.Client@
@@ -94,9 +97,11 @@ done
 step "asking each program and package for its version"
 cd "$work"
 dotnet tool install Custodian.Cli --source "$release" --tool-path tool >/dev/null
+dotnet tool install Custodian.Trial --source "$release" --tool-path tool >/dev/null
 custodian=$(echo "$work"/files/custodian_*.deb/usr/lib/custodian/custodian)
 custody="$release/custody"
-for file in "$custodian" "$custody" tool/custody files/custodian-vault_*.deb/usr/lib/custodian-vault/custodian-vault; do
+for file in "$custodian" "$custody" tool/custody files/custodian-vault_*.deb/usr/lib/custodian-vault/custodian-vault \
+  tool/custodian-trial "files/$trial/package/program/custodian-trial"; do
   [[ $("$file" --version) =~ ^"$version"(\+|$) ]] || fail "$file has another version"
 done
 for file in "$release"/*.deb; do [ "$(dpkg-deb --field "$file" Version)" = "$version" ] || fail "$file has another version"; done
@@ -139,4 +144,13 @@ step "running the manual's programs for .NET on the packages"
 step "running the manual's first program for browsers on the package for npm"
 cd "$root/client-sdk/web"
 TESTS_NPM_PACKAGE="$release/custodian-client-$version.tgz" NO_COLOR=1 npx vitest run demo/test/developer.served.test.ts
+
+step "getting a key and a file back from custodian-trial, as a .NET tool and through npx"
+try_trial() {
+  TESTS_TRIAL_COMMAND=$(printf '%s\n' "$@") NO_COLOR=1 npx vitest run sdk/test/trial.test.ts -t 'Trial_(Backend|Vault|Mistake)'
+}
+try_trial "$work/tool/custodian-trial"
+jq -e '.runtimeOptions.includedFrameworks' "$work/files/$trial"/package/program/*.runtimeconfig.json >/dev/null ||
+  fail "$trial needs an installed .NET"
+try_trial npx --yes --offline --cache "$work/npm" "file:$release/$trial"
 echo "the release is whole, and a .NET program, a web project and custody each get a key back with it"

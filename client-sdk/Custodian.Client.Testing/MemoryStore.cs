@@ -18,6 +18,11 @@ internal sealed class MemoryStore
     /// <summary>Whether a PENDING record stays protected until <see cref="LetTimePass"/>. Otherwise the next Deposit may replace it.</summary>
     internal bool ProtectsPending { get; set; } = true;
 
+    /// <summary>Whether attempts and deposits get the system's time, as at a real node.</summary>
+    internal bool FollowsClock { get; set; }
+
+    internal long NextAttemptMs => FollowsClock ? SheetsMs : AttemptsMs;
+
     /// <summary>The time of sheets. Clients see it, so it follows the system's.</summary>
     internal long SheetsMs => (TimeProvider.System.GetUtcNow() + _passed).ToUnixTimeMilliseconds();
 
@@ -33,7 +38,7 @@ internal sealed class MemoryStore
     internal long NextDepositMs()
     {
         _skipped += ProtectsPending ? TimeSpan.Zero : 2 * Limits.PendingProtection;
-        return (long)(_passed + _skipped).TotalMilliseconds;
+        return FollowsClock ? SheetsMs : (long)(_passed + _skipped).TotalMilliseconds;
     }
 
     internal void NoteStart() => _startedMs = SheetsMs;

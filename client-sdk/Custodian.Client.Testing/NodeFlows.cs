@@ -82,7 +82,7 @@ internal sealed class NodeFlows(NodeId node, MemoryStore store)
         ParsedEvaluate pointed = RequestParser.Evaluate(wire, name.IsOfSheet);
         return pointed.Proof is { } proof
             ? Evaluate(name.Id, wire, account => SheetEvaluateRule.ByLogin(account, pointed.Call, proof, node, store.SheetsMs))
-            : Evaluate(name.Id, wire, account => EvaluateRule.Decide(account, pointed.Call, Attempts, MemoryStore.AttemptsMs));
+            : Evaluate(name.Id, wire, account => EvaluateRule.Decide(account, pointed.Call, Attempts, store.NextAttemptMs));
     }
 
     internal EvaluateResponse Evaluate(OwnSheet sheet, SetId set, EvaluateRequest wire)
@@ -118,7 +118,7 @@ internal sealed class NodeFlows(NodeId node, MemoryStore store)
         DescribeRule.SheetStatusOf(store.Decide(id, account => rule(account, record, store.SheetsMs)), store.SheetsMs);
 
     private DescribeResponse Describe(Account account, SetId set) =>
-        DescribeRule.Describe(account, node, set, Attempts, set.SheetOf is null ? MemoryStore.AttemptsMs : store.SheetsMs);
+        DescribeRule.Describe(account, node, set, Attempts, set.SheetOf is null ? store.NextAttemptMs : store.SheetsMs);
 
     private EvaluateResponse Evaluate(AccountId id, EvaluateRequest wire, Func<Account, Decision<EvaluateGrant>> rule)
     {

@@ -11,9 +11,10 @@ internal sealed class ReservedPort : IDisposable
 {
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
 
-    internal ReservedPort()
+    /// <param name="number">0 for a free port.</param>
+    internal ReservedPort(int number = 0)
     {
-        _socket.Bind(new IPEndPoint(IPAddress.Loopback, port: 0));
+        _socket.Bind(new IPEndPoint(IPAddress.Loopback, number));
         Number = ((IPEndPoint)_socket.LocalEndPoint!).Port;
 
         // Only Linux lets a server bind a port that another socket holds without listening.

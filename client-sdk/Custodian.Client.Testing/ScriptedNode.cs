@@ -18,7 +18,8 @@ internal sealed class ScriptedNode : IAsyncDisposable
     private readonly ReservedPort _port = new();
     private WebApplication? _server;
 
-    private ScriptedNode(NodeId id, SetId set, X509Certificate2 certificate)
+    /// <summary>A node that does not listen yet.</summary>
+    internal ScriptedNode(NodeId id, SetId set, X509Certificate2 certificate)
     {
         (Id, Set, Certificate) = (id, set, certificate);
         Flows = new NodeFlows(id, Store);

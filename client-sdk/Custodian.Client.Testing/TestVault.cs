@@ -55,9 +55,7 @@ public sealed class TestVault : IAsyncDisposable
     {
         X509Certificate2 certificate = TestCertificate.SelfSigned();
         WebApplicationBuilder builder = TestServer.CreateBuilder();
-        builder.Services.AddSingleton(new MemoryVault(id, time ?? TimeProvider.System));
-        builder.Services.AddSingleton(new VaultScript());
-        builder.Services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = MaxRequestSize);
+        Register(builder.Services, new MemoryVault(id, time ?? TimeProvider.System));
         builder.WebHost.UseKestrelHttpsConfiguration();
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, port: 0, listen =>
             {
@@ -71,6 +69,10 @@ public sealed class TestVault : IAsyncDisposable
         await server.StartAsync().ConfigureAwait(false);
         return new TestVault(server, certificate);
     }
+
+    /// <summary>Registers what <see cref="ScriptedVaultService"/> needs.</summary>
+    internal static void Register(IServiceCollection services, MemoryVault vault) =>
+        services.AddSingleton(vault).AddSingleton(new VaultScript()).AddGrpc(grpc => grpc.MaxReceiveMessageSize = MaxRequestSize);
 
     /// <summary>
     /// Options for a client of one user, with tokens for the vault. Their time-outs are 3 minutes, so that a busy machine fails no test.

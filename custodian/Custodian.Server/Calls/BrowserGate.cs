@@ -34,9 +34,7 @@ internal sealed class BrowserGate(
         bool isListed = origin is not null && origins.Contains(origin);
         if (isListed)
         {
-            context.Response.Headers.AccessControlAllowOrigin = origin;
-            context.Response.Headers.AccessControlExposeHeaders = ExposedHeaders;
-            context.Response.Headers.Vary = "Origin";
+            Admit(context.Response, origin);
         }
         else if (origin is not null && _strangers.Take() is { } suppressed)
         {
@@ -68,7 +66,16 @@ internal sealed class BrowserGate(
     private static bool IsBase64(string? mediaTypes) =>
         mediaTypes?.Contains("application/grpc-web-text", StringComparison.OrdinalIgnoreCase) == true;
 
-    private static void Answer(HttpResponse response, int status)
+    /// <summary>Lets a page of this origin read the answer.</summary>
+    internal static void Admit(HttpResponse response, string? origin)
+    {
+        response.Headers.AccessControlAllowOrigin = origin;
+        response.Headers.AccessControlExposeHeaders = ExposedHeaders;
+        response.Headers.Vary = "Origin";
+    }
+
+    /// <summary>Answers a request that is no call. The status 204 answers a preflight.</summary>
+    internal static void Answer(HttpResponse response, int status)
     {
         response.StatusCode = status;
         if (status == StatusCodes.Status204NoContent)

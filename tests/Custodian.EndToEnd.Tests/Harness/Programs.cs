@@ -17,6 +17,8 @@ internal static class Programs
     /// <summary>An app with the SDK. Tests inspect its memory.</summary>
     internal static string Device { get; } = Metadata("DeviceProgram");
 
+    internal static string Trial { get; } = Metadata("TrialProgram");
+
     /// <summary>The repository's root.</summary>
     internal static string Root => Repository.Root;
 

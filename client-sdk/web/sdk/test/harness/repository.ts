@@ -8,6 +8,7 @@ export const PROGRAMS = {
   node: join(ROOT, "custodian/Custodian.Node/bin/Release/net10.0/custodian"),
   vault: join(ROOT, "custodian/Custodian.Vault/bin/Release/net10.0/custodian-vault"),
   custody: join(ROOT, "client-sdk/Custodian.Cli/bin/Release/net10.0/custody"),
+  trial: join(ROOT, "client-sdk/Custodian.Trial/bin/Release/net10.0/custodian-trial"),
   device: join(ROOT, "tests/Custodian.Device/bin/Release/net10.0/device"),
 };
 

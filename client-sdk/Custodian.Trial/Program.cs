@@ -1,0 +1,4 @@
+using Custodian.Trial;
+
+Terminal.Program = "custodian-trial";
+return await CommandProgram.RunAsync(TrialCommand.Build(), args, longestCall: TimeSpan.Zero);
