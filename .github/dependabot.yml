@@ -10,7 +10,14 @@ updates:
     groups:
       nuget: { update-types: [minor, patch] }
   - package-ecosystem: npm
-    directories: [/client-sdk/web, /deploy/components, /tests/glewlwyd, /tests/kubernetes, /tests/oidc-provider, /tests/webhook-receiver]
+    directories:
+      - /client-sdk/web
+      - /deploy/components
+      - /tests/glewlwyd
+      - /tests/kubernetes
+      - /tests/oidc-provider
+      - /tests/web-runtimes
+      - /tests/webhook-receiver
     schedule: { interval: weekly }
     cooldown: { default-days: 7 }
     groups:

@@ -8,8 +8,8 @@ tests/bench.sh [--runs N] [--only NAME]...
 
 Measures Custodian and comparable programs on this machine, alternately in each round. Prints a Markdown table of medians, spreads and
 ratios. Writes them to bench.json beside README.md, with the machine and the versions. If it runs as root, it installs the other programs
-from Debian packages, and SeaweedFS and moto from conda-forge. If a program is missing, its rows say that they were skipped. It takes about
-an hour, and 3 GB of disk while it runs. Nothing else should run at the same time.
+from Debian packages, and SeaweedFS, moto and Node 24 from conda-forge. If a program is missing, its rows say that they were skipped. It
+takes about an hour, and 3 GB of disk while it runs. Nothing else should run at the same time.
 
   --runs N      measure everything N times, and then print the median of the runs with their range; docs/performance.md needs 3
   --only NAME   run only this benchmark; can be repeated:
@@ -33,7 +33,7 @@ an hour, and 3 GB of disk while it runs. Nothing else should run at the same tim
                   news        a business's call for news with 100,000 stored answers against 1,000
                   replicas    Evaluate over PostgreSQL against SQLite: idle, with 64 callers, and with two replicas
                   s3          a vault's upload and download through S3, against the S3 client alone
-                  browser     the web app in Chromium: unlocking, 10,000 items, a drop of files, and memory
+                  browser     the web app in Chromium: unlocking, 10,000 items, a drop of files, and memory; Argon2id in Node 24
   --help        this text
 
 The median decides whether a goal is met. Exit status 0 if everything was measured, even if goals were missed.
@@ -96,6 +96,7 @@ prepare_browser() {
   need_packages "${missing[@]}"
   install_npm_packages "$here/oidc-provider"
   install_npm_packages "$web"
+  install_new_node || echo "without Node 24: its rows are skipped"
   quiet_build "$root/deploy/vault.slnf"
   (cd "$web" && npm run --silent build)
 }

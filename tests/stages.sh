@@ -79,6 +79,7 @@ tagged web years "twenty years in which every custodian is replaced twice, also 
 tagged web web-entrance "every way into a vault: secret, passkey and key file"
 tagged web web-sheets "recovery sheets, for their owners and their holders"
 tagged web web-demo "the demo, and the shorter stories over several years"
+tagged web web-runtimes "the SDK under Metro, esbuild, webpack and pnpm, and in Bun, Deno and Node 24" web_runtimes
 tagged web web-rest "the other stories in Chromium, and the SDK"
 
 seeded quickstarts "$dotnet" "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
@@ -128,6 +129,12 @@ web_release() {
   old=$("$here/release.sh" 469ac0ce)
   TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tests web --filter Walk_That
   TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tagged web
+}
+
+web_runtimes() {
+  install_new_node
+  PATH="$new_node/bin:$PATH" install_npm_packages "$here/web-runtimes"
+  run_tagged web
 }
 
 years() {

@@ -80,6 +80,13 @@ install_other_browsers() {
   need_conda_program geckodriver geckodriver "$artifacts/geckodriver" https://github.com/mozilla/geckodriver/releases
 }
 
+# A Node.js that has Argon2id and runs Metro. It does not join the PATH. sdk/test/harness/runtimes.ts names its folder too.
+install_new_node() {
+  local version=24.16.0
+  new_node="$artifacts/nodejs-$version"
+  (need_conda_program "$new_node/bin/node" "nodejs=$version" "$new_node" https://nodejs.org/en/download)
+}
+
 # moto emulates AWS KMS. Its folder has a Python of its own, which must not join the PATH. So the PATH gets only a link to the server.
 install_moto() {
   local server=moto_server

@@ -1,7 +1,7 @@
 /** The short examples in TypeScript of docs/apps. The whole programs read files of an operator, and have tests that run them. */
 import { mkdtemp, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import ts from "typescript";
 import { expect, onTestFinished, test } from "vitest";
 import { ROOT } from "./harness/repository.js";
@@ -17,7 +17,7 @@ declare global {
   const vault: import("@custodian/client/vault").VaultClient;
   const scan: import("@custodian/client/vault").VaultItem, items: (typeof scan | null)[];
   const confirmed: import("@custodian/client/vault").RequestWarning[];
-  const file: File, key: Uint8Array;
+  const file: File, key: Uint8Array, custodians: object;
   const secret: string, newSecret: string, invitation: string, link: string, lastGroup: string, typed: string, userName: string;
   function tokenFor(server: string): Promise<string>;
   function showPage(code: string): void;
@@ -42,12 +42,12 @@ test("Examples_OfThePages_CompileOnTheBuiltPackage", async () => {
 /** Each is a module, with a name that says where it stands. */
 async function shortExamples(): Promise<[name: string, text: string][]> {
   const examples: [string, string][] = [];
-  for (const page of await readdir(PAGES)) {
+  for (const page of [...(await readdir(PAGES)), "../../client-sdk/web/sdk/README.md"]) {
     const blocks = (await readFile(join(PAGES, page), "utf8")).split("```ts\n").slice(1);
     for (const [at, block] of blocks.entries()) {
       const code = block.split("```")[0]!;
       if (!code.includes("custodians.json")) {
-        examples.push([`${page}-${at + 1}.mts`, code]);
+        examples.push([`${basename(page)}-${at + 1}.mts`, code]);
       }
     }
   }

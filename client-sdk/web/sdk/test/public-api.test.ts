@@ -8,7 +8,9 @@ import { readJson, ROOT } from "./harness/repository.js";
 const PACKAGE = join(ROOT, "client-sdk/web/sdk");
 
 test("Package_AsBuilt_OffersAllThatWasReleasedAndOnlyWhatIsListed", () => {
-  const offered = offeredByPackage();
+  const all = offeredByPackage();
+  const offered = all.filter((line) => line.startsWith("@custodian/client/"));
+  const namesIn = (entry: RegExp) => new Set(all.filter((line) => entry.test(line)).map((line) => line.replace(entry, "")));
   const [shipped, unshipped] = [linesOf("public-api.shipped.txt"), linesOf("public-api.unshipped.txt")];
 
   expect(
@@ -19,6 +21,7 @@ test("Package_AsBuilt_OffersAllThatWasReleasedAndOnlyWhatIsListed", () => {
     offered.filter((line) => !shipped.includes(line)),
     "public-api.unshipped.txt must list these",
   ).toEqual(unshipped.sort());
+  expect(namesIn(/^@custodian\/client /), "the root repeats two entry points").toEqual(namesIn(/^@custodian\/client\/(account|custody) /));
 });
 
 function linesOf(name: string): string[] {

@@ -42,7 +42,8 @@ const OPTIONS: TypeDocOptions & PluginOptions = {
 
 export async function typescriptPages(): Promise<ApiReference> {
   const { name, exports } = JSON.parse(readFileSync(join(SDK, "package.json"), "utf8")) as { name: string; exports: object };
-  const entries = Object.keys(exports).map((entry) => entry.slice("./".length));
+  // The root only repeats two entry points, and the worker exports nothing.
+  const entries = Object.keys(exports).flatMap((entry) => /^\.\/([\w-]+)$/.exec(entry)?.[1] ?? []);
   const out = mkdtempSync(join(tmpdir(), "custodian-typedoc-"));
   try {
     const entryPoints = entries.map((entry) => join(SDK, "src", entry, "index.ts"));

@@ -1,5 +1,6 @@
 /** Makes an account's clients and stores from the operator's published files. */
 import { FieldError } from "../base/json.js";
+import type { AttemptStore } from "../custody/attempt-store.js";
 import { CustodianClient } from "../custody/client.js";
 import type { CallOptions, CustodianClientOptions } from "../custody/options.js";
 import { ServiceCustody } from "../custody/service-custody.js";
@@ -10,7 +11,8 @@ import type { UserServers } from "../new-key/options.js";
 import type { TrustOptions } from "../transport/address.js";
 import { checkToken, type SubjectClaim, type User } from "../transport/token.js";
 import { IndexedDbVaultStore } from "../vault/indexed-db-store.js";
-import { type VaultOptions, VaultPlace } from "../vault/options.js";
+import { type VaultOptions, VaultPlace, type VaultStore } from "../vault/options.js";
+import type { AppStorage } from "./app-storage.js";
 import { IndexedDbNoteStore, type NoteStore } from "./notes.js";
 
 /** Each is a file's text, or its parsed JSON. Ship them with the app: whoever can change them can take the keys of all users. */
@@ -35,7 +37,10 @@ export type AccountLogin = Pick<OpenIdTokens, "forNodes" | "forVault"> | Token;
 export type FilesOptions = TrustOptions &
   CallOptions &
   Omit<CustodianClientOptions, "token" | "logKeys" | "attemptStore"> &
-  Pick<VaultOptions, "publishHybridKey" | "requireHybridKey">;
+  Pick<VaultOptions, "publishHybridKey" | "requireHybridKey"> & {
+    /** Keeps the account's notes, its attempts and the vault's list. Default: IndexedDB, or the memory where that is missing. */
+    readonly storage?: AppStorage;
+  };
 
 /** @internal */
 export async function partsOf(files: PublishedFiles, login: AccountLogin, options: FilesOptions): Promise<[UserServers, NoteStore?]> {
@@ -53,7 +58,8 @@ export async function partsOf(files: PublishedFiles, login: AccountLogin, option
   const atVault = forVault && (await forOneUser(forVault.token, [place.id], () => forVault.audience, forVault.subjectClaim));
 
   const user = JSON.stringify(atNodes.user ?? atVault?.user);
-  const notes = typeof indexedDB === "undefined" ? undefined : new IndexedDbNoteStore(`${set?.id ?? place?.id ?? ""} ${user}`);
+  const stores = await storesIn(options.storage);
+  const notes = stores?.notes(`${set?.id ?? place?.id ?? ""} ${user}`);
   const ofNodes = { ...forNodes, token: atNodes.token, logKeys, attemptStore: notes?.attempts };
   const { attemptTimeoutMs, maxRetries, retryDelayMs, fetch, progress, signal } = options;
   const vault = atVault && {
@@ -61,7 +67,7 @@ export async function partsOf(files: PublishedFiles, login: AccountLogin, option
     ...{ token: atVault.token, audience: forVault.audience, subjectClaim: forVault.subjectClaim },
     publishHybridKey: options.publishHybridKey,
     requireHybridKey: options.requireHybridKey,
-    store: notes && new IndexedDbVaultStore(`${place.id} ${user}`),
+    store: stores?.vault(`${place.id} ${user}`),
   };
   const custodians = set && new CustodianClient(set, ofNodes);
   return [{ custodians, service: service && new ServiceCustody(service, ofNodes), vault, progress, signal }, notes];
@@ -81,6 +87,23 @@ async function forOneUser(
   const first = await Promise.any(tries).catch(() => tries[0]);
   const user = first && { issuer: first.issuer, subject: first.subject };
   return { user, token: async (server) => (await checked(server, user)).text };
+}
+
+interface Stores {
+  notes(owner: string): NoteStore & { readonly attempts: AttemptStore };
+  vault(owner: string): VaultStore;
+}
+
+async function storesIn(storage: AppStorage | undefined): Promise<Stores | undefined> {
+  if (storage) {
+    // A web app need not load this code.
+    const { notesIn, vaultStoreIn } = await import("./app-storage.js");
+    return { notes: (owner) => notesIn(storage, owner), vault: (owner) => vaultStoreIn(storage, owner) };
+  }
+  if (typeof indexedDB === "undefined") {
+    return undefined;
+  }
+  return { notes: (owner) => new IndexedDbNoteStore(owner), vault: (owner) => new IndexedDbVaultStore(owner) };
 }
 
 function within<T>(name: string, file: string | object | undefined, parse: (file: string | object) => T): T | undefined {

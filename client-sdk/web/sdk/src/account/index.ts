@@ -1,5 +1,6 @@
 export { FieldError } from "../base/json.js";
 export { makeRoot, type RootHolder } from "../new-key/roots.js";
+export type { AppStorage } from "./app-storage.js";
 export type { Attention, AttentionKind, NextStep } from "./attention.js";
 export { CustodianAccount } from "./custodian-account.js";
 export { AccountError, type AccountProblem } from "./errors.js";

@@ -1,4 +1,4 @@
-import { equalBytes, zero } from "../base/bytes.js";
+import { equalBytes, unshared, zero } from "../base/bytes.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { RecordSummary } from "../custody/results.js";
 import { isBeingReplaced } from "../new-key/replacement-tag.js";
@@ -93,8 +93,8 @@ export class UnlockedAccount {
   }
 
   /** The user's key. Do not change these bytes. {@link replaceKey} and {@link dispose} zero them. */
-  get key(): Uint8Array {
-    return this.#held.key;
+  get key(): Uint8Array<ArrayBuffer> {
+    return unshared(this.#held.key);
   }
 
   /** Who keeps the key. */

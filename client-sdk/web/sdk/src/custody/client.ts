@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../base/aborting.js";
 import { zero } from "../base/bytes.js";
 import { isName, isWellFormed } from "../base/text.js";
 import { type Header, isStretchingCost, MOST_ATTEMPTS } from "../cryptography/header.js";
@@ -105,7 +106,7 @@ export class CustodianClient {
    * @throws {RecordNotFoundError | TooFewNodesError}
    */
   async prepareRecovery(options: CallOptions = {}): Promise<RecoverySession> {
-    prepareStretching();
+    prepareStretching(this.#settings.argon2id);
     const [{ view, account }] = await Promise.all([this.#look(options), warmUpCurve()]);
     if (account.absence) {
       throw account.absence;
@@ -243,7 +244,7 @@ export class CustodianClient {
   async #look(options: CallOptions, recovered?: RecoverResult): Promise<{ view: AccountView; account: AccountDescription }> {
     const operation = this.begin(options);
     const view = await new AccountQuery(operation).decided(this.#settings.slowNodeGraceMs);
-    options.signal?.throwIfAborted();
+    throwIfAborted(options.signal);
     return { view, account: describe(view, await ownAttempts(operation), operation.outcomes, Date.now(), recovered?.facts) };
   }
 
@@ -253,7 +254,7 @@ export class CustodianClient {
       const recovery = new Recovery(this.begin(options), typed, options);
       if (expected) {
         // The recovery meets a failure of this itself.
-        typed.stretchedFor(expected, options.signal).catch(() => undefined);
+        typed.stretchedFor(expected, options.signal, this.#settings.argon2id).catch(() => undefined);
       }
       return recovery.run();
     });

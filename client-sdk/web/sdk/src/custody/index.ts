@@ -13,5 +13,6 @@ export type { StretchingCost } from "../cryptography/header.js";
 export type { RecoverResult } from "./recover-result.js";
 export type * from "./results.js";
 export { hintsAfterWrong, type LookAlike, lookAlikesIn, type SecretHint, throwIfWeak } from "./secrets/advice.js";
+export type { Argon2id } from "./secrets/foreign-argon2id.js";
 export { ServiceCustody, type ServiceCustodyOptions } from "./service-custody.js";
 export { type CustodianNode, CustodianSet, type NodeId } from "./set.js";

@@ -4,6 +4,7 @@ import type { TransportOptions } from "../transport/server.js";
 import type { SubjectClaim } from "../transport/token.js";
 import type { AttemptStore } from "./attempt-store.js";
 import type { CustodyProgress, RecordId } from "./results.js";
+import type { Argon2id } from "./secrets/foreign-argon2id.js";
 import type { NodeId } from "./set.js";
 
 export interface CustodianClientOptions extends TransportOptions {
@@ -18,6 +19,8 @@ export interface CustodianClientOptions extends TransportOptions {
   readonly subjectClaim?: SubjectClaim;
   /** How the secret of a new record is stretched. A change keeps a higher cost. Default 64 MiB, 3 iterations, 4 lanes. */
   readonly stretching?: StretchingCost;
+  /** The app's own Argon2id. It must give a known answer before it gets a secret. Default: the platform's, or else WebAssembly. */
+  readonly argon2id?: Argon2id;
   /** How many wrong secrets in a row a new record takes, 1 to 100. A change keeps a lower number. Default 10. */
   readonly maxAttempts?: number;
   /** Takes a new secret that {@link throwIfWeak} refuses. Default false. */

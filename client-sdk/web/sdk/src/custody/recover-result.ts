@@ -9,7 +9,7 @@ type Findings = Pick<RecoverResult, "isAccepted" | "wasLastAttempt" | "leftovers
 /** A recovered key. It can change or delete its record until it is disposed. */
 export class RecoverResult {
   /** {@link dispose} zeroes these bytes. */
-  readonly privateKey: Uint8Array;
+  readonly privateKey: Uint8Array<ArrayBuffer>;
   readonly contentType: string;
   readonly label: string;
   readonly record: RecordSummary;

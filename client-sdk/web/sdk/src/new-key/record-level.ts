@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../base/aborting.js";
 import type { AccountView } from "../custody/account/account-view.js";
 import { chosenRecord } from "../custody/account/choice.js";
 import { absence, leftoversOf, shortage } from "../custody/account/description.js";
@@ -273,7 +274,7 @@ export class RecordLevel implements KeyLevel {
   async #show(): Promise<Shown> {
     const operation = this.client.begin(this.#options);
     const view = await new AccountQuery(operation).whole();
-    operation.signal?.throwIfAborted();
+    throwIfAborted(operation.signal);
     return { view, outcomes: operation.outcomes };
   }
 }

@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../base/aborting.js";
 import { equalBytes, zero } from "../base/bytes.js";
 import type { NodeId } from "../custody/set.js";
 import type { Session } from "../vault/account/session.js";
@@ -66,7 +67,7 @@ class Walk {
     const { steps } = await this.#ask();
     for (const [at, step] of steps.entries()) {
       try {
-        options.signal?.throwIfAborted();
+        throwIfAborted(options.signal);
         options.onStep?.(at, steps);
         await this.#take(step);
       } catch (thrown) {

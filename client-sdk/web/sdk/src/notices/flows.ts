@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../base/aborting.js";
 import type { NoticeState } from "../generated/custodian/v1/notices_pb.js";
 import type { UserServers } from "../new-key/options.js";
 import { ANSWERED, faulty, type NodeOutcome } from "../transport/outcome.js";
@@ -39,7 +40,7 @@ type Step = (server: NoticeServer, state: NoticeState) => Promise<ServerNotices>
 
 async function atEach(user: UserServers, step?: Step): Promise<NoticeOverview> {
   const servers = (await Promise.all(noticeServersOf(user).map((server) => atOne(server, step)))).filter((one) => one !== undefined);
-  user.signal?.throwIfAborted();
+  throwIfAborted(user.signal);
   return { servers, failed: servers.filter(({ problem }) => problem !== undefined && problem !== "tooOld") };
 }
 

@@ -1,4 +1,5 @@
 /** What has happened to the user's sheets, from the nodes' logs (sheets.md, section 7, "The history"). */
+import { throwIfAborted } from "../base/aborting.js";
 import { sheetNameOf } from "../cryptography/set-names.js";
 import type { CustodianClient } from "../custody/client.js";
 import { type NodeLog, readLog } from "../custody/flows/history.js";
@@ -40,7 +41,7 @@ export async function readSheetHistory(custodians: CustodianClient, options: Cal
   // A node that hides an account is asked for it too, if another node shows it.
   const numbers = [...new Set(listing.nodes.flatMap(({ accounts }) => accounts.map(({ number }) => number)))];
   const readings = (await Promise.all(numbers.map((number) => readAccount(listing, number)))).flat();
-  options.signal?.throwIfAborted();
+  throwIfAborted(options.signal);
 
   const nodes = new Map(listing.outcomes);
   for (const { node, log, outcome } of readings) {

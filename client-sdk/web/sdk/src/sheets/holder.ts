@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../base/aborting.js";
 import { Arrivals } from "../base/arrivals.js";
 import { equalBytes } from "../base/bytes.js";
 import { within } from "../base/time.js";
@@ -57,14 +58,14 @@ export class SheetHolder {
 
   /** @param code The holder keeps its own keys, so the caller may dispose it. */
   constructor(set: CustodianSet, code: SheetCode, options: SheetHolderOptions = {}) {
-    const { login, patienceMs = 5000, attemptTimeoutMs, maxRetries, retryDelayMs, fetch } = options;
+    const { login, patienceMs = 5000, attemptTimeoutMs, maxRetries, retryDelayMs, fetch, argon2id = login?.settings.argon2id } = options;
     this.#set = set.named(sheetNameOf(set.id, code.number));
     this.#keys = new CodeKeys(code, set.id);
     this.#login = login;
     const tokens = new KeyTokens(this.#keys.claim);
     this.#settings = {
       ...{ attemptTimeoutMs, maxRetries, retryDelayMs, fetch, patienceMs, isBySheet: true, token: (node) => tokens.tokenFor(node) },
-      ...{ stretching: CHEAPEST, maxAttempts: MOST_ATTEMPTS, attemptStore: new MemoryAttemptStore(), slowNodeGraceMs: 0 },
+      ...{ stretching: CHEAPEST, maxAttempts: MOST_ATTEMPTS, attemptStore: new MemoryAttemptStore(), slowNodeGraceMs: 0, argon2id },
     };
   }
 
@@ -86,7 +87,7 @@ export class SheetHolder {
       const reports = await Promise.all(
         sheet.reports.map(async (report) => (nodes.includes(report.node) ? { ...report, ...(await claimAt(report.node, found)) } : report)),
       );
-      options.signal?.throwIfAborted();
+      throwIfAborted(options.signal);
       const after = { ...found, sheet: { ...sheet, reports } };
       const held = heldOf(after);
       if (held.state === "stopped" || held.state === "idle") {
@@ -154,7 +155,7 @@ export class SheetHolder {
       this.#settings.patienceMs,
       arrivals.until(() => isFound(isEnough)),
     );
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
 
     const sheet = heldSheet(answers());
     if (!sheet) {
@@ -191,8 +192,8 @@ export class SheetHolder {
   async #evaluate(operation: Operation, header: SheetHeader): Promise<SecretPayload> {
     operation.report({ stage: "stretching", done: 0, total: 1 });
     // The holder keeps the stretched secret for further tries, so no signal may end this.
-    const stretched = await this.#keys.secret.stretchedFor(header);
-    operation.signal?.throwIfAborted();
+    const stretched = await this.#keys.secret.stretchedFor(header, undefined, this.#settings.argon2id);
+    throwIfAborted(operation.signal);
     const attempt = await Attempt.send(operation, header, stretched, operation.settings.isBySheet ? undefined : this.#keys.claim);
     const match = await attempt.match();
     void attempt.dispose();

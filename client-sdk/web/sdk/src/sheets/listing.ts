@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../base/aborting.js";
 import { zero } from "../base/bytes.js";
 import { ownNameOf } from "../cryptography/set-names.js";
 import type { CustodianClient } from "../custody/client.js";
@@ -39,7 +40,7 @@ export async function askForSheets(custodians: CustodianClient, { progress, sign
   const { set } = operation;
   const ids = set.nodes.map(({ id }) => id);
   const answers = await Promise.all(operation.begin("describing", ids, (node) => askOne(operation, node)));
-  signal?.throwIfAborted();
+  throwIfAborted(signal);
   return { operation, set, nodes: answers.filter((answer) => answer !== undefined), outcomes: operation.outcomes };
 }
 

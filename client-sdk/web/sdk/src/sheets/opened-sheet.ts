@@ -5,7 +5,7 @@ import { KeyTokens } from "./key-tokens.js";
 /** What a recovery sheet gave back. Anybody can make a sheet, so ask `mayBecomeRoot` before you store anything under its key. */
 export class OpenedSheet {
   /** {@link dispose} zeroes these bytes. */
-  readonly key: Uint8Array;
+  readonly key: Uint8Array<ArrayBuffer>;
   readonly number: number;
   /** With `subject`, the owner's login. */
   readonly issuer: string;

@@ -40,7 +40,7 @@ export interface NewSheetOptions extends OwnerOptions {
   readonly addresses?: AddressChange;
 }
 
-export interface SheetHolderOptions extends TransportOptions, Pick<CustodianClientOptions, "patienceMs"> {
+export interface SheetHolderOptions extends TransportOptions, Pick<CustodianClientOptions, "patienceMs" | "argon2id"> {
   /** The client of the user who is logged in, if anybody is. The owner's login opens a sheet for the drawer at once. */
   readonly login?: CustodianClient;
 }

@@ -1,4 +1,5 @@
 /** Stopping and resuming need only the login. */
+import { throwIfAborted } from "../base/aborting.js";
 import { fromHex } from "../base/bytes.js";
 import { nodesOf } from "../cryptography/header.js";
 import { sheetNameOf, sheetNumberOf } from "../cryptography/set-names.js";
@@ -76,7 +77,7 @@ async function atAllNodes(
     }),
   );
   const [failed, listing] = await Promise.all([failures, askForSheets(custodians, { signal: options.signal })]);
-  options.signal?.throwIfAborted();
+  throwIfAborted(options.signal);
   const { missing, threshold, margin } = missingOf(sheet, failed.flat(), listing);
   return changeOf(missing, operation.outcomes, call === "stop" ? missing.length < threshold : missing.length <= margin);
 }

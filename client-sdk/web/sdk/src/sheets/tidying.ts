@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../base/aborting.js";
 import { zero } from "../base/bytes.js";
 import type { HeldPass } from "../vault/formats/slot.js";
 import type { Passes, SheetPass } from "../vault/slots/passes.js";
@@ -18,7 +19,7 @@ export async function tidySheets(owner: TidyOptions): Promise<TidiedSheets> {
   const key = await keyOf(owner);
   let vaultError: Error | undefined;
   const noting = (thrown: unknown): undefined => {
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     vaultError = thrown as Error;
     return undefined;
   };

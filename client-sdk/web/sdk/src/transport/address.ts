@@ -42,5 +42,6 @@ export function isProtected(address: string, options: TrustOptions): boolean {
 }
 
 function isOrigin(text: string, options: TrustOptions): boolean {
-  return isProtected(text, options) && new URL(text).href === `${new URL(text).origin}/`;
+  // The `URL` of React Native leaves a user and a query in the origin.
+  return isProtected(text, options) && !/[@?#\\]/.test(new URL(text).origin) && new URL(text).href === `${new URL(text).origin}/`;
 }

@@ -1,7 +1,11 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 
 /** A token must reach no other address, and a server needs nothing else of the browser. */
-const PRIVATE_REQUEST: RequestInit = { redirect: "error", credentials: "omit", referrerPolicy: "no-referrer" };
+export const PRIVATE_REQUEST: RequestInit = { redirect: "error", credentials: "omit", referrerPolicy: "no-referrer" };
+
+export function tooLong(): ConnectError {
+  return new ConnectError("the answer is too long", Code.OutOfRange);
+}
 
 /**
  * Sends a request. Its answer fails past the limit, so that a lying server cannot fill the memory. Every failure is a `ConnectError`, and
@@ -34,7 +38,7 @@ export async function fetchAtMost(
         stream.enqueue(value);
       } else {
         await reader.cancel();
-        throw new ConnectError("the answer is too long", Code.OutOfRange);
+        throw tooLong();
       }
     },
     cancel: () => reader.cancel(),

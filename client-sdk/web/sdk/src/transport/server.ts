@@ -1,10 +1,9 @@
 import type { DescMessage, DescMethodStreaming, DescMethodUnary, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
 import { Code, ConnectError, type Transport } from "@connectrpc/connect";
-import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import type { Chunks } from "../base/freeing.js";
 import { pause } from "../base/time.js";
+import { grpcWeb } from "./grpc-web.js";
 import { isTransient, type NodeOutcome, outcomeOf } from "./outcome.js";
-import { fetchAtMost } from "./private-fetch.js";
 
 /** How calls travel. */
 export interface TransportOptions {
@@ -129,13 +128,10 @@ export class Server {
         chunks?.add(chunk);
       }
     };
-    return createGrpcWebTransport({
-      baseUrl: this.address,
-      fetch: (url, request) => {
-        const body = more ? new Blob([request?.body as BufferSource, more]) : request?.body;
-        return fetchAtMost(limit, this.options.fetch ?? fetch, url, { ...request, body }, note);
-      },
-    });
+    const send = this.options.fetch ?? fetch;
+    const sendAll: typeof fetch = (url, request) =>
+      send(url, more ? { ...request, body: new Blob([request?.body as BufferSource, more]) } : request);
+    return grpcWeb(this.address, limit, sendAll, note);
   }
 }
 

@@ -27,9 +27,12 @@ const numberOfNext = async () => (await stretch(new Uint8Array(8), create(KdfPar
 beforeEach(() => {
   started = [];
   vi.stubGlobal("Worker", NumberedWorker);
+  // A newer Node has an Argon2id of its own.
+  vi.stubGlobal("SubtleCrypto", undefined);
+  vi.spyOn(process, "getBuiltinModule").mockReturnValue(undefined);
 });
 
-afterEach(() => void vi.unstubAllGlobals());
+afterEach(() => void vi.unstubAllGlobals().restoreAllMocks());
 
 test("Stretch_PreparedTwice_UsesOneEarlyWorkerForOneSecretAndEndsIt", async () => {
   prepareStretching();

@@ -51,10 +51,15 @@ async function installPackage(folder: string): Promise<void> {
 
 /** As `vite build`. Serves the result under the Content-Security-Policy of the SDK's page. */
 export async function serveBuilt(root: string): Promise<Site> {
+  await build({ root, logLevel: "error" });
+  return serveDist(root);
+}
+
+/** Serves the project's folder `dist` under that policy. */
+export async function serveDist(root: string): Promise<Site> {
   const servers = [realm.provider, realm.vault.address, ...realm.set.nodes.map(({ address }) => address)];
   const policy = (await blockOfPage("http")).trim().replace(/connect-src [^;]*/, `connect-src ${servers.join(" ")}`);
   const headers = Object.fromEntries([policy.split(": ")]);
-  await build({ root, logLevel: "error" });
   const server = await preview({ root, logLevel: "error", preview: { host: "127.0.0.1", port: 0, headers } });
   return { port: Number(new URL(server.resolvedUrls!.local[0]!).port), close: () => server.close() };
 }

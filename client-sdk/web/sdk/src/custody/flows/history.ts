@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../../base/aborting.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import { AccountLog, type HistoryPage, LogFault } from "../../log/account-log.js";
 import { type NodeEntry, readNodeEntry } from "../../log/entry.js";
@@ -19,7 +20,7 @@ export async function readHistory(operation: Operation): Promise<AccountHistory>
   const { set, settings } = operation;
   const nodes = set.nodes.map(({ id }) => id);
   const answers = await Promise.all(operation.begin("describing", nodes, (node) => readLog(operation, node)));
-  operation.signal?.throwIfAborted();
+  throwIfAborted(operation.signal);
 
   const logs = answers.filter((log) => log !== undefined);
   const own = await ownAttempts(operation);

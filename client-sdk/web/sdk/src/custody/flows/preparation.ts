@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../../base/aborting.js";
 import { zero } from "../../base/bytes.js";
 import { Blinding } from "../../cryptography/oprf.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
@@ -24,7 +25,7 @@ export async function prepare(
   const { accountId, recordId } = header;
   const deposits = new Map<NodeId, Deposit>();
   operation.report({ stage: "stretching", done: 0, total: 1 });
-  const stretched = await secret.stretchedFor(header, operation.signal);
+  const stretched = await secret.stretchedFor(header, operation.signal, operation.settings.argon2id);
   await operation.run("preparing", nodes, async (node) => {
     const blinding = await Blinding.make({ accountId, recordId, node, stretched });
     const answer = await operation.call(node, Custody.method.prepare, { recordId, blinded: blinding.blinded }, operation.signal);
@@ -40,7 +41,7 @@ export async function prepare(
     zero(mask);
     return deposits.has(node);
   });
-  operation.signal?.throwIfAborted();
+  throwIfAborted(operation.signal);
   if (deposits.size < needed) {
     throw shortage(needed, deposits.size, operation.outcomes);
   }

@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../../base/aborting.js";
 import { zero } from "../../base/bytes.js";
 import { openEnvelope } from "../../cryptography/envelope.js";
 import type { AccountView, ShownRecord } from "../account/account-view.js";
@@ -39,7 +40,7 @@ export class Recovery {
 
   async run(): Promise<RecoverResult> {
     const view = await this.#query.decided();
-    this.operation.signal?.throwIfAborted();
+    throwIfAborted(this.operation.signal);
     const { record: only } = this.options;
     const records = recordsToTry(view).filter(({ header }) => only === undefined || header.id === only);
     if (records.length === 0) {
@@ -89,7 +90,7 @@ export class Recovery {
     operation.report({ stage: "stretching", done: 0, total: 1 });
     let stretched: Uint8Array;
     try {
-      stretched = await this.secret.stretchedFor(header, operation.signal);
+      stretched = await this.secret.stretchedFor(header, operation.signal, operation.settings.argon2id);
     } catch (thrown) {
       // A larger device may have made the record, or a liar. The secret may open another one.
       if (thrown instanceof TooLittleMemoryError) {
@@ -97,7 +98,7 @@ export class Recovery {
       }
       throw thrown;
     }
-    operation.signal?.throwIfAborted();
+    throwIfAborted(operation.signal);
     const attempt = await Attempt.send(operation, header, stretched);
     const match = await attempt.match();
     if (!match) {

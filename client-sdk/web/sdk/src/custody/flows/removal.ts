@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../../base/aborting.js";
 import type { Header } from "../../cryptography/header.js";
 import { leftoversOf } from "../account/description.js";
 import { forDeletion, onRequest, outOfReach } from "../account/destroying.js";
@@ -29,7 +30,7 @@ export async function deleteAll(operation: Operation, present: OpenedRecord, giv
 /** Retires records beside the present one. */
 export async function retire(operation: Operation, present: OpenedRecord, records: readonly RecordId[]): Promise<RemovalResult> {
   const view = await new AccountQuery(operation).whole();
-  operation.signal?.throwIfAborted();
+  throwIfAborted(operation.signal);
   const active = view.active(present.header);
   if (active.length === 0 && !view.couldHideRecord) {
     throw new RecordChangedError(operation.outcomes);

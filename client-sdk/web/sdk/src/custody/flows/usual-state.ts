@@ -1,3 +1,4 @@
+import { throwIfAborted } from "../../base/aborting.js";
 import type { Header } from "../../cryptography/header.js";
 import type { SigningKey } from "../../cryptography/signatures.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
@@ -25,7 +26,7 @@ export async function usualState(
   isDeletion = false,
 ): Promise<AccountView> {
   const view = await new AccountQuery(operation).whole();
-  operation.signal?.throwIfAborted();
+  throwIfAborted(operation.signal);
   const chosen = chosenRecord(view);
   if (chosen && !present) {
     throw new AlreadyEnrolledError(summaryOf(chosen.header), operation.outcomes);

@@ -19,7 +19,7 @@ export function merge(reports: readonly Report[]): HistoryEvent[] {
 /** The reports of each event, the earliest first. */
 export function gather<T extends Word>(reports: readonly T[]): T[][] {
   const alike = new Map<string, T[]>();
-  for (const report of reports.toSorted(byTime)) {
+  for (const report of [...reports].sort(byTime)) {
     const name = `${report.kind === "recovered" ? "attempt" : report.kind} ${report.record}`;
     const group = alike.get(name) ?? [];
     group.push(report);

@@ -64,10 +64,16 @@ function typingProblem(text: string): "hiddenCharacter" | "blankAtEnd" | undefin
 }
 
 function guessingProblem(text: string): SecretProblem | undefined {
-  if (Array.from(new Intl.Segmenter().segment(text)).length < SHORTEST) {
+  if (countCharacters(text) < SHORTEST) {
     return "tooShort";
   }
   return isSequence(text) ? "sequence" : [...COMMON_SECRETS.split(" "), PUBLIC_SECRET].includes(text) ? "common" : undefined;
+}
+
+/** Hermes has no `Intl.Segmenter`. There, each code point counts, except for accents and other marks. */
+function countCharacters(text: string): number {
+  const { Segmenter } = (globalThis as { Intl?: Partial<typeof Intl> }).Intl ?? {};
+  return Array.from<unknown>(Segmenter ? new Segmenter().segment(text) : text.replace(/\p{M}/gu, "")).length;
 }
 
 /** Whether the text is a piece of a sequence, or repeats one: `abcdef`, `987654`, `qweqwe`, `111111`. */

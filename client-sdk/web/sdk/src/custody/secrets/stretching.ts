@@ -1,60 +1,50 @@
-import type { StretchRequest } from "../../cryptography/argon2id.js";
-import type { KdfParameters } from "../../generated/custodian/v1/messages_pb.js";
+import { throwIfAborted } from "../../base/aborting.js";
+import { zero } from "../../base/bytes.js";
+import type { StretchingCost } from "../../cryptography/header.js";
 import { TooLittleMemoryError } from "../errors.js";
+import { type Argon2id, checkedArgon2id, nativeArgon2id, stretchWith } from "./foreign-argon2id.js";
+import { prepareWorker, stretchInWebAssembly } from "./webassembly.js";
 
-const WORKER_FAILED = "the worker for Argon2id failed; the page's policy must allow 'wasm-unsafe-eval'";
-const WORKER_NOT_LOADED = "the worker for Argon2id was not loaded; the site may have a new version, or its policy forbids workers";
-
-/** A worker that was started early, and has seen no secret. */
-let spare: Worker | undefined;
-
-/** Starts the worker for the next stretching. If that fails, the stretching starts another one, and says what is wrong. */
-export function prepareStretching(): void {
-  try {
-    spare ??= Object.assign(startWorker(), { onerror: () => (spare = undefined) });
-  } catch {
-    // Node has no workers, and some browsers throw if a policy forbids them.
+/** Starts the worker for the next stretching, if that needs one. */
+export function prepareStretching(ofApp?: Argon2id): void {
+  if (!ofApp && !nativeArgon2id()) {
+    prepareWorker();
   }
 }
 
 /**
- * Stretches a secret (protocol.md, section 5). In a browser, a worker does it, so the page does not freeze. The worker ends afterwards,
- * and its memory goes with it. Node has no such worker, and computes on the caller's thread.
+ * Stretches a secret (protocol.md, section 5): with the app's Argon2id, or else with the platform's, or else in WebAssembly.
  * @throws {TooLittleMemoryError}
  */
-export async function stretch(secret: Uint8Array, kdf: KdfParameters, signal?: AbortSignal): Promise<Uint8Array> {
-  signal?.throwIfAborted();
+export async function stretch(
+  typed: Uint8Array,
+  kdf: StretchingCost & { readonly salt: Uint8Array },
+  signal?: AbortSignal,
+  ofApp?: Argon2id,
+): Promise<Uint8Array> {
   const { memoryKib, iterations, parallelism } = kdf;
-  const request = { secret: secret.slice(), salt: kdf.salt.slice(), memoryKib, iterations, parallelism };
-  const stretched = await (typeof Worker === "undefined" ? stretchInNode(request) : stretchInWorker(request, signal));
-  if (!stretched) {
-    throw new TooLittleMemoryError(memoryKib);
-  }
-  return stretched;
-}
-
-async function stretchInNode(request: StretchRequest): Promise<Uint8Array | undefined> {
-  const { stretchHere } = await import("../../cryptography/argon2id.js");
-  return stretchHere(request);
-}
-
-async function stretchInWorker(request: StretchRequest, signal?: AbortSignal): Promise<Uint8Array | undefined> {
-  const worker = spare ?? startWorker();
-  spare = undefined;
-  const done = new AbortController();
+  const cost = { memoryKib, iterations, parallelism };
+  // The caller may zero its bytes during the first wait.
+  const secret = typed.slice();
+  const salt = kdf.salt.slice();
   try {
-    return await new Promise((resolve, reject) => {
-      signal?.addEventListener("abort", () => reject(signal.reason as Error), { signal: done.signal });
-      worker.onmessage = (event: MessageEvent<Uint8Array | undefined>) => resolve(event.data);
-      worker.onerror = (event: Event) => reject(new Error(event instanceof ErrorEvent ? WORKER_FAILED : WORKER_NOT_LOADED));
-      worker.postMessage(request, [request.secret.buffer]);
-    });
+    const foreign = await checkedArgon2id(ofApp);
+    throwIfAborted(signal);
+    if (foreign) {
+      // The function has just worked with little memory. With this error, a liar's huge record does not block the user's other records.
+      return await stretchWith(foreign, secret, salt, cost).catch((cause: unknown) => {
+        throw Object.assign(new TooLittleMemoryError(memoryKib), { cause });
+      });
+    }
+    const stretched = await stretchInWebAssembly({ ...cost, secret, salt }, signal);
+    if (!stretched) {
+      throw new TooLittleMemoryError(memoryKib);
+    }
+    return stretched;
   } finally {
-    done.abort();
-    worker.terminate();
+    // Bytes that have moved to a worker have no length here. The worker zeroes them.
+    if (secret.length > 0) {
+      zero(secret);
+    }
   }
-}
-
-function startWorker(): Worker {
-  return new Worker(new URL("./argon2id.worker.js", import.meta.url), { type: "module" });
 }

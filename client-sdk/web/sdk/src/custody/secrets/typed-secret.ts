@@ -2,6 +2,7 @@ import { bytesOf, toHex, zero } from "../../base/bytes.js";
 import { isWellFormed } from "../../base/text.js";
 import type { Header } from "../../cryptography/header.js";
 import { UnsupportedSecretError } from "../errors.js";
+import type { Argon2id } from "./foreign-argon2id.js";
 import { stretch } from "./stretching.js";
 
 /** The text without U+FEFF at its start, which editors write and nobody types. */
@@ -33,8 +34,8 @@ export class TypedSecret {
     this.bytes = bytesOf(normalise(typed));
   }
 
-  stretchedFor(header: Header, signal?: AbortSignal): Promise<Uint8Array> {
-    const stretched = this.#stretched.get(toHex(header.hash)) ?? stretch(this.bytes, header.kdf, signal);
+  stretchedFor(header: Header, signal?: AbortSignal, argon2id?: Argon2id): Promise<Uint8Array> {
+    const stretched = this.#stretched.get(toHex(header.hash)) ?? stretch(this.bytes, header.kdf, signal, argon2id);
     this.#stretched.set(toHex(header.hash), stretched);
     return stretched;
   }
