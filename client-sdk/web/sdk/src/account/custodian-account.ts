@@ -54,7 +54,7 @@ export class CustodianAccount {
   }
 
   /**
-   * The account of the user who is logged in now. In a browser, it remembers its notes, its attempts and the vault's list in IndexedDB.
+   * The account of the user who is logged in now. It remembers its notes, its attempts and the vault's list in `storage`, or in IndexedDB.
    * @throws {FieldError} It names the file and the first field that is wrong. If the login gives no token, its own failure is thrown.
    */
   static async fromFiles(

@@ -1,5 +1,5 @@
 import { deleteSheet, removePasses } from "../sheets/deletion.js";
-import { beginSheet, type SheetDraft } from "../sheets/draft.js";
+import type { SheetDraft } from "../sheets/draft.js";
 import { readSheetHistory } from "../sheets/history.js";
 import { listSheets } from "../sheets/listing.js";
 import type { NewSheetOptions, OwnerOptions } from "../sheets/options.js";
@@ -36,6 +36,7 @@ export class AccountSheets {
    * @throws {SheetError | TooFewNodesError}
    */
   async begin(options: Omit<NewSheetOptions, keyof OwnerOptions>): Promise<SheetDraft> {
+    const { beginSheet } = await import("../sheets/draft.js");
     return beginSheet({ ...options, ...this.#owner, vault: this.#held.vaultOrThrow });
   }
 

@@ -17,7 +17,7 @@ const BLANK = 32;
 const LAST_OF_ASCII = 126;
 
 /** A new root: a first line that names its level, and 32 random bytes in hexadecimal. The caller zeroes it. */
-export function makeRoot(level: RootHolder): Uint8Array<ArrayBuffer> {
+export function makeRoot(level: RootHolder): Uint8Array {
   const first = FIRST_LINES[level];
   const root = new Uint8Array(first.length + 65).fill(NEW_LINE);
   const digits = crypto.getRandomValues(root.subarray(first.length, -1));

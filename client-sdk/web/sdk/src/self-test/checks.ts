@@ -6,12 +6,9 @@ import { IndexedDbNoteStore } from "../account/notes.js";
 import { equalBytes, randomBytes, sha256, toHex } from "../base/bytes.js";
 import { multiplyX, scalarFrom } from "../cryptography/curve.js";
 import { openEnvelope, sealEnvelope } from "../cryptography/envelope.js";
-import { type Argon2id, knownInput } from "../custody/secrets/foreign-argon2id.js";
-import { stretch } from "../custody/secrets/stretching.js";
 import { SecretPayloadSchema } from "../generated/custodian/v1/messages_pb.js";
 
 const BYTES = Uint8Array.from({ length: 32 }, (_, at) => 8 * at);
-const STRETCHED = "60f2483d428cb38faeac276c426369c39d90c8ddfb4aa7900725a145641153ce";
 const ENVELOPE_HASH = "d38afc75d65eb2bdf49b109be6eef05e084dfe4aec39239a369bcf4226f4906b";
 
 export function checkRuntime(): void {
@@ -25,12 +22,6 @@ export function checkRuntime(): void {
 
 export function checkRandom(): void {
   ensure(!equalBytes(randomBytes(32), randomBytes(32)), "crypto.getRandomValues repeats itself");
-}
-
-export async function checkArgon2id(ofApp: Argon2id | undefined): Promise<void> {
-  const [secret, salt] = knownInput();
-  const stretched = await stretch(secret, { salt, memoryKib: 65536, iterations: 3, parallelism: 4 }, undefined, ofApp);
-  ensure(toHex(stretched) === STRETCHED, "the result at the default cost is wrong");
 }
 
 export async function checkCurve(): Promise<void> {

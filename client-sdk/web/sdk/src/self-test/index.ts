@@ -1,6 +1,7 @@
 /** Checks that a device computes what all other devices compute. It asks no server, and uses no secret. */
 import type { FilesOptions } from "../account/files.js";
-import { checkArgon2id, checkCurve, checkEnvelope, checkRandom, checkRuntime, checkStorage } from "./checks.js";
+import { checkAtUsualCost } from "../custody/secrets/stretching.js";
+import { checkCurve, checkEnvelope, checkRandom, checkRuntime, checkStorage } from "./checks.js";
 import { checkNfkc, COMMON_FORMS, RECENT_FORMS } from "./nfkc.js";
 
 export interface SelfTestCheck {
@@ -26,7 +27,7 @@ export async function selfTest({ argon2id, storage }: Pick<FilesOptions, "argon2
     await run("NFKC", () => checkNfkc(COMMON_FORMS, false)),
     await run("NFKC of recent characters", () => checkNfkc(RECENT_FORMS, true)),
     await run("random bytes", checkRandom),
-    await run("Argon2id", () => checkArgon2id(argon2id)),
+    await run("Argon2id", () => checkAtUsualCost(argon2id)),
     await run("P-256", checkCurve),
     await run("AES-GCM", checkEnvelope),
     await run("storage", () => checkStorage(storage)),

@@ -5,6 +5,7 @@ import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import type { DepositRequest } from "../../generated/custodian/v1/messages_pb.js";
 import { faulty } from "../../transport/outcome.js";
 import { shortage } from "../account/description.js";
+import { checkBeforeNewSecret } from "../secrets/stretching.js";
 import type { TypedSecret } from "../secrets/typed-secret.js";
 import type { NodeId } from "../set.js";
 import type { NewRecord } from "./new-record.js";
@@ -25,6 +26,7 @@ export async function prepare(
   const { accountId, recordId } = header;
   const deposits = new Map<NodeId, Deposit>();
   operation.report({ stage: "stretching", done: 0, total: 1 });
+  await checkBeforeNewSecret(header.kdf, operation.settings.argon2id);
   const stretched = await secret.stretchedFor(header, operation.signal, operation.settings.argon2id);
   await operation.run("preparing", nodes, async (node) => {
     const blinding = await Blinding.make({ accountId, recordId, node, stretched });

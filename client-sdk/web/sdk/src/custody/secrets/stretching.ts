@@ -1,9 +1,15 @@
 import { throwIfAborted } from "../../base/aborting.js";
-import { zero } from "../../base/bytes.js";
+import { toHex, zero } from "../../base/bytes.js";
 import type { StretchingCost } from "../../cryptography/header.js";
 import { TooLittleMemoryError } from "../errors.js";
-import { type Argon2id, checkedArgon2id, nativeArgon2id, stretchWith } from "./foreign-argon2id.js";
+import { type Argon2id, checkedArgon2id, knownInput, nativeArgon2id, stretchWith } from "./foreign-argon2id.js";
 import { prepareWorker, stretchInWebAssembly } from "./webassembly.js";
+
+const USUAL_COST = { memoryKib: 65536, iterations: 3, parallelism: 4 };
+const USUAL_ANSWER = "60f2483d428cb38faeac276c426369c39d90c8ddfb4aa7900725a145641153ce";
+
+/** The apps' functions that have given that answer. {@link nativeArgon2id} stands for the platform's. */
+const proven = new WeakSet<object>();
 
 /** Starts the worker for the next stretching, if that needs one. */
 export function prepareStretching(ofApp?: Argon2id): void {
@@ -46,5 +52,23 @@ export async function stretch(
     if (secret.length > 0) {
       zero(secret);
     }
+  }
+}
+
+/**
+ * A foreign Argon2id that silently caps its memory or its lanes passes the quick check. So it gets one full check before it stretches a new
+ * secret. An app that has lowered the cost may lack the memory for that.
+ */
+export async function checkBeforeNewSecret({ memoryKib }: StretchingCost, ofApp: Argon2id | undefined): Promise<void> {
+  if ((ofApp ?? nativeArgon2id()) && !proven.has(ofApp ?? nativeArgon2id) && memoryKib >= USUAL_COST.memoryKib) {
+    await checkAtUsualCost(ofApp);
+    proven.add(ofApp ?? nativeArgon2id);
+  }
+}
+
+export async function checkAtUsualCost(ofApp: Argon2id | undefined): Promise<void> {
+  const [secret, salt] = knownInput();
+  if (toHex(await stretch(secret, { ...USUAL_COST, salt }, undefined, ofApp)) !== USUAL_ANSWER) {
+    throw new TypeError("this Argon2id is wrong at the default cost; pass another as the option argon2id");
   }
 }

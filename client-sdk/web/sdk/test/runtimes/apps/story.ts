@@ -1,5 +1,5 @@
 /** One user's life without a vault. Each runtime runs it on the packed package. */
-import { type CustodianAccount, WrongSecretError } from "@custodian/client";
+import { CustodianAccount, WrongSecretError } from "@custodian/client";
 
 /** @param launch Opens the account anew, on the same storage. */
 export async function story(launch: () => Promise<CustodianAccount>) {
@@ -14,7 +14,11 @@ export async function story(launch: () => Promise<CustodianAccount>) {
   await account.prepare();
   const unlocked = await account.unlock("four words make sense");
   const warnings = (await unlocked.attention()).map(({ kind }) => kind);
-  await unlocked.changeSecret("cafe\u0301 by the \uFB01eld");
+  await unlocked.changeSecret("soon to be forgotten");
+
+  let sealed = "";
+  const withStore = new CustodianAccount(account.servers, { ownerKeyStore: { load: () => sealed, save: (text) => (sealed = text) } });
+  await (await withStore.unlock("soon to be forgotten")).changeForgottenSecret("cafe\u0301 by the \uFB01eld");
 
   const draft = await unlocked.sheets.begin({ kind: "drawer" });
   const code = draft.code.format();
