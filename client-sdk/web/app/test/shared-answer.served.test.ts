@@ -21,7 +21,7 @@ test("Shared_AnAnswerToABusiness_IsOneEntryWhoseReceiptWarnsOfTheCode", async ()
   await tab.seesHeading("bank.example");
   await tab.sees("Not read");
   await tab.inspect("shared-business");
-  expect(await tab.page.getByRole("main").locator("strong").allTextContents()).toEqual(["Full name", "Address"]);
+  expect(await tab.page.getByRole("main").locator("li strong").allTextContents()).toEqual(["Full name", "Address"]);
   await tab.press("Receipt for Full name");
   await tab.sees("contains your code");
   await tab.inspect("receipt");
