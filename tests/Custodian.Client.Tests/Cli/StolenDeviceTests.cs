@@ -204,7 +204,10 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
             warned.Messages,
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain("your vault", after.Messages + check.Messages, StringComparison.Ordinal);
+
+        // The new root is a bare private key, so that one warning is right.
+        string others = check.Messages.Replace("your vault's root is only a private key", "", StringComparison.Ordinal);
+        Assert.DoesNotContain("your vault", after.Messages + others, StringComparison.Ordinal);
     }
 
     /// <summary>With the owner key, only the MAC tells which key the custodians keep.</summary>
