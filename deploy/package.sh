@@ -77,6 +77,7 @@ finish_server() {
   # createdump writes a process's memory to a file. These processes hold secrets, so the package leaves it out.
   rm -f "$program"/*.xml "$program"/*.pdb "$program/createdump"
   install -m 0644 -t "$docs" "$root/deploy/alerts.yml"
+  put 0644 backup.timer "usr/lib/systemd/system/$name-backup.timer"
   put_named certbot-hook "usr/lib/$name/certbot-hook"
   for script in postinst prerm postrm; do
     put_named "$script" "DEBIAN/$script"
@@ -105,6 +106,7 @@ case "$name" in
     put 0755 custodian usr/bin/custodian
     put_custody
     put 0644 custodian.service usr/lib/systemd/system/custodian.service
+    put 0644 custodian-backup.service usr/lib/systemd/system/custodian-backup.service
     put 0644 tpm.conf usr/lib/custodian/tpm.conf
     install -D -m 0644 -t "$docs/examples" "$parts/node.json" "$parts/replica.conf"
     install -D -m 0644 -t "$docs/examples/hsm" "$parts"/hsm/*.conf
@@ -123,6 +125,7 @@ case "$name" in
     depend_on_libraries 2.31
     put 0755 vault/custodian-vault usr/bin/custodian-vault
     put 0644 vault/custodian-vault.service usr/lib/systemd/system/custodian-vault.service
+    put 0644 vault/custodian-vault-backup.service usr/lib/systemd/system/custodian-vault-backup.service
     install -D -m 0644 -t "$docs/examples" "$parts/vault/vault.json" "$parts/vault/replica.conf"
     finish_server
     suggests="certbot, prometheus"

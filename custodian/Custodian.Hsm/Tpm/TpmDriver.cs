@@ -211,8 +211,9 @@ internal sealed class TpmDriver(TpmOptions options) : IHsmDriver
             return;
         }
         var path = CloneFile.PathOf(options.Folder, keys);
-        options.ReplaceFile(path, CloneFile.Write(keys, options.Passphrase!, options.CloneMemoryKib));
-        using var read = CloneFile.Read(path, options.Passphrase!);
+        var passphrase = options.NewPassphrase ?? options.Passphrase!;
+        options.ReplaceFile(path, CloneFile.Write(keys, passphrase, options.CloneMemoryKib));
+        using var read = CloneFile.Read(path, passphrase);
         if (
             read.ToKeyFile() != keys.ToKeyFile()
             || read.Parents.Zip(keys.Parents).Any(two => !two.First.Secret.SequenceEqual(two.Second.Secret))

@@ -18,6 +18,9 @@ internal sealed record TpmOptions : HsmOptions
     /// </summary>
     public HsmPin? Passphrase { get; init; }
 
+    /// <summary>The passphrase of the next clone file. If it is null, that file gets <see cref="Passphrase"/>.</summary>
+    public HsmPin? NewPassphrase { get; init; }
+
     /// <summary>
     /// The path of the newest clone file. A TPM gives no parent out, so the next clone file can only be made from this one.
     /// </summary>

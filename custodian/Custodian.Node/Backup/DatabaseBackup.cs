@@ -22,6 +22,5 @@ internal static class DatabaseBackup
         DurableFile.WriteNew(path, ".partial", unfinished =>
             source.CopyTo(unfinished, copy => NodeRestore.MarkCopy(copy, started.ToUnixTimeMilliseconds()))
         );
-        DataHistory.NoteBackup(options.Path, started);
     }
 }

@@ -12,19 +12,27 @@ internal sealed record CloneChoice(string? File, HsmPin? Passphrase) : IDisposab
     internal static Option<string?> Option(string description) => new("--clone") { HelpName = "FILE", Description = description };
 
     internal static Option<string?> OptionOfChange() =>
-        Option("on a TPM: the newest clone file. The command asks for its passphrase, and makes the next clone file from it");
+        Option(
+            "on a TPM: the newest clone file, unless it is still in the data folder. The command asks for its passphrase, and makes the "
+                + "next clone file from it"
+        );
 
     /// <summary>Asks for the passphrase of the first clone file, if one is wanted.</summary>
     internal static CloneChoice AskForFirst(bool isWanted) => isWanted ? Guarded(null, PassphrasePrompt.AskForNew) : new(null, null);
 
-    /// <summary>Asks for the passphrase if the operator has named a file.</summary>
+    /// <summary>Asks for the passphrase if the operator has named a file, or if the newest file is still in the data folder.</summary>
     /// <exception cref="OperatorException">The file is missing or not named, or the node has no TPM.</exception>
     internal static CloneChoice Ask(HsmSettings hsm, string? file)
     {
         if (file is null)
         {
             bool isNeeded = hsm.Device is TpmDevice tpm && TpmKeySet.TryRead(tpm.Folder) is { HasClone: true };
-            return isNeeded ? throw new OperatorException(CloneFile.Needed, ExitCode.Usage) : new(null, null);
+            if (!isNeeded)
+            {
+                return new(null, null);
+            }
+
+            file = FindNewest(hsm) ?? throw new OperatorException(CloneFile.Needed, ExitCode.Usage);
         }
 
         if (hsm.Device is not TpmDevice)
@@ -60,8 +68,27 @@ internal sealed record CloneChoice(string? File, HsmPin? Passphrase) : IDisposab
             ? path
             : null;
 
-    internal HsmOptions AddTo(HsmOptions options) =>
-        options is TpmOptions tpm ? tpm with { ClonePath = File, Passphrase = Passphrase } : options;
+    /// <summary>Asks for the passphrase of the next clone file.</summary>
+    /// <exception cref="OperatorException">The node has no clone file, or the passphrase is too short or not new.</exception>
+    internal HsmPin AskForNewPassphrase()
+    {
+        if (Passphrase is null)
+        {
+            throw new OperatorException("this node has no clone file; leave out --new-passphrase", ExitCode.Usage);
+        }
+
+        HsmPin next = PassphrasePrompt.AskForNew();
+        if (next.Bytes.SequenceEqual(Passphrase.Bytes))
+        {
+            next.Dispose();
+            throw new OperatorException("the new passphrase is the same as the present one; nothing was changed", ExitCode.Usage);
+        }
+
+        return next;
+    }
+
+    internal HsmOptions AddTo(HsmOptions options, HsmPin? newPassphrase = null) =>
+        options is TpmOptions tpm ? tpm with { ClonePath = File, Passphrase = Passphrase, NewPassphrase = newPassphrase } : options;
 
     public void Dispose() => Passphrase?.Dispose();
 

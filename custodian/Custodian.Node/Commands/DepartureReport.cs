@@ -5,6 +5,13 @@ internal sealed record DepartureReport(string Set, string Node, string State, De
 {
     private const string Retired = "retired";
 
+    /// <summary>
+    /// Whether no record or sheet needs the node any more. Only the retired node itself can tell; null at all others.
+    /// </summary>
+    public bool? MayClose => IsThisNode && State == Retired ? Records.Naming + Sheets.Naming == 0 : null;
+
+    private bool IsThisNode { get; init; }
+
     /// <summary>Reads the header of every ACTIVE record. Returns null, and reads nothing, if no node is retired or gone.</summary>
     internal static async Task<DepartureReport[]?> ReadAllAsync(NodeStore store, DepartedNodes[] sets, CancellationToken cancellation)
     {
@@ -18,6 +25,9 @@ internal sealed record DepartureReport(string Set, string Node, string State, De
                     new(),
                     new()
                 )
+                {
+                    IsThisNode = one.node == store.Node,
+                }
             );
         if (reports.Count == 0)
         {
@@ -44,11 +54,30 @@ internal sealed record DepartureReport(string Set, string Node, string State, De
     /// <summary>A gone node stays in its set for ever. So this leaves it out once nothing names it.</summary>
     internal void Write(TextWriter text)
     {
-        if (State == Retired || Records.Naming + Sheets.Naming > 0)
+        if (MayClose is { } mayClose)
+        {
+            WriteClosing(mayClose, text);
+        }
+        else if (State == Retired || Records.Naming + Sheets.Naming > 0)
         {
             text.WriteLine($"{State, -10}{Node} of {Set}: named by {Records.Describe("record")}");
             text.WriteLine($"          and by {Sheets.Describe("sheet")}");
         }
+    }
+
+    private void WriteClosing(bool mayClose, TextWriter text)
+    {
+        if (mayClose)
+        {
+            text.WriteLine($"retired   this node may close for {Set}: no record or sheet of that set needs it any more");
+            return;
+        }
+
+        text.WriteLine($"retired   do not close this node yet: it still serves {Both(counts => counts.Naming)} of {Set}");
+        text.WriteLine($"          closing today would lose {Both(counts => counts.AtThreshold)}");
+        text.WriteLine($"          and would leave {Both(counts => counts.WithOneSpareNode)} with no node to spare");
+
+        string Both(Func<Counts, long> count) => $"{Quantity.Of(count(Records), "record")} and {Quantity.Of(count(Sheets), "sheet")}";
     }
 
     /// <summary>The numbers of docs/operators/custodians-leave.md#when-it-may-close.</summary>
@@ -60,9 +89,12 @@ internal sealed record DepartureReport(string Set, string Node, string State, De
 
         public long BelowThreshold { get; private set; }
 
+        internal long WithOneSpareNode { get; private set; }
+
         internal void Add(int margin)
         {
             Naming++;
+            WithOneSpareNode += margin == 1 ? 1 : 0;
             AtThreshold += margin == 0 ? 1 : 0;
             BelowThreshold += margin < 0 ? 1 : 0;
         }

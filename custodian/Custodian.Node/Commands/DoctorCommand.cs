@@ -72,8 +72,8 @@ internal static class DoctorCommand
                 + "if only one try is left. The node may be serving meanwhile; its sessions then count for the token's limit, too. Also checks "
                 + "each issuer's discovery, keys and client ids, the settings of notices, and what a crash or failover of PostgreSQL could "
                 + "forget, except with --check-proof. With --override deployment=new.json, it shows what that file changes in the set. "
-                + "Exit status 5: a node cannot serve with this token, the token is no clone, or the database, "
-                + "the file of the deployment, an issuer with client_ids, the mail server or a webhook is unfit.",
+                + "Exit status 5: a node cannot serve with this token, the token lacks the key of a record or is no clone, "
+                + "or the database, the file of the deployment, an issuer with client_ids, the mail server or a webhook is unfit.",
             [make, check, inMemory, trial.Mail, trial.Webhook],
             (parsed, configuration, cancellation) =>
                 RunAsync(
@@ -97,6 +97,7 @@ internal static class DoctorCommand
             throw new OperatorException($"{taken} is there already; name a new file");
         }
 
+        configuration.RequireAccessToData();
         CloneProof? proof = wish.CheckProof is { } file ? CloneProof.Read(file) : null;
         IReadOnlyList<DatabaseFinding> database = proof is null ? DatabaseExaminer.Examine(configuration.Database, Loss) : [];
         bool hasDatabase = HasDatabase(configuration);

@@ -32,16 +32,19 @@ internal static class KeysImportCommand
     // It takes no lock on the keys. A rotation at another replica holds that lock while it waits for this command.
     private static int Run(NodeConfiguration configuration, string file, bool replacesPin, bool json)
     {
+        configuration.RequireAccessToData();
         using CloneChoice clone = CloneChoice.Ask(configuration.Hsm, file);
         DurableFile.MakeFolder(configuration.DataFolder);
         using HsmPin pin = configuration.Hsm.ReadOrDrawPin();
         var options = (TpmOptions)clone.AddTo(configuration.Hsm.Options(pin, EvaluationMode.Hsm));
         KeyInventory keys = new TpmDriver(options with { ReplacesPin = replacesPin }).Import();
         string[] labels = [.. keys.Fit.Select(TokenKeys.LabelOf)];
+        string name = CloneFile.PathOf("", TpmKeySet.Read(options.Folder));
         Terminal.Print(json, new { Keys = labels }, text =>
         {
             text.WriteLine($"imported  {string.Join(", ", labels)}");
-            text.WriteLine("clone     keep the clone file in its safe place, and leave no copy of it on this machine");
+            text.WriteLine($"clone     this is {name}; a file with a higher number in the middle is newer, so import that one too");
+            text.WriteLine("          keep the clone file in its safe place, and leave no copy of it on this machine");
             text.WriteLine(
                 "next      if this node has no database, 'custodian restore --from BACKUP'; a serving node uses the keys within seconds"
             );

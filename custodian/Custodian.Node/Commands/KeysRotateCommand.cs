@@ -16,6 +16,12 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
         var common = new CommonOptions();
         Option<KeyPurpose> purpose = KeysCommand.PurposeOption();
         Option<string?> clone = CloneChoice.OptionOfChange();
+        var newPassphrase = new Option<bool>("--new-passphrase")
+        {
+            Description =
+                "on a TPM: also ask for a new passphrase, for this and all later clone files. Former files keep their passphrase, so "
+                + "only a new wrap key locks their holders out, and only of new records",
+        };
         return common.Build(
             "rotate",
             """
@@ -26,21 +32,23 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
             their users enrol again or change the secret.
             If the command was interrupted, run it again; at most an unused key remains.
             """,
-            [purpose, clone],
+            [purpose, clone, newPassphrase],
             (parsed, configuration, cancellation) =>
                 new KeysRotateCommand(configuration, parsed.GetValue(purpose), cancellation).RunAsync(
                     parsed.GetValue(clone),
+                    parsed.GetValue(newPassphrase),
                     parsed.GetValue(common.Json)
                 )
         );
     }
 
-    private async Task<int> RunAsync(string? cloneFile, bool json)
+    private async Task<int> RunAsync(string? cloneFile, bool changesPassphrase, bool json)
     {
         using var clone = CloneChoice.Ask(configuration.Hsm, cloneFile);
+        using HsmPin? newPassphrase = changesPassphrase ? clone.AskForNewPassphrase() : null;
         await using KeyLock keyLock = await KeyLock.TakeAsync(configuration, cancellation);
         using HsmPin pin = configuration.Hsm.ReadPin();
-        TokenKeyDescription made = await MakeKeyAsync(pin, clone);
+        TokenKeyDescription made = await MakeKeyAsync(pin, clone, newPassphrase);
         KeyStatus status = await ListKeyAsync(made, pin);
         string? problem = status.Refusal;
         if (problem is null && !status.Keys.InUse.Contains(made.Key))
@@ -62,7 +70,7 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
         return problem is null ? ExitCode.Done : ExitCode.Failed;
     }
 
-    private async Task<TokenKeyDescription> MakeKeyAsync(HsmPin pin, CloneChoice clone)
+    private async Task<TokenKeyDescription> MakeKeyAsync(HsmPin pin, CloneChoice clone, HsmPin? newPassphrase)
     {
         KeyStatus status;
         KeyUse use;
@@ -81,7 +89,12 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
 
         // Edited rows can raise the new version, but never lower it.
         uint above = use.Named(purpose).Where(version => version < int.MaxValue).DefaultIfEmpty().Max();
-        return await TokenKeys.RotateAsync(clone.AddTo(configuration.HsmOptions(pin, list.Authorised)), purpose, above, cancellation);
+        return await TokenKeys.RotateAsync(
+            clone.AddTo(configuration.HsmOptions(pin, list.Authorised), newPassphrase),
+            purpose,
+            above,
+            cancellation
+        );
     }
 
     /// <summary>

@@ -113,6 +113,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
     private async Task<int> PlaceAsync(string from)
     {
         SharedRestore.RefusePlacing(configuration);
+        configuration.RequireAccessToData();
         string target = configuration.DatabaseFile;
         if (!File.Exists(from))
         {
@@ -201,10 +202,11 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
             VerificationText.Write(report, Console.Error);
             if (!arguments.WithFindings)
             {
-                throw new OperatorException(
-                    "the backup has findings, and nothing was changed; use another backup, or add --with-findings",
-                    ExitCode.Findings
-                );
+                string problem = report.Findings.Any(finding => finding.Next == FindingAdvice.Key)
+                    ? $"the backup needs a key that this HSM lacks, and nothing was changed; {LackingKey.Remedy}; "
+                        + "only if that key is gone for good, add --with-findings"
+                    : "the backup has findings, and nothing was changed; use another backup, or add --with-findings";
+                throw new OperatorException(problem, ExitCode.Findings);
             }
 
             if (!report.IsLogSound)

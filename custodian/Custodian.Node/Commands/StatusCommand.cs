@@ -34,7 +34,8 @@ internal static class StatusCommand
     );
 
     /// <summary>The versions that new data is made under. They are null if there is none, and then <c>Refused</c> says why.</summary>
-    private sealed record Keys(uint? Seal, uint? Wrap, uint? Audit, long RecordsToReseal, string? Refused);
+    /// <param name="Lacking">Null if the HSM has the key of every record.</param>
+    private sealed record Keys(uint? Seal, uint? Wrap, uint? Audit, long RecordsToReseal, string? Refused, LackingKey[]? Lacking);
 
     /// <summary>Accounts that the node refused because somebody edited their rows.</summary>
     private sealed record Tampered(long Noticed, long StillRefused, string? FirstNoticed, IReadOnlyList<string> Accounts);
@@ -48,9 +49,9 @@ internal static class StatusCommand
             Shows whether the node answers and is ready, what it holds, and whether its HSM works. Also shows when its certificate ends, whether its
             issuers have keys, whether other nodes witness the audit log, and since when a restored database lacks attempts.
             Names accounts that the node refused because their rows were edited. Only 'custodian verify' checks all accounts.
-            For each retired or gone node, counts the records and sheets here that still name it.
+            For each retired or gone node, counts the records and sheets here that still name it. A retired node says whether it may close.
             With replicas, lists the live ones and their leader, and asks only the one at 'listen'.
-            Exit status 4: the node does not answer or is not ready.
+            Exit status 4: the node does not answer or is not ready. 5: it is ready, but its HSM lacks the key of some records.
             """,
             [],
             (parsed, configuration, cancellation) => RunAsync(common, parsed, configuration, cancellation)
@@ -92,7 +93,14 @@ internal static class StatusCommand
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
         await runtime.Hsm.ProbeAsync(cancellation);
         StoreStatus store = await runtime.Store.ReadStatusAsync(cancellation);
-        warnings = [.. warnings, .. KeptClaims.FindProblems(configuration.Database, configuration.Issuers)];
+        KeyUse use = await runtime.Store.Database.ScanAsync(KeyTables.ReadUse, cancellation);
+        KeyStatus keys = await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation);
+        warnings =
+        [
+            .. warnings,
+            .. KeptClaims.FindProblems(configuration.Database, configuration.Issuers),
+            .. keys.MissingKeyWarnings.Select(key => $"{key.Label}: {key.Why}"),
+        ];
         var status = new Status(
             configuration.NodeId.Value,
             [.. configuration.Sets.Select(s => s.Value)],
@@ -108,10 +116,7 @@ internal static class StatusCommand
             store.AuditEntries,
             store.SchemaVersion,
             store.DatabaseBytes,
-            KeysOf(
-                await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation),
-                await runtime.Store.Database.ScanAsync(KeyTables.ReadUse, cancellation)
-            ),
+            KeysOf(keys, use),
             TamperedOf(store),
             WitnessReport.Of(await runtime.Store.Database.ReadAsync(LogTable.ReadSafe, cancellation), runtime.Store.Time.GetUtcNow()) with
             {
@@ -127,13 +132,23 @@ internal static class StatusCommand
             await Task.WhenAll(configuration.Issuers.Select(issuer => IssuerKeyProbe.TakeAsync(issuer, cancellation)))
         );
         Terminal.Print(json, status, text => Write(status, text));
-        return serving.IsReady == true ? ExitCode.Done : ExitCode.NotReady;
+        return serving.IsReady != true ? ExitCode.NotReady
+            : status.Keys.Lacking is null ? ExitCode.Done
+            : ExitCode.Findings;
     }
 
     private static Keys KeysOf(KeyStatus keys, KeyUse use)
     {
         uint? seal = keys.Newest(KeyPurpose.Seal);
-        return new Keys(seal, keys.Newest(KeyPurpose.Wrap), keys.Newest(KeyPurpose.Audit), use.SealedBefore(seal ?? 0), keys.Refusal);
+        LackingKey[] lacking = LackingKey.FindAll(use, keys.Keys);
+        return new Keys(
+            seal,
+            keys.Newest(KeyPurpose.Wrap),
+            keys.Newest(KeyPurpose.Audit),
+            use.SealedBefore(seal ?? 0),
+            keys.Refusal,
+            lacking.Length > 0 ? lacking : null
+        );
     }
 
     private static Tampered TamperedOf(StoreStatus store) =>
@@ -147,7 +162,12 @@ internal static class StatusCommand
     private static void Write(Status status, TextWriter text)
     {
         text.WriteLine($"node      {status.NodeId}, sets {string.Join(", ", status.Sets)}");
-        text.WriteLine($"serving   {status.Serving}");
+        text.WriteLine($"serving   {status.Serving}{(status.Keys.Lacking is null ? "" : "; some records do not open")}");
+        foreach (LackingKey key in status.Keys.Lacking ?? [])
+        {
+            text.WriteLine($"FAILING   {key.Text}; {LackingKey.Remedy}");
+        }
+
         ReplicaReport.WriteAll(status.Replicas, text);
         foreach (string warning in status.Warnings)
         {

@@ -28,6 +28,20 @@ internal static class VerifyCommand
         );
     }
 
+    /// <summary>Checks a database of this node, and that the HSM has the keys of its records.</summary>
+    internal static async Task<VerificationReport> CheckAsync(
+        NodeConfiguration configuration,
+        DatabaseOptions options,
+        IHsm hsm,
+        CancellationToken cancellation
+    )
+    {
+        using NodeSecrets secrets = await NodeRuntime.OpenSecretsAsync(configuration, options, hsm);
+        VerificationReport report = new DatabaseVerifier(options, secrets, VerificationText.Progress).Run(cancellation);
+        await KeyVersionCheck.RunAsync(options, secrets, () => hsm.RefreshKeysAsync(), report);
+        return report;
+    }
+
     private static async Task<int> RunAsync(
         NodeConfiguration configuration,
         string? file,
@@ -41,9 +55,7 @@ internal static class VerifyCommand
         options = file is null ? options : options with { Path = Path.GetFullPath(file), Postgres = null };
         using HsmPin pin = configuration.Hsm.ReadPin();
         await using LocalHsm hsm = await LocalHsm.OpenAsync(configuration.Hsm.Options(pin, NodeMode.Claimed(options)), cancellation);
-        using NodeSecrets secrets = await NodeRuntime.OpenSecretsAsync(configuration, options, hsm);
-        VerificationReport report = new DatabaseVerifier(options, secrets, VerificationText.Progress).Run(cancellation);
-        await KeyVersionCheck.RunAsync(options, secrets, () => hsm.RefreshKeysAsync(), report);
+        VerificationReport report = await CheckAsync(configuration, options, hsm, cancellation);
         if (deep)
         {
             await new SealedPartCheck(configuration.NodeId, hsm).RunAsync(options, report, VerificationText.Progress, cancellation);

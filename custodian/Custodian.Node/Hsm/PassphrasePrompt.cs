@@ -4,13 +4,16 @@ using System.Text;
 namespace Custodian.Node.Hsm;
 
 /// <summary>
-/// Reads the passphrase of a clone file from the terminal, or as the first line of standard input. Blanks around it do not count, nor does
+/// Reads the passphrase of a clone file from the terminal, or as the next line of standard input. Spaces around it are ignored, and so is
 /// the way in which a keyboard composes accents.
 /// </summary>
 internal static class PassphrasePrompt
 {
     private const int Shortest = 16;
     private const int LongestBytes = 255;
+
+    /// <summary>This reader knows byte order marks, and does not depend on the locale. It reads ahead, so all prompts share it.</summary>
+    private static readonly Lazy<StreamReader> Input = new(() => new StreamReader(Console.OpenStandardInput(), Encoding.UTF8));
 
     /// <summary>Asks for the passphrase of a file that exists.</summary>
     /// <exception cref="OperatorException">There is none.</exception>
@@ -35,7 +38,9 @@ internal static class PassphrasePrompt
     {
         if (passphrase.Length == 0)
         {
-            throw Refusal("the clone file needs a passphrase; type it at a terminal, or give it as the first line of standard input");
+            throw Refusal(
+                "the clone file needs a passphrase; type it at a terminal, or give each passphrase as one line of standard input"
+            );
         }
 
         if (passphrase.AsSpan().ContainsAny('\0', '\uFFFD') || Encoding.UTF8.GetByteCount(passphrase) > LongestBytes)
@@ -54,10 +59,7 @@ internal static class PassphrasePrompt
         if (Console.IsInputRedirected)
         {
             Terminal.Note("reading the passphrase of the clone file from standard input");
-
-            // This reader knows byte order marks, and does not depend on the locale.
-            using var input = new StreamReader(Console.OpenStandardInput(), Encoding.UTF8);
-            return Normalise(input.ReadLine() ?? "");
+            return Normalise(Input.Value.ReadLine() ?? "");
         }
 
         // The first look at the keyboard switches the echo off. That must come before the prompt.

@@ -37,7 +37,12 @@ internal static class KeyListExaminer
             }
 
             ReadOnlyMemory<byte> sealedSecrets = NodeDatabase.ReadIdentity(database).SealedSecrets;
-            return Compare(await KeyStatus.CompareAsync(database.Read(sql => KeyListRow.Read(sql, secrets)), sealedSecrets, hsm));
+            KeyUse use = database.Read(KeyTables.ReadUse);
+            return Compare(await KeyStatus.CompareAsync(database.Read(sql => KeyListRow.Read(sql, secrets)), sealedSecrets, hsm), use);
+        }
+        catch (StorageException failure) when (failure.InnerException is HsmException { IsOfMissingKey: true })
+        {
+            return [new(Needed, failure.Message, Fitness.Unfit, "serve refuses to start")];
         }
         catch (Exception failure) when (failure is HsmException or StorageException or OperatorException)
         {
@@ -53,11 +58,14 @@ internal static class KeyListExaminer
         }
     }
 
-    private static IReadOnlyList<ExaminedPart> Compare(KeyStatus status) =>
+    private static IReadOnlyList<ExaminedPart> Compare(KeyStatus status, KeyUse use) =>
         [
             status.Refusal is { } refusal
                 ? new(Needed, refusal, Fitness.Unfit, "serve refuses to start")
                 : new(Needed, string.Join(", ", status.Keys.InUse.Select(TokenKeys.LabelOf)) + " are in use", Fitness.Good, ""),
+            .. LackingKey
+                .FindAll(use, status.Keys)
+                .Select(key => new ExaminedPart("the key of every record", key.Text, Fitness.Unfit, LackingKey.Remedy)),
             .. status
                 .Warnings.Except(status.Keys.Unused)
                 .Select(key => new ExaminedPart("no other keys with the node's labels", $"{key.Label}: {key.Why}", Fitness.Weaker, "")),

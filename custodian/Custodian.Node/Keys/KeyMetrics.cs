@@ -29,8 +29,8 @@ internal sealed class KeyMetrics
             "custodian.keys.unusable",
             () => _unusable,
             "{key}",
-            "Keys with the node's labels that the HSM cannot use, such as a disabled key in AWS KMS; 1 if the last key of a purpose "
-                + "is unusable."
+            "Keys with the node's labels that the HSM cannot use, such as a disabled key in AWS KMS, and keys that records need and the "
+                + "HSM lacks; 1 if the last key of a purpose is unusable."
         );
     }
 

@@ -80,11 +80,14 @@ internal sealed record KeyStatus(KeyList? List, KeyInventory Keys, string? Refus
                     + "backups and records may need it; if 'custodian keys rotate' of this node made it, accept it with 'custodian keys adopt'; if nobody "
                     + "made it, somebody else has the token's PIN"
             )),
-            .. MissingKeys.Select(key => new UnusedKey(
-                TokenKeys.LabelOf(key),
-                $"the database lists it ({IdentityOf(key)}), but the token has no usable key of that identity; bring it back from the HSM's backup"
-            )),
+            .. MissingKeyWarnings,
         ];
+
+    internal IEnumerable<UnusedKey> MissingKeyWarnings =>
+        MissingKeys.Select(key => new UnusedKey(
+            TokenKeys.LabelOf(key),
+            $"the database lists it ({IdentityOf(key)}), but the token has no usable key of that identity; {LackingKey.Remedy}"
+        ));
 
     /// <summary>The identity of a key, in words. It distinguishes the key from others with the same label.</summary>
     internal static string IdentityOf(TokenKey key) =>

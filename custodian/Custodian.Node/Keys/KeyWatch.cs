@@ -24,6 +24,7 @@ internal sealed class KeyWatch : BackgroundLoop
     private readonly Presence _presence;
     private readonly KeyMetrics _metrics;
     private readonly Resealer _resealer;
+    private readonly LackingKeySearch _lackingKeys;
     private readonly TimeSpan _interval;
 
     /// <summary>How many checks in a row have found a warning.</summary>
@@ -49,6 +50,7 @@ internal sealed class KeyWatch : BackgroundLoop
     {
         (_hsm, _store, _presence, _metrics, _interval) = (hsm, store, presence, metrics, interval ?? TokenInterval);
         _resealer = new Resealer(hsm, store, pace, metrics, logger);
+        _lackingKeys = new LackingKeySearch(store);
     }
 
     /// <summary>Gets the token's keys after each check; null if the check could not tell.</summary>
@@ -114,7 +116,10 @@ internal sealed class KeyWatch : BackgroundLoop
             KeyStatus status = await KeyStatus.CompareAsync(_list, secrets, _hsm).WaitAsync(stop);
             _failures = 0;
             Found(status.Keys);
-            _metrics.SetUnusable(status.Keys.Unused.Count);
+            LackingKey[] lacking = await _lackingKeys.FindAsync(status, stop);
+            _metrics.SetUnusable(
+                status.Keys.Unused.Count + lacking.ExceptBy(status.Keys.Unused.Select(key => key.Label), key => key.Label).Count()
+            );
             LogWarnings(status);
             if (status.Refusal is { } refusal)
             {

@@ -100,8 +100,8 @@ internal static class NodeDatabase
             throw new StorageException(
                 StorageFault.Unavailable,
                 $"this HSM's token lacks the key that the node's secrets in {options.Name} are under: {failure.Message.TrimEnd('.')}; bring that key "
-                    + "back from the HSM's backup; where it was retired on purpose, the file is lost, and a newer backup opens; where the database was "
-                    + "edited, restore a backup",
+                    + "back from the HSM's backup, or import a TPM's newest clone file; if it was retired on purpose, the file is lost, "
+                    + "and a newer backup opens; if the database was edited, restore a backup",
                 failure
             );
         }

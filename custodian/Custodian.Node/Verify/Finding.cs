@@ -81,8 +81,9 @@ internal static class FindingAdvice
         + "the sheet, or when you run 'custodian account show' with the sheet's --set";
 
     internal const string Key =
-        "the node refuses to evaluate these records, and serves the others; bring the key back from the HSM's backup; if it was retired on "
-        + "purpose, these records are lost at this node, and their users must enrol again; if somebody edited rows to name it, restore a backup";
+        "the node refuses to evaluate these records, and serves the others; restore the key from the HSM's backup, or import a TPM's "
+        + "newest clone file; if it was retired on purpose, "
+        + "these records are lost at this node, and their users must enrol again; if somebody edited rows to name it, restore a backup";
 
     internal const string KeyList =
         "stored data still opens, but 'custodian serve' uses no unlisted keys for new data; find out who could write to this file, and "

@@ -1,10 +1,13 @@
+using System.Runtime.InteropServices;
+using System.Text;
+
 namespace Custodian.Server.Files;
 
 /// <summary>Error messages for files that cannot be read or written.</summary>
 internal static class FileFailure
 {
     /// <summary>Who runs this process. In a container, the user may have no name.</summary>
-    private static string User => Environment.UserName is { Length: > 0 } name ? $"the user {name}" : "this user";
+    internal static string User => Environment.UserName is { Length: > 0 } name ? $"the user {name}" : "this user";
 
     /// <summary>
     /// Describes the failure in the style of the other messages. .NET gives the path only inside its message, in apostrophes.
@@ -41,4 +44,20 @@ internal static class FileFailure
 
         return $"there is no file {path}";
     }
+
+    /// <summary>Whether permissions keep this user from reading a file, or from looking for it.</summary>
+    /// <remarks>It does not open the file, because closing it would release all of SQLite's locks in this process.</remarks>
+    internal static bool IsForbidden(string path)
+    {
+        const int CurrentFolder = -100;
+        const int Read = 4;
+        const int AsEffectiveUser = 0x200;
+        const int PermissionDenied = 13;
+        return CheckAccess(CurrentFolder, Encoding.UTF8.GetBytes(path + "\0"), Read, AsEffectiveUser) != 0
+            && Marshal.GetLastPInvokeError() == PermissionDenied;
+    }
+
+    [DllImport("libc", EntryPoint = "faccessat", SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int CheckAccess(int folder, byte[] pathWithNul, int mode, int flags);
 }

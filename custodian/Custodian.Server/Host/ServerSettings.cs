@@ -3,6 +3,7 @@ using System.Net;
 using Custodian.Server.Calls;
 using Custodian.Server.Data;
 using Custodian.Server.Delivery;
+using Custodian.Server.Files;
 using Custodian.Server.Limits;
 using Custodian.Server.Log;
 using Custodian.Server.Metrics;
@@ -81,10 +82,24 @@ internal abstract record ServerSettings
     /// <exception cref="OperatorException">There is no database.</exception>
     internal void RequireDatabase()
     {
+        RequireAccessToData();
         if (!Database.Exists())
         {
             string otherwise = Postgres is null ? "restore a backup" : $"check {PostgresSettings.Section}:schema";
             throw new OperatorException($"there is no database {Database.Name}; run '{ProgramName} init' once, or {otherwise}");
+        }
+    }
+
+    /// <summary>A data folder that root has copied looks empty to the server's user. Advice to run init would then be dangerous.</summary>
+    /// <exception cref="OperatorException">This user may not read the database's file.</exception>
+    internal void RequireAccessToData()
+    {
+        if (Postgres is null && FileFailure.IsForbidden(DatabaseFile))
+        {
+            throw new OperatorException(
+                $"{FileFailure.User} may not read the data in {DataFolder}; if the folder belongs to root, give it to the server's user, "
+                    + $"as with 'chown -R {ProgramName}: {DataFolder}'; otherwise run this command as the folder's owner"
+            );
         }
     }
 

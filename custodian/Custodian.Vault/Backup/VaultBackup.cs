@@ -42,7 +42,6 @@ internal static class VaultBackup
         File.Move(staged, VaultDatabase.Options(to).Path, overwrite: true);
         DurableFile.SyncFolderOf(staged);
         DeleteStrays(VaultDatabase.Options(to), target);
-        DataHistory.NoteBackup(options.Path, started);
         return copied with { DatabaseDamage = damage };
     }
 
@@ -89,7 +88,7 @@ internal static class VaultBackup
     /// the vault was put in place, the backup has the changes that this vault forgot.
     /// </summary>
     /// <returns>The time of that backup in Unix milliseconds; 0 if there is none.</returns>
-    private static long RequireEarlierBackup(DatabaseOptions database, DatabaseOptions there)
+    internal static long RequireEarlierBackup(DatabaseOptions database, DatabaseOptions there)
     {
         if (!File.Exists(there.Path))
         {

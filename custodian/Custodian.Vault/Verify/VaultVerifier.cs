@@ -20,6 +20,9 @@ internal sealed class VaultVerifier(DatabaseOptions database, VaultId vault)
     /// <summary>Where the contents are; null for the data folder.</summary>
     internal IWholeContents? Contents { get; init; }
 
+    /// <summary>Whether it checks only the database. Default false.</summary>
+    internal bool SkipsContents { get; init; }
+
     /// <exception cref="StorageException">The database cannot be read.</exception>
     internal async Task<VerifiedVault> RunAsync(CancellationToken cancellation)
     {
@@ -39,7 +42,7 @@ internal sealed class VaultVerifier(DatabaseOptions database, VaultId vault)
         // Reading the contents can take days. The database would have to keep its old rows for so long.
         sql.RollBackIfOpen();
         IWholeContents whole = Contents ?? new ContentFolder(Path.GetDirectoryName(database.Path)!);
-        long contents = await ContentCheck.RunAsync(sql, whole, _findings, cancellation);
+        long contents = SkipsContents ? 0 : await ContentCheck.RunAsync(sql, whole, _findings, cancellation);
         return new VerifiedVault(accounts, changes, contents, entries, [.. _findings.Take(MostFindings)]);
     }
 

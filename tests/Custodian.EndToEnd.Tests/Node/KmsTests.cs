@@ -100,7 +100,8 @@ public sealed partial class KmsTests : IDisposable
         await ChangeAsync("DisableKey", "seal/1");
         await AssertRefundedAsync(user);
         await MetricsPage.UntilAsync(node, page => page[Unusable] == 1);
-        Expect.Says("the key is disabled; run 'aws kms enable-key", await node.RunAsync("doctor"));
+        Expect.Says("the key is disabled; run 'aws kms enable-key", Expect.ExitCode(5, await node.RunAsync("doctor")));
+        Assert.NotEqual(0, (await node.StatusAsync()).ExitCode);
         Expect.Says("the key is disabled", Expect.ExitCode(1, await node.RunAsync("verify", "--hsm")));
 
         await ChangeAsync("EnableKey", "seal/1");

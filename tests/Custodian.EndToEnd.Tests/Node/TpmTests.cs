@@ -37,6 +37,48 @@ public sealed class TpmTests
 
     [Fact]
     [Trait("Stage", "endtoend-hsm")]
+    public async Task Restore_WithAFormerCloneFile_FailsEveryCheckAndServesOnlyOlderRecords()
+    {
+        const string NewPassphrase = "other words that the leaver never saw";
+        using Swtpm tpm = await Swtpm.StartAsync();
+        await using Realm realm = await Realm.StartAsync(1, hsm: _ => TpmNode.On(tpm.Tcti));
+        Array.ForEach(["custodian/wrap/2", "refund", "HSM_UNAVAILABLE", "is a copy"], realm.Expected.Add);
+        NodeProcess node = realm.Nodes[0];
+        (string former, string backup) = (node.TakeClone(realm), realm.NewFile("backup.db"));
+        string[] rotate = ["keys", "rotate", "--purpose", "wrap", "--new-passphrase", "--clone", former];
+        using SoloUser older = await SoloUser.EnrolAsync(realm, node);
+        Expect.Says(
+            "the same as",
+            Expect.ExitCode(2, await node.RunWithInputAsync($"{TpmNode.Passphrase}\n{TpmNode.Passphrase}\n", rotate))
+        );
+        Expect.Success(await node.RunWithInputAsync($"{TpmNode.Passphrase}\r\n{NewPassphrase}\r\n", rotate));
+        string newest = node.TakeClone(realm);
+        await node.UsesAsync("custodian/wrap/2");
+        using SoloUser newer = await SoloUser.EnrolAsync(realm, node);
+        Expect.Success(await node.RunAsync("backup", "--to", backup));
+        await node.StopAsync();
+        await tpm.ToolAsync("clear");
+        Directory.Delete(Path.Combine(node.Folder, "data"), recursive: true);
+
+        Expect.Says("a file with a higher number", Expect.Success(await node.KeysAsync(former, "import")));
+        Expect.Says("with the newest clone file", Expect.ExitCode(5, await node.RunAsync("restore", "--from", backup)));
+        Expect.Success(await node.RestoreAsync(backup, "--with-findings"));
+        await node.StartAsync(MetricsPage.Setting);
+
+        await MetricsPage.UntilAsync(node, page => page["custodian_keys_unusable"] == 1);
+        Expect.Says("recoveries of 1 record fail", Expect.ExitCode(5, await node.StatusAsync()));
+        Expect.Says("recoveries of 1 record fail", Expect.ExitCode(5, await node.RunAsync("doctor")));
+        await older.AssertEvaluatesAsync();
+
+        Expect.Says("the passphrase does not open", Expect.ExitCode(1, await node.KeysAsync(newest, "import")));
+        Expect.Success(await node.RunWithInputAsync(NewPassphrase, "keys", "import", "--clone", newest));
+        await MetricsPage.UntilAsync(node, page => page["custodian_keys_unusable"] == 0);
+        Expect.Success(await node.StatusAsync());
+        await newer.AssertEvaluatesAsync();
+    }
+
+    [Fact]
+    [Trait("Stage", "endtoend-hsm")]
     public async Task Keys_RotatedResealedAndRetired_KeepRecordsAndTheLastCloneFileHasThem()
     {
         using Swtpm tpm = await Swtpm.StartAsync();

@@ -36,6 +36,22 @@ public sealed class TpmCloneTests : TpmMachine
     }
 
     [Fact]
+    public async Task Import_FormerCloneFileAfterANewPassphrase_OpensNoLaterRecord()
+    {
+        var former = NewestClone;
+        using var passphrase = new HsmPin("words that the leaver never saw"u8);
+        await using var hsm = await OpenAsync();
+        await hsm.RefreshKeysAsync([.. Made!, (Changing with { NewPassphrase = passphrase }).Driver.Rotate(KeyPurpose.Wrap, 0).Key]);
+        var later = await TpmRecord.MakeAsync(hsm);
+
+        AssertRefused("the passphrase does not open", () => other.Import(NewestClone));
+        other.Import(former);
+
+        await using var leavers = await LocalHsm.OpenAsync(other.Options, default);
+        Assert.True((await Assert.ThrowsAsync<HsmException>(() => later.AssertEvaluatesAsync(leavers))).IsOfMissingKey);
+    }
+
+    [Fact]
     public async Task Open_KeyFileAndPinWithAnotherTpm_OpensNothing()
     {
         var stolen = Options with { Tcti = other.Tpm.Tcti };

@@ -14,25 +14,7 @@ public sealed class DepartureStatusTests : IDisposable
     public async Task Status_AsNodesRetireAndGo_CountsWhatNamesThemAndWhatHasNoNodeToSpare()
     {
         Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
-        await using (NodeRuntime runtime = await NodeRuntime.OpenAsync(_node.Load(), CancellationToken.None))
-        {
-            foreach (ClientSheet sheet in (ClientSheet[])[new(), new(number: 4)])
-            {
-                await runtime.Store.DecideAsync(sheet.Name, account => sheet.Store(account, nowMs: 1), CancellationToken.None);
-            }
-
-            var record = new ClientRecord(1);
-            await runtime.Store.DecideAsync(
-                record.Account,
-                account => DepositRule.Decide(account, record.Deposit(), new byte[300], record.Account, ClientRecord.Node, nowMs: 1),
-                CancellationToken.None
-            );
-            await runtime.Store.DecideAsync(
-                record.Account,
-                account => ActivateRule.Decide(account, record.Activate(), record.Account, ClientRecord.Node),
-                CancellationToken.None
-            );
-        }
+        await StoreARecordAndTwoSheetsAsync();
 
         Assert.Contains(
             """
@@ -57,6 +39,32 @@ public sealed class DepartureStatusTests : IDisposable
         );
     }
 
+    [Fact]
+    public async Task Status_AtTheRetiredNode_SaysWhetherItMayCloseAndWhatThatWouldLeave()
+    {
+        string[] own = ["--override", "node_id=node-a.example"];
+        await _node.RunAsync(["init", .. own]);
+        Assert.Contains("this node may close", await StatusAsync(["node-a.example"], gone: [], own), StringComparison.Ordinal);
+
+        await StoreARecordAndTwoSheetsAsync(own[1]);
+
+        Assert.Contains(
+            """
+            retired   do not close this node yet: it still serves 1 record and 2 sheets of acme-prod
+                      closing today would lose 0 records and 0 sheets
+                      and would leave 1 record and 2 sheets with no node to spare
+            """,
+            await StatusAsync(["node-a.example"], gone: [], own),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "would lose 1 record and 2 sheets",
+            await StatusAsync(["node-a.example"], ["node-c.example"], own),
+            StringComparison.Ordinal
+        );
+        Assert.Contains("\"may_close\":false", await StatusAsync(["node-a.example"], [], [.. own, "--json"]), StringComparison.Ordinal);
+    }
+
     public void Dispose() => _node.Dispose();
 
     private static JsonObject Entry(string name, string host, bool isRetired) =>
@@ -68,6 +76,27 @@ public sealed class DepartureStatusTests : IDisposable
             ["address"] = $"https://{host}:443",
             ["retired"] = isRetired,
         };
+
+    private async Task StoreARecordAndTwoSheetsAsync(params string[] overrides)
+    {
+        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(_node.Load(overrides), CancellationToken.None);
+        foreach (ClientSheet sheet in (ClientSheet[])[new(), new(number: 4)])
+        {
+            await runtime.Store.DecideAsync(sheet.Name, account => sheet.Store(account, nowMs: 1), CancellationToken.None);
+        }
+
+        var record = new ClientRecord(1);
+        await runtime.Store.DecideAsync(
+            record.Account,
+            account => DepositRule.Decide(account, record.Deposit(), new byte[300], record.Account, ClientRecord.Node, nowMs: 1),
+            CancellationToken.None
+        );
+        await runtime.Store.DecideAsync(
+            record.Account,
+            account => ActivateRule.Decide(account, record.Activate(), record.Account, ClientRecord.Node),
+            CancellationToken.None
+        );
+    }
 
     private async Task<string> StatusAsync(string[] retired, string[] gone, params string[] flags)
     {

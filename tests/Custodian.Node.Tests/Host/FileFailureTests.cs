@@ -38,6 +38,25 @@ public sealed partial class FileFailureTests : IDisposable
         Assert.Equal($"there is no file {_folder[name]}", FileFailure.DescribeMissing(_folder[name]));
     }
 
+    [Theory]
+    [InlineData("data")]
+    [InlineData("data/custodian.db")]
+    public void RequireDatabase_DataIsClosedToThisUser_AdvisesChownAndNotInit(string closed)
+    {
+        const UnixFileMode Open = (UnixFileMode)0b111_101_101;
+        using var settings = new SettingsFolder();
+        var configuration = settings.Load($"data={_folder["data"]}");
+        Directory.CreateDirectory(_folder["data"], Open);
+        File.SetUnixFileMode(_folder["."], Open);
+        File.WriteAllText(_folder["data/custodian.db"], "");
+        File.SetUnixFileMode(_folder[closed], UnixFileMode.None);
+
+        string said = AsNobody(() => Record.Exception(configuration.RequireDatabase)?.Message ?? "");
+
+        File.SetUnixFileMode(_folder[closed], Open);
+        Assert.Contains($"'chown -R custodian: {_folder["data"]}'", said, StringComparison.Ordinal);
+    }
+
     public void Dispose() => _folder.Dispose();
 
     /// <summary>Linux keeps the user for files by thread. So a thread of its own can have another one, also when root runs the tests.</summary>

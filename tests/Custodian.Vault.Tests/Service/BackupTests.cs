@@ -172,6 +172,34 @@ public sealed class BackupTests : IDisposable
         Assert.Equal(5, await _folder.RunAsync("restore", "--from", Backup));
     }
 
+    [Fact]
+    public async Task BackupWithKeep_VaultIsDamagedAndThenRepaired_AlwaysHasABackupThatPassed()
+    {
+        (string original, string copy) = await BackUpOneAsync();
+        string folder = _folder.At("scheduled");
+        string newest = Path.Combine(folder, "newest");
+        for (int run = 0; run < 4; run++)
+        {
+            Assert.Equal(0, await _folder.RunAsync("backup", "--to", folder, "--keep", "3"));
+        }
+
+        Assert.Equal(3, Directory.GetDirectories(folder, "2*").Length);
+        string? passed = new FileInfo(newest).LinkTarget;
+
+        Damage(original);
+        Assert.Equal(5, await _folder.RunAsync("backup", "--to", folder, "--keep", "2"));
+        Assert.Equal(5, await _folder.RunAsync("backup", "--to", folder, "--keep", "2"));
+        Assert.Equal(passed, new FileInfo(newest).LinkTarget);
+        Assert.Equal(0, await _folder.RunAsync("verify", "--folder", newest));
+
+        File.Copy(copy, original, overwrite: true);
+        Assert.Equal(0, await _folder.RunAsync("backup", "--to", folder, "--keep", "2"));
+        Assert.Equal(
+            [passed, new FileInfo(newest).LinkTarget, "newest"],
+            Directory.GetFileSystemEntries(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal)
+        );
+    }
+
     private static void Damage(string file, bool keepsTime = false)
     {
         DateTime written = File.GetLastWriteTimeUtc(file);

@@ -1,0 +1,147 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using Custodian.Server.Files;
+using Custodian.Server.Host;
+
+namespace Custodian.Server.Operating;
+
+/// <summary>
+/// The backups that <c>backup --keep</c> makes of one database in one folder. A node's are files, and a vault's are folders.
+/// </summary>
+/// <remarks>
+/// A new backup is named <c>unchecked-ID</c> until it has passed its check, and then <c>TIME-ID</c>. So a crash or a finding leaves at most
+/// one unchecked backup, and never removes the newest sound one. ID comes from the database. So the series leaves the operator's own
+/// backups alone, and also those of another server, or of a database that was lost.
+/// </remarks>
+internal sealed class BackupSeries : IDisposable
+{
+    /// <summary>
+    /// A backup must not fill the disk of a serving database. Below this many free bytes, the alert CustodianDiskSpace fires.
+    /// </summary>
+    private const long ReservedBytes = 1_500_000_000;
+
+    private const string TimeFormat = "yyyy-MM-dd'T'HHmmss.fff'Z'";
+
+    private readonly string _folder;
+    private readonly string _suffix;
+    private readonly int _keep;
+    private readonly DataLock _lock;
+
+    private BackupSeries(string folder, string suffix, int keep, DataLock held) =>
+        (_folder, _suffix, _keep, _lock) = (folder, suffix, keep, held);
+
+    /// <summary>Where the next backup is written and checked.</summary>
+    internal string Unchecked => Path.Combine(_folder, $"unchecked{_suffix}");
+
+    private string LinkToNewest => Path.Combine(_folder, "newest");
+
+    internal static Option<int?> KeepOption() =>
+        new("--keep")
+        {
+            HelpName = "COUNT",
+            Description =
+                "for a timer: add a backup to the folder --to if 1.5 GB stay free, and verify it. If it passes, "
+                + "point the link 'newest' at it, and keep this many of such backups; at least 2",
+            CustomParser = given => WholeNumber.Parse<int>(given),
+        };
+
+    /// <param name="createdMs">When the server's database was made.</param>
+    /// <exception cref="OperatorException">The count is below 2, or another process uses the folder.</exception>
+    internal static async Task<BackupSeries> OpenAsync(
+        string folder,
+        int keep,
+        string server,
+        long createdMs,
+        CancellationToken cancellation
+    )
+    {
+        if (keep < 2)
+        {
+            throw new OperatorException($"--keep is {keep}; it must be 2 or more", ExitCode.Usage);
+        }
+
+        DurableFile.MakeFolder(folder);
+        DataLock held = await DataLock.TryTakeAloneAsync(folder, TimeSpan.Zero, cancellation)
+            ?? throw new OperatorException($"another process uses {folder}; wait for its end, or choose another folder");
+        byte[] id = SHA256.HashData(Encoding.UTF8.GetBytes($"{server} {createdMs}"));
+        return new BackupSeries(folder, $"-{Convert.ToHexStringLower(id, 0, 4)}", keep, held);
+    }
+
+    /// <param name="database">The path of the database that will be copied.</param>
+    /// <param name="moreBytes">The size of everything else that will be copied.</param>
+    /// <exception cref="OperatorException">The backup would leave too little free space.</exception>
+    internal void RequireSpace(string database, long moreBytes = 0)
+    {
+        long needed = SizeOf(database) + SizeOf($"{database}-wal") + moreBytes + ReservedBytes;
+        long free = new DriveInfo(_folder).AvailableFreeSpace;
+        if (free < needed)
+        {
+            throw new OperatorException(
+                $"{_folder} has {free / 1_000_000} MB free, and a backup needs {needed / 1_000_000} MB with its reserve; "
+                    + "no backup was made or removed; enlarge the disk, or move other files away"
+            );
+        }
+
+        static long SizeOf(string path) => new FileInfo(path) is { Exists: true } file ? file.Length : 0;
+    }
+
+    /// <summary>
+    /// The backup that the next one will replace; null while the series is not full. It is never the one that passed last.
+    /// </summary>
+    internal string? FindOldest() => ListPassed().Skip(_keep - 1).LastOrDefault();
+
+    /// <summary>Gives the unchecked backup its final name, and then removes the oldest backups.</summary>
+    /// <returns>Its path.</returns>
+    internal string Accept(DateTimeOffset made)
+    {
+        string[] surplus = [.. ListPassed().Skip(_keep - 1)];
+        string name = made.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture) + _suffix;
+        string path = Path.Combine(_folder, name);
+
+        // This also renames a file.
+        Directory.Move(Unchecked, path);
+        if (new FileInfo(LinkToNewest).LinkTarget is not null)
+        {
+            File.Delete(LinkToNewest);
+        }
+
+        File.CreateSymbolicLink(LinkToNewest, name);
+        DurableFile.SyncFolderOf(path);
+        Array.ForEach(surplus, Remove);
+        return path;
+    }
+
+    /// <summary>The error for an unchecked backup that has findings.</summary>
+    internal OperatorException Rejection() =>
+        new($"the backup has findings; it stays as {Unchecked} until the next run, and so do the backups that passed", ExitCode.Findings);
+
+    public void Dispose() => _lock.Dispose();
+
+    /// <summary>A folder first loses its name, so that a crash leaves no half-deleted backup that seems to have passed.</summary>
+    private void Remove(string backup)
+    {
+        if (Directory.Exists(backup))
+        {
+            Directory.Move(backup, Unchecked);
+            Directory.Delete(Unchecked, recursive: true);
+        }
+        else
+        {
+            File.Delete(backup);
+        }
+    }
+
+    /// <summary>The newest comes first. The link decides which that is, because the clock may have been wrong.</summary>
+    private IEnumerable<string> ListPassed()
+    {
+        string? newest = new FileInfo(LinkToNewest).LinkTarget;
+        return new DirectoryInfo(_folder)
+            .GetFileSystemInfos($"*{_suffix}")
+            .Where(entry => DateTime.TryParseExact(entry.Name[..^_suffix.Length], TimeFormat, CultureInfo.InvariantCulture, default, out _))
+            .OrderByDescending(entry => entry.Name == newest)
+            .ThenByDescending(entry => entry.Name, StringComparer.Ordinal)
+            .Select(entry => entry.FullName);
+    }
+}
