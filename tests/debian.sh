@@ -70,7 +70,7 @@ boot
 
 echo "installing and configuring"
 inside dpkg -i /root/custodian.deb >/dev/null
-inside systemd-analyze verify custodian.service
+inside systemd-analyze verify custodian.service custodian-backup.timer
 issue_certificate first
 (umask 077 && printf 12345678 >"$system/etc/custodian/pin")
 printf 'directories.tokendir = /var/lib/custodian/tokens\nobjectstore.backend = file\nlog.level = ERROR\n' >"$system/etc/custodian/softhsm2.conf"
@@ -133,6 +133,13 @@ cp "$system/var/backups/custodian/first.db" "$system/root/"
 ! inside custodian restore --config /etc/custodian/node.json --from /root/first.db 2>"$work/restore" || fail "it restored over a database"
 grep -q 'the user custodian may not look into the folder of /root/first.db' "$work/restore" || fail "$(cat "$work/restore")"
 inside dpkg -i /root/custodian.deb >/dev/null
+until_true is_ready
+inside systemctl is-active --quiet custodian-backup.timer || fail "the upgrade stopped the backups"
+inside systemctl start custodian-backup
+inside test -f /var/backups/custodian/scheduled/newest
+inside systemctl disable --now custodian-backup.timer 2>/dev/null
+inside dpkg -i /root/custodian.deb >/dev/null
+! inside systemctl is-active --quiet custodian-backup.timer || fail "the upgrade turned the backups on"
 until_true is_ready
 
 echo "failing to upgrade"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # tests/one-organisation.sh FOLDER: runs the commands of docs/operators/install.md, with the four Debian packages in the folder.
 # Six clean systems run under systemd, and share a network that has only loopback. Then a person keeps a key and a document there.
-# On each node, swtpm stands in for the TPM's device.
+# In custodians-life.sh, an independent custodian joins and leaves. On each node, swtpm stands in for the TPM's device.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=clean-root.sh
@@ -10,14 +10,15 @@ need_root
 mapfile -t missing < <(lacking debootstrap:debootstrap systemd-nspawn:systemd-container openssl:openssl)
 need_packages "${missing[@]}"
 
-page="$here/../docs/operators/install.md"
+pages="$here/../docs/operators"
 machines=(admin node-1 node-2 node-3 vault app)
 work=$(mktemp -d)
 processes=() groups=()
-declare -A init address
+declare -A init address container
 
 halt() {
   [ ${#processes[@]} -eq 0 ] || kill -TERM "${processes[@]}" 2>/dev/null || true
+  [ ${#container[@]} -eq 0 ] || kill -TERM "${container[@]}" 2>/dev/null || true
   wait
   [ ${#groups[@]} -eq 0 ] || find "${groups[@]}" -depth -type d -exec rmdir {} + || true
   rm -rf "$work"
@@ -26,18 +27,28 @@ trap halt EXIT
 
 on() { nsenter -t "${init[$1]}" -m -p -n -i -u -C -w env -i -C /root HOME=/root PATH=/usr/local/bin:/usr/sbin:/usr/bin "${@:2}"; }
 
-# The Nth block of the page in a language.
-block() { awk -v fence="\`\`\`$1" -v wanted="$2" '$0 == "```" { inside = 0 } inside { print } $0 == fence { inside = ++seen == wanted }' "$page"; }
+host_of() { case $1 in birch | fir) echo "keys.$1.example" ;; *) echo "$1.acme.example" ;; esac; }
+
+# block PAGE HEADING N [LANGUAGE]: the Nth block of code under a heading, or in the whole page if the heading is empty.
+# If there is no such block, it prints a command that fails.
+block() {
+  awk -v heading="$2" -v wanted="$3" -v fence="\`\`\`${4:-sh}" '
+    /^#+ / { title = $0; sub(/^#+ /, "", title) }
+    $1 == "```" { inside = 0 }
+    inside { print; found = 1 }
+    $1 == fence && (heading == "" || heading == title) { inside = ++seen == wanted }
+    END { if (!found) print "echo \"no block " wanted " under " heading "\"; false" }' "$pages/$1.md"
+}
 run_block() {
-  on admin bash -euc "$(block sh "$1")" </dev/null >"$work/said" 2>&1 || { tail -n 30 "$work/said" >&2; return 1; }
+  on admin bash -euc "$(block install '' "$1")" </dev/null >"$work/said" 2>&1 || { tail -n 30 "$work/said" >&2; return 1; }
 }
 
-# The same at a terminal, where the operator types a passphrase.
+# type_on MACHINE COMMANDS: runs commands at a terminal, where the operator answers their questions.
 passphrase='six random words would stand here'
-type_block() {
+type_on() {
   export -f on
   timeout 5m /usr/bin/python3 "$here/python/at_terminal.py" "$passphrase" \
-    bash -c "$(declare -p init); on admin bash -euc \"\$0\"" "$(block sh "$1")" >"$work/said" || { tail -n 30 "$work/said" >&2; return 1; }
+    bash -c "$(declare -p init); on $1 bash -euc \"\$0\"" "$2" >"$work/said" || { echo "$2" >&2; tail -n 30 "$work/said" >&2; return 1; }
 }
 
 # Each systemd needs a control group of its own. These are below the groups of this script.
@@ -50,14 +61,14 @@ boot() {
   local machine=$1 network=--private-network own
   [ "$machine" = admin ] || network=--network-namespace-path=/proc/${init[admin]}/ns/net
   mapfile -t own < <(own_groups | sed "s#\$#/custodian-$$-$machine#")
-  mkdir "${own[@]}"
-  groups+=("${own[@]}")
+  [ -d "${own[0]}" ] || groups+=("${own[@]}")
+  mkdir -p "${own[@]}"
   (
     for group in "${own[@]}"; do echo "$BASHPID" >"$group/cgroup.procs"; done
-    exec systemd-nspawn -D "$work/$machine" -M "custodian-$$-$machine" --hostname "$machine.acme.example" --boot "$network" \
+    exec systemd-nspawn -D "$work/$machine" -M "custodian-$$-$machine" --hostname "$(host_of "$machine")" --boot "$network" \
       --register=no --keep-unit --link-journal=no --console=pipe
   ) </dev/null >"$work/$machine.log" 2>&1 &
-  processes+=($!)
+  container[$machine]=$!
   until_true pgrep -P $! -x systemd
   init[$machine]=$(pgrep -P $! -x systemd)
   until_true on "$machine" systemctl is-system-running --wait
@@ -79,18 +90,20 @@ RENEWED_LINEAGE=/etc/letsencrypt/live/$name sh -c "$hook"
 SH
   chmod +x "$root/usr/bin/certbot"
   echo '127.0.0.1 localhost' >"$root/etc/hosts"
-  for machine in "${machines[@]}"; do
+  for machine in "${machines[@]}" birch fir; do
     address[$machine]=127.0.0.$((number++))
-    echo "${address[$machine]} $machine.acme.example" >>"$root/etc/hosts"
+    echo "${address[$machine]} $(host_of "$machine")" >>"$root/etc/hosts"
   done
   echo "${address[app]} login.acme.example" >>"$root/etc/hosts"
-  for machine in "${machines[@]}"; do
-    cp -a "$root" "$work/$machine"
-    issue_certificate "$machine" "$machine.acme.example"
-    # The machines share one network, so each listens on its own address.
-    echo "ListenAddress ${address[$machine]}" >"$work/$machine/etc/ssh/sshd_config.d/own.conf"
-    echo "CUSTODIAN_LISTEN=${address[$machine]}:8443" >"$work/$machine/etc/default/custodian"
-  done
+  for machine in "${machines[@]}"; do make_machine "$machine"; done
+}
+
+make_machine() {
+  cp -a "$work/base" "$work/$1"
+  issue_certificate "$1" "$(host_of "$1")"
+  # The machines share one network, so each listens on its own address.
+  echo "ListenAddress ${address[$1]}" >"$work/$1/etc/ssh/sshd_config.d/own.conf"
+  echo "CUSTODIAN_LISTEN=${address[$1]}:8443" >"$work/$1/etc/default/custodian"
 }
 
 issue_certificate() {
@@ -135,10 +148,10 @@ for machine in "${machines[@]}"; do boot "$machine"; done
 start_provider
 
 echo "following the page"
-block json 1 >"$work/admin/root/deployment.json"
+block install '' 1 json >"$work/admin/root/deployment.json"
 for step in 1 2; do run_block $step; done
 for n in 1 2 3; do start_swtpm on "node-$n"; done
-type_block 3
+type_on admin "$(block install '' 3)"
 run_block 4
 run_block 5
 fingerprint=$(grep -oE '\b([0-9A-Z]{4}[- ]){4}[0-9A-Z]{4}\b' "$work/said" | head -n 1)
@@ -147,7 +160,7 @@ until_true run_block 7 || true
 run_block 7
 cat "$work/said"
 ! grep -q unsure "$work/said" || fail "the check is unsure of something"
-commands=$(for step in 1 3 4 5 6 7; do block sh $step; done | wc -l)
+commands=$(for step in 1 3 4 5 6 7; do block install '' $step; done | wc -l)
 [ "$commands" -le 15 ] || fail "the page has $commands lines of commands, apart from certificates"
 
 echo "keeping a key and a document, and getting both on a new device"
@@ -176,6 +189,9 @@ for n in 1 2 3; do
   on "node-$n" custodian keys import --clone clone.json <<<"$passphrase" >"$work/said" 2>&1 || fail "$(cat "$work/said")"
 done
 
+# shellcheck source=custodians-life.sh
+. "$here/custodians-life.sh"
+
 echo "checking a deployment with mistakes"
 echo >>"$work/app/srv/custodian/current/site/public/index.html"
 expect_finding 'index.html has other bytes'
@@ -185,4 +201,4 @@ expect_finding 'it does not take https://login.acme.example;'
 expect_finding 'it does not let https://app.acme.example in'
 on node-3 systemctl stop custodian
 expect_finding 'not reached'
-echo "the page works, with $commands lines of commands"
+echo "the pages work, and the installation has $commands lines of commands"

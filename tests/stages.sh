@@ -92,7 +92,7 @@ fixed released-sheets "$programs" "the custody of the third release, at a vault 
 fixed release "$everything" "a release with its packages and its manual, and these files in the hands of their users" release_folder
 fixed native "$dotnet" "custody as a native program" native
 fixed debian "$programs" "the Debian packages under systemd; needs root" "with_packages debian.sh"
-fixed organisation "$everything" "the page on installing, command by command, on six systems; needs root" organisation
+fixed organisation "$everything" "the operators' pages, command by command, on eight systems; needs root" organisation
 fixed container "$programs" "the container images, with the Kubernetes manifests; needs root" "with_packages container.sh"
 
 # The commands run with the name of their stage in $stage, and with TESTS_EFFORT and TESTS_SEED.

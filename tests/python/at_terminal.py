@@ -1,6 +1,8 @@
-"""Runs a command at a terminal, and types a passphrase whenever it asks for that of a clone file. Ends with the command's exit status.
+"""Runs a command at a terminal, and answers its questions as an operator does. Ends with the command's exit status.
 
 at_terminal.py PASSPHRASE COMMAND...
+
+If the command asks to choose a passphrase, the variable NEW_PASSPHRASE replaces PASSPHRASE from then on.
 """
 
 import os
@@ -11,6 +13,7 @@ import termios
 import time
 
 PROMPT = re.compile(rb"(Choose a passphrase for the clone file.*|The same again|Passphrase of the clone file): ")
+CONFIRMATION = re.compile(rb"(attempts made since \S+ are forgotten)\s+> |This destroys (\S+) .*type its label: ", re.DOTALL)
 
 
 def read(terminal):
@@ -35,7 +38,12 @@ def main(passphrase, *command):
     while shown := read(terminal):
         os.write(sys.stdout.fileno(), shown)
         unanswered += shown
-        if PROMPT.search(unanswered):
+        if asked := CONFIRMATION.search(unanswered):
+            unanswered = b""
+            os.write(terminal, (asked[1] or asked[2]) + b"\r")
+        elif asked := PROMPT.search(unanswered):
+            if asked[1].startswith(b"Choose"):
+                passphrase = os.environ.get("NEW_PASSPHRASE", passphrase)
             unanswered = b""
             await_hidden_input(terminal)
             os.write(terminal, passphrase.encode() + b"\r")

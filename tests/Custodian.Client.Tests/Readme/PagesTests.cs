@@ -107,6 +107,13 @@ public sealed partial class PagesTests
         Assert.All(types, type => Assert.Contains(type, files));
     }
 
+    /// <summary>The packages find their settings by themselves. A relative path would start in a folder of root, and fail.</summary>
+    [Fact]
+    public void Commands_OfTheOperatorsPages_NameNoRelativeSettings() =>
+        Assert.All(Directory.GetFiles(Repository.PathOf("docs/operators")), page =>
+            Assert.DoesNotMatch(@"--config[ =]\w", File.ReadAllText(page))
+        );
+
     /// <summary>The operators' page must describe each field of the set file, and its example must be valid.</summary>
     [Fact]
     public void SetFile_OfTheOperatorsPage_IsAUsableSetAndHasEveryFieldDescribed()
