@@ -43,7 +43,7 @@ internal static class KeysImportCommand
         Terminal.Print(json, new { Keys = labels }, text =>
         {
             text.WriteLine($"imported  {string.Join(", ", labels)}");
-            text.WriteLine($"clone     this is {name}; a file with a higher number in the middle is newer, so import that one too");
+            text.WriteLine($"clone     this is {name}; if you have a file with a higher number in the middle, import that too");
             text.WriteLine("          keep the clone file in its safe place, and leave no copy of it on this machine");
             text.WriteLine(
                 "next      if this node has no database, 'custodian restore --from BACKUP'; a serving node uses the keys within seconds"
