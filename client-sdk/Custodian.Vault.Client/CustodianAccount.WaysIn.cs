@@ -6,21 +6,24 @@ using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;
 
-// The ways to an unlocked account.
+// The methods that create or unlock an account. Each returns an UnlockedAccount.
 public sealed partial class CustodianAccount
 {
     /// <summary>
-    /// Has the custodians keep a new user's key under this secret. The vault begins only after the key has come back once. A crash before
-    /// the enrolment leaves nothing. After it, the secret unlocks.
+    /// Has the custodians keep a new user's key under this secret. The vault is created only after the key has been recovered once. A crash
+    /// before the enrolment leaves nothing. After a later crash, the secret unlocks the account.
     /// </summary>
     /// <param name="secret">The user's new secret.</param>
     /// <param name="key">
-    /// The app's own key. For a vault it needs 32 random bytes, and if the user has a vault, it must open that one. Default null: the SDK
-    /// makes one. Only such a key lets the vault change a forgotten secret.
+    /// The app's own key. With a vault, it needs 32 random bytes, and must open the user's vault if that exists. Default null: the SDK
+    /// generates a key. The vault can help to change a forgotten secret only for a generated key.
     /// </param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="AccountException"><see cref="AccountProblem.NotNew"/> or <see cref="AccountProblem.ShortKey"/>.</exception>
-    /// <exception cref="SeveralKeysException">The remains of a former record are in the way. Choose one of the free starts.</exception>
+    /// <exception cref="SeveralKeysException">
+    /// Some nodes still hold parts of a former record, and refuse a new record. Pass a free number from <see cref="StartsAsync"/> to
+    /// <see cref="ChooseStart"/>.
+    /// </exception>
     public Task<UnlockedAccount> CreateAsync(
         ReadOnlySpan<char> secret,
         SecretBytes? key = null,
@@ -28,11 +31,14 @@ public sealed partial class CustodianAccount
     ) => TypedSecret.UseAsync(secret, typed => EnrolAsync(typed, key, isFreshStart: false, cancellation));
 
     /// <summary>
-    /// Gives a new key to a user who has lost both secret and key. It is a fresh start under the lowest free number, and deletes nothing:
-    /// the former secret still gives the former key. Tell the user the present number of <see cref="StartsAsync"/>.
+    /// Gives a new key to a user who has lost both secret and key. The key is enrolled as a fresh start, under the lowest free number.
+    /// Nothing is deleted: the former secret still recovers the former key. Tell the user the number, <see cref="AccountStarts.Present"/>,
+    /// because a new device asks for it.
     /// </summary>
     /// <inheritdoc cref="CreateAsync" path="/param"/>
-    /// <exception cref="AccountException">No number is free, or the user has a vault, which must be reset first.</exception>
+    /// <exception cref="AccountException">
+    /// All numbers for fresh starts are taken, or the user has a vault, which must be reset first.
+    /// </exception>
     public Task<UnlockedAccount> BeginAgainAsync(
         ReadOnlySpan<char> secret,
         SecretBytes? key = null,
@@ -47,7 +53,8 @@ public sealed partial class CustodianAccount
         AccountState state = await RequireNewAsync(cancellation).ConfigureAwait(false);
         AccountException.ThrowIf(!state.MayUseService, AccountProblem.NotAtService);
 
-        // This device may remember the level of a vault that was deleted elsewhere. After a crash, it must find the new record.
+        // The device saves the level before the enrolment. It may still remember another level, from a vault that was deleted elsewhere.
+        // After a crash, it would then never ask the service for the new record.
         _device.Notes.Change(notes => notes with { Level = RootHolder.Service });
         using SecretBytes root = VaultRoots.Make(RootHolder.Service);
         (await _device.Service.EnrollAsync(root.Span, null, cancellation).AtServiceAsync().ConfigureAwait(false)).Dispose();
@@ -94,16 +101,25 @@ public sealed partial class CustodianAccount
             }
         });
 
-    /// <summary>Unlocks with the content of a key file, or with a key that the app has kept. It never begins a vault.</summary>
-    /// <exception cref="AccountException"><see cref="AccountProblem.OtherKey"/>. Without a vault, nothing can check the key.</exception>
+    /// <summary>Unlocks with the content of a key file, or with a key that the app has kept. It never creates a vault.</summary>
+    /// <exception cref="AccountException">
+    /// <see cref="AccountProblem.OtherKey"/>: the key does not open the user's vault. An app without a vault cannot check the key, and
+    /// accepts any.
+    /// </exception>
     public async Task<UnlockedAccount> UnlockWithKeyAsync(SecretBytes key, CancellationToken cancellation = default)
     {
         CallToken.BeginCall();
         return await EnterWithKeyAsync(key, isFile: true, cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>Unlocks with the user's own sheet. Unless it is for the drawer, first claim it with <see cref="SheetHolder"/>.</summary>
-    /// <exception cref="AccountException"><see cref="AccountProblem.OtherSheet"/>: anybody can make a sheet with any key.</exception>
+    /// <summary>
+    /// Unlocks with the code of the user's own recovery sheet. A sheet of the kind <see cref="SheetKind.Drawer"/> opens at once. Claim any
+    /// other sheet first with <see cref="SheetHolder"/>, and let its waiting time pass.
+    /// </summary>
+    /// <exception cref="AccountException">
+    /// <see cref="AccountProblem.OtherSheet"/>: the sheet is not the user's own, or its key does not open their vault. This is checked
+    /// because anybody can make a sheet with any key.
+    /// </exception>
     /// <inheritdoc cref="SheetHolder.OpenAsync" path="/exception"/>
     public Task<UnlockedAccount> UnlockWithSheetAsync(ReadOnlySpan<char> code, CancellationToken cancellation = default) =>
         TypedSecret.UseAsync(code, async typed =>
@@ -120,12 +136,15 @@ public sealed partial class CustodianAccount
         });
 
     /// <summary>Gets the key from the service. It needs only the login.</summary>
-    /// <exception cref="AccountException"><see cref="AccountProblem.NotAtService"/>: the user is at another level. Look again.</exception>
+    /// <exception cref="AccountException">
+    /// <see cref="AccountProblem.NotAtService"/>: the service does not keep this user's key. Call <see cref="LookAsync"/> again to learn
+    /// who does.
+    /// </exception>
     public async Task<UnlockedAccount> UnlockWithServiceAsync(CancellationToken cancellation = default)
     {
         CallToken.BeginCall();
 
-        // Another device may have moved up since the last look.
+        // The servers are asked again, because another device may have moved the key away from the service since LookAsync.
         bool isAtService =
             (await FindAsync(cancellation).ConfigureAwait(false)).Level == RootHolder.Service
             || await IsMoveBrokenOffAsync(cancellation).ConfigureAwait(false);
@@ -143,11 +162,12 @@ public sealed partial class CustodianAccount
             throw new ArgumentException("with OwnerKeyStore, it needs 32 random bytes or more, and IsKeyRandom must be set", nameof(key));
         }
 
-        // Another device may have been faster.
+        // The servers are asked again whether the user is new, because another device may have enrolled a key meanwhile.
         int start = isFreshStart ? await _device.FreeStartAsync(cancellation).ConfigureAwait(false) : _device.Start;
         AccountState state = await FindAsync(start, cancellation).ConfigureAwait(false);
 
-        // Custodians would add nothing to a key that the service knows.
+        // A user who has only a key file may enrol the key of their existing vault. A key that was made for the service is refused: the
+        // service knows it, so custodians could not protect it.
         bool isKeyOfVault =
             state is { Level: RootHolder.Own, Loss: not KeyLoss.Certain }
             && VaultRoots.MadeFor(root.Span) != RootHolder.Service
@@ -173,7 +193,8 @@ public sealed partial class CustodianAccount
         account.Keep(recovery);
         account.RenewLater(secret, isNewRecord: beginsVault);
 
-        // A record that is only PENDING answers a recovery, and its enrolment can still withdraw it.
+        // The vault is created only once a quorum of nodes has the record ACTIVE. A PENDING record can be recovered too, but its enrolment
+        // can still delete it, and the vault's key would then be lost.
         beginsVault = beginsVault && (await recovery.Result.Settlement.ConfigureAwait(false)).IsInEffect;
         return await account.BeginAsync(beginsVault, cancellation).ConfigureAwait(false);
     }
@@ -195,7 +216,8 @@ public sealed partial class CustodianAccount
 
     private async Task<UnlockedAccount> EnterWithKeyAsync(SecretBytes key, bool isFile, CancellationToken cancellation)
     {
-        // An editor may have changed the line ends of the file, or the vault may have begun under that very spelling.
+        // An editor may have changed the file's line ends, before or after the vault was created. So the variant of the text that opens the
+        // vault is preferred, and the repaired text is the fallback.
         using SecretBytes repaired = VaultRoots.InFile(key);
         using SecretBytes given = new(key.Span);
         ShownKeyrings? shown = _device.HasVault ? await ShownKeyrings.AskAsync(_device.Vault, cancellation).ConfigureAwait(false) : null;
@@ -209,7 +231,8 @@ public sealed partial class CustodianAccount
         UnlockedAccount account = new(_device, fitting ?? repaired, level, isFromLevel: isFile && level == RootHolder.Own);
         await account.BeginAsync(beginsVault: false, cancellation).ConfigureAwait(false);
 
-        // After these failures, the vault has not refused the key, and the user must decide something.
+        // The account stays unlocked if the vault is missing, was reset, or shows untrustworthy data. These errors do not mean that the key
+        // is wrong, and the user needs the unlocked account to deal with them.
         Exception? error = account.VaultError;
         if (
             error

@@ -23,7 +23,10 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     private readonly AccountDevice _device;
     private readonly UserServers _servers;
 
-    /// <summary>For an app that makes and disposes the clients itself. Pass none of <see cref="CustodianClient.ForRestart"/>.</summary>
+    /// <summary>
+    /// Makes an account from clients that the app creates and disposes itself. Do not pass a client from
+    /// <see cref="CustodianClient.ForRestart"/>: the account selects the fresh start itself.
+    /// </summary>
     /// <exception cref="ArgumentException">There are neither custodians nor a vault, or the service has the custodians' set_id.</exception>
     public CustodianAccount(UserServers servers, AccountOptions? options = null) =>
         (_device, _servers) = (new(servers, options ?? new()), servers);
@@ -32,7 +35,9 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     /// Reads those of the operator's files that the folder has: <c>custodians.json</c>, <c>service.json</c>, <c>vault.json</c>,
     /// <c>log-keys.json</c> and <c>vault-keys.json</c>. It connects to nothing yet.
     /// </summary>
-    /// <param name="folder">Ship it with the app: whoever can change these files can take the keys of all users.</param>
+    /// <param name="folder">
+    /// The folder with the operator's files. Ship it with the app: whoever can change these files can steal the keys of all users.
+    /// </param>
     /// <param name="token">Gives the user's access token for a node or for the vault, by its name.</param>
     /// <param name="options">Null for the defaults.</param>
     /// <exception cref="FormatException">The message names the file and its wrong field.</exception>
@@ -55,7 +60,7 @@ public sealed partial class CustodianAccount : IAsyncDisposable
         cancellation.ThrowIfCancellationRequested();
         try
         {
-            // A failure at the other numbers must not keep anybody from their first key.
+            // A failure to list the fresh starts is ignored, so that the user can still unlock their first key.
             ImmutableArray<KeptStart> toChoose = starts.IsCompletedSuccessfully ? await starts.ConfigureAwait(false) : [];
             return await found.ConfigureAwait(false) with { StartsToChoose = toChoose };
         }
@@ -75,8 +80,8 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     }
 
     /// <summary>
-    /// Uses the fresh start that the user has picked by its number; null takes the choice back. Never try numbers on your own: a thief of
-    /// the login could have put a guess of the secret under any other.
+    /// Selects the fresh start whose number the user has picked; null clears the selection. Never try the secret at numbers that the user
+    /// did not pick. A thief of the login could have enrolled a guessed secret there, and would learn whether the guess was right.
     /// </summary>
     public void ChooseStart(int? number) => _device.ChosenStart = number;
 
@@ -89,7 +94,10 @@ public sealed partial class CustodianAccount : IAsyncDisposable
         && await _device.DescribeVaultAsync(cancellation).ConfigureAwait(false) is { Keyrings.Count: > 1 }
         && (await _device.DescribeServiceAsync(cancellation).ConfigureAwait(false)).Record is not null;
 
-    /// <summary>Waits until the nodes have given attempts back. Dispose the unlocked accounts first.</summary>
+    /// <summary>
+    /// Waits until recoveries have reset the nodes' attempt counters, and closes the clients that the account has made. Dispose the
+    /// unlocked accounts first.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
         await _device.DisposeAsync().ConfigureAwait(false);
@@ -98,12 +106,18 @@ public sealed partial class CustodianAccount : IAsyncDisposable
         await (owned.Service?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false);
     }
 
-    /// <summary>False if this device has seen the user at a higher level. The service could pretend that they never left.</summary>
+    /// <summary>
+    /// Whether the service may be asked for the key. False once this device has seen the key with custodians or in a key file, because the
+    /// service could pretend that the user never moved away.
+    /// </summary>
     private bool MayAskService => _device.Servers.Service is not null && _device.Notes.Read().Level is (null or RootHolder.Service);
 
     private Task<AccountState> FindAsync(CancellationToken cancellation) => FindAsync(_device.Start, cancellation);
 
-    /// <summary>It asks the custodians first. Somebody who has a key there must never be led to the service.</summary>
+    /// <summary>
+    /// Finds out who keeps the user's key, or that the user is new. The custodians are asked first, because a user with a key there must
+    /// never be given a key that the service knows.
+    /// </summary>
     private async Task<AccountState> FindAsync(int start, CancellationToken cancellation)
     {
         AccountDescription? kept = _device.HasCustodians
@@ -121,13 +135,14 @@ public sealed partial class CustodianAccount : IAsyncDisposable
             return new(AccountStatus.Locked, RootHolder.Service);
         }
 
-        // Nobody whose key is lost is new.
+        // Too many of the user's custodians have closed. The user needs a key file or a recovery sheet, and must not be treated as new.
         if (kept?.Absence is RecordLostException)
         {
             return new(AccountStatus.Locked, RootHolder.Own, start) { Loss = KeyLoss.Certain };
         }
 
-        // A vault that a reset has set aside is in nobody's way.
+        // If no node keeps a usable key but a vault exists, the user needs their key file. A vault whose reset has taken effect is ignored,
+        // so that its user can begin again.
         if (
             await _device.DescribeVaultAsync(cancellation).ConfigureAwait(false) is { Keyrings.Count: > 0 } vault
             && (vault.ResetMs == 0 || VaultTime.Of(vault.ResetMs) > _device.Vault.TimeProvider.GetUtcNow())
@@ -140,7 +155,10 @@ public sealed partial class CustodianAccount : IAsyncDisposable
         return new(AccountStatus.New, null, start) { MayUseService = start == 0 && service?.Record is null };
     }
 
-    /// <summary>The fresh starts that hold a key, without this one. A failure here must not hide that of a recovery.</summary>
+    /// <summary>
+    /// Lists the other fresh starts that hold a key, as a hint after a failed recovery. If the query fails, the list is empty, so that the
+    /// caller still gets the recovery's own error.
+    /// </summary>
     private async Task<ImmutableArray<int>> OtherStartsAsync(int start, CancellationToken cancellation)
     {
         try
@@ -154,7 +172,9 @@ public sealed partial class CustodianAccount : IAsyncDisposable
         }
     }
 
-    /// <summary>A new device does not know the user's number.</summary>
+    /// <summary>
+    /// Lists the fresh starts from which the user must pick on a new device. Empty if the device already knows which key the user uses.
+    /// </summary>
     private async Task<ImmutableArray<KeptStart>> StartsToChooseAsync(CancellationToken cancellation) =>
         _device is { HasCustodians: true, ChosenStart: null }
         && _device.Notes.Read() is { Start: null, Level: null or RootHolder.Custodians }

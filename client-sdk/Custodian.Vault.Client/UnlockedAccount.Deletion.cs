@@ -3,18 +3,25 @@ using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;
 
-// Deletes the recovery sheets and the vault, and then the key. Any other order could leave what nobody can open or delete.
+// Deletes the recovery sheets, then the vault, and then the key. The key is last, because sheets and vault cannot be opened or deleted
+// without it.
 public sealed partial class UnlockedAccount
 {
-    /// <summary>The deletion has begun, so the vault or the record may be gone. A second call must still finish.</summary>
+    /// <summary>
+    /// Whether a deletion has begun. A repeated call then skips the checks that need the vault or the record, because these may already be
+    /// deleted.
+    /// </summary>
     private bool _isBeingDeleted;
 
     /// <summary>
-    /// Deletes the sheets, the vault and the key, for good. At the custodians, the user must have typed the secret. After a failure, call
-    /// it again on this object: the secret may no longer open what is left. The keys of other fresh starts stay.
+    /// Deletes the recovery sheets, the vault and the key permanently. If custodians keep the key, the user must have typed the secret.
+    /// After a failure, call it again on the same object, because the secret may no longer unlock a partly deleted key. The keys of other
+    /// fresh starts stay.
     /// </summary>
-    /// <returns>The sheets that missing nodes may still have. Tell the user to destroy those pages.</returns>
-    /// <exception cref="AccountException">Unless the problem is <see cref="AccountProblem.KeyStillNeeded"/>, the vault stays.</exception>
+    /// <returns>The recovery sheets that unreachable nodes may still hold. Tell the user to destroy the printed pages.</returns>
+    /// <exception cref="AccountException">
+    /// The deletion was refused. With <see cref="AccountProblem.KeyStillNeeded"/>, the vault is already deleted, and only the key stays.
+    /// </exception>
     /// <exception cref="SeveralKeysException">The custodians keep another record. Nothing was deleted.</exception>
     public Task<SheetRemoval> DeleteEverythingAsync(CancellationToken cancellation = default) =>
         StepQueue.TakeAsync(
@@ -25,17 +32,19 @@ public sealed partial class UnlockedAccount
                     : null;
                 await RequireDeletableKeyAsync(cancellation).ConfigureAwait(false);
 
-                // Only this key can delete its sheets, so they go first.
+                // The recovery sheets are deleted first, because deleting them needs the key.
                 SheetRemoval sheets = Device.HasCustodians
                     ? await Device.ServersAt(0).DeleteSheetsAsync(Key, cancellation).ConfigureAwait(false)
                     : new([], []);
 
-                // A device that remembered the vault after a crash would take its absence for an attack.
+                // The device forgets the vault before it deletes it. Otherwise, after a crash in between, the device would report the
+                // missing vault as an attack.
                 MayBeginVault = false;
                 Servers.Vault?.Store.Save("");
                 await (vault?.DeleteAccountAsync(cancellation) ?? Task.CompletedTask).ConfigureAwait(false);
 
-                // A later change would begin another vault, under the key that is about to go.
+                // The vault's client is closed, because a later write through it would create a new vault under the key that is about to be
+                // deleted.
                 _vault?.Dispose();
                 (_vault, VaultError) = (null, Device.HasVault ? new VaultException(VaultFailure.NotFound, "the vault was deleted") : null);
 
@@ -48,12 +57,15 @@ public sealed partial class UnlockedAccount
             cancellation
         );
 
-    /// <summary>The vault stays if the key's level would refuse its part.</summary>
+    /// <summary>
+    /// Throws if the custodians or the service could not delete the key now. It runs first, so that a refusal leaves the vault intact.
+    /// </summary>
     private async Task RequireDeletableKeyAsync(CancellationToken cancellation)
     {
         if (Level == RootHolder.Service)
         {
-            // Neither the service nor a vault has vouched for this key. The service may keep another, which a vault needs.
+            // A key that neither came from the service nor opens a vault may be the wrong key. The deletion is then refused, because the
+            // service may keep a different key that a vault still needs.
             AccountException.ThrowIf(!_isFromLevel && _vault is null && !_isBeingDeleted, AccountProblem.OtherKey);
             await Device.DescribeServiceAsync(cancellation).ConfigureAwait(false);
             _isBeingDeleted = true;
@@ -82,12 +94,12 @@ public sealed partial class UnlockedAccount
             return;
         }
 
-        // A reset may have set another vault aside, under the same key.
+        // The key is not deleted if it still opens an older vault, which a reset has set aside.
         bool opensVault = Device.HasVault && await Servers.OpensVaultAsync(Key, cancellation).ConfigureAwait(false);
         AccountException.ThrowIf(opensVault, AccountProblem.KeyStillNeeded);
         if (Level == RootHolder.Service)
         {
-            // A thief of the login can lock the record. Then nobody can open or delete it.
+            // A record without attempts is skipped, because nobody can open or delete it. A thief of the login can use the attempts up.
             if (await Device.DescribeServiceAsync(cancellation).ConfigureAwait(false) is { Record: not null, IsExhausted: false })
             {
                 await CompletelyAsync(Device.Service.Client, Device.Service.DeleteAsync(null, cancellation))
@@ -109,7 +121,8 @@ public sealed partial class UnlockedAccount
     {
         DeleteResult done = await deletion.ConfigureAwait(false);
 
-        // No owner key reaches what these nodes keep, so no repeat would remove it. If they are few, it opens nothing.
+        // Some nodes may hold a record whose owner key the device lacks, so a retry would not delete it. The deletion still succeeds if
+        // these nodes are too few to recover a key.
         NodeId[] outOfReach = [.. done.Remaining.Where(node => done.Nodes[node].Condition == NodeCondition.NotAsked)];
         DeleteResult rest = done with { Remaining = done.Remaining.RemoveRange(outOfReach) };
         return outOfReach.Length < client.Custodians.MinThreshold && rest.IsCompleteAt(client.Custodians)

@@ -3,17 +3,25 @@ using Custodian.Vault.NewKeys;
 
 namespace Custodian.Vault;
 
-// The walk to a new key, and its loose ends.
+// The methods that replace the user's key, and that clean up after an interrupted replacement.
 public sealed partial class UnlockedAccount
 {
-    /// <summary>Names the present keys. The invitation changes when the vault gets new ones.</summary>
+    /// <summary>
+    /// Public values that identify the present keys: the vault's invitation and the record's id. Both change when the key is replaced, so
+    /// they show whether a key that was reported stolen is still in use.
+    /// </summary>
     private IEnumerable<string> NamesOfKeys => new[] { _vault?.Invitation, Record?.Id.ToString() }.OfType<string>();
 
     /// <summary>
     /// Gives the user a new key, after a theft or for another level, and uses that key from then on. If it fails, call it again.
     /// </summary>
-    /// <param name="options">The account fills in the level and the root, and never leaves the vault out.</param>
-    /// <param name="start">A free number, if the key moves to custodians who keep another one.</param>
+    /// <param name="options">
+    /// The settings. The account sets <see cref="NewKeyOptions.Holder"/> and <see cref="NewKeyOptions.Root"/> itself, and ignores
+    /// <see cref="NewKeyOptions.LeavesVaultOut"/>.
+    /// </param>
+    /// <param name="start">
+    /// An unused number for a fresh start, if the key moves to custodians who already keep another key of the user.
+    /// </param>
     /// <param name="cancellation">Cancels.</param>
     /// <inheritdoc cref="UserServers.ReplaceKeyAsync" path="/exception"/>
     public Task ReplaceKeyAsync(NewKeyOptions options, int? start = null, CancellationToken cancellation = default) =>
@@ -34,7 +42,8 @@ public sealed partial class UnlockedAccount
                     lockOut => Device.NoteLoginsToEnd(lockOut.Nodes),
                     (at, steps) =>
                     {
-                        // From these steps on, the next start of this device needs the new number and the new level.
+                        // The device saves the fresh start's number once the new key is stored, and the new level before the former key is
+                        // destroyed. After a crash, it needs both to find the new key.
                         if (steps[at] == NewKeyStep.Recover && start is { } number)
                         {
                             Device.RememberStart(number);
@@ -61,11 +70,14 @@ public sealed partial class UnlockedAccount
     public Task NoteTheftAsync(CancellationToken cancellation = default) => StepQueue.TakeAsync(() => Task.Run(NoteTheft), cancellation);
 
     /// <summary>Destroys the key that the custodians still keep after a move. It asks for that key's secret.</summary>
-    /// <returns>False if they keep the vault's present key. That one stays.</returns>
+    /// <returns>False if the custodians' key turns out to open the present vault. That key is not destroyed.</returns>
     public Task<bool> DestroyFormerKeyAsync(NewKeyQuestions ask, CancellationToken cancellation = default) =>
         StepQueue.TakeAsync(() => Servers.DestroyFormerKeyAsync(RootHolder.Custodians, ask, cancellation), cancellation);
 
-    /// <summary>Whether the user has reported a theft or begun its walk, and the stolen key still counts.</summary>
+    /// <summary>
+    /// Whether a stolen key still awaits its replacement: the user has reported the present key as stolen, or the nodes show an unfinished
+    /// replacement.
+    /// </summary>
     internal async Task<bool> FindTheftAsync(CancellationToken cancellation)
     {
         if (Device.Notes.Read().Stolen is { } stolen && NamesOfKeys.Contains(stolen))
@@ -81,14 +93,17 @@ public sealed partial class UnlockedAccount
             return false;
         }
 
-        // The walk may have ended since that recovery.
+        // The last recovery showed an unfinished replacement. The nodes are asked again, because it may have been finished since.
         AccountDescription now = await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false);
         return now.Record is null || ReplacementTag.Unfinished(_recovered.ContentType, now.Leftovers) is not null;
     }
 
     private void NoteTheft() => Device.Notes.Change(notes => notes with { Stolen = NamesOfKeys.FirstOrDefault() ?? notes.Stolen });
 
-    /// <summary>Destroys a former key that a crash has left with the service. If the user would have to save it first, it stays.</summary>
+    /// <summary>
+    /// Destroys a former key that an interrupted replacement has left with the service. This runs in the background and cannot ask the
+    /// user, so a key that the user would have to save first is not destroyed.
+    /// </summary>
     private async Task DestroyAtServiceAsync()
     {
         bool hasReplacedKeys = RootLines.Of(Key.Span).Replaces is not null && _vault?.Session.IsReadOnly == false;

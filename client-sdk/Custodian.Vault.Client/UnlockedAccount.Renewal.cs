@@ -3,13 +3,18 @@ using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;
 
-// The renewal that follows a recovery in the background. A crash at any step loses nothing, and the next unlocking goes on.
+// Renews the record in the background after a recovery. A crash at any step loses nothing, and the next unlocking continues the renewal.
 public sealed partial class UnlockedAccount
 {
-    /// <summary>The guesses and lies that the recovery before that renewal has met. The new record knows nothing of them.</summary>
+    /// <summary>
+    /// The report of the recovery before the background renewal. It is kept to warn the user of other devices' attempts and of faulty
+    /// nodes, which the new record no longer shows.
+    /// </summary>
     private SettlementReport? _beforeRenewal;
 
-    /// <summary>Renews the record that this secret has just recovered, if that is due. It keeps a copy of the secret until then.</summary>
+    /// <summary>
+    /// Queues a background renewal of the record that was just recovered, if a renewal is due. It keeps a copy of the secret until then.
+    /// </summary>
     internal void RenewLater(TypedSecret secret, bool isNewRecord = false) =>
         StepQueue.Later(TypedSecret.UseLater(secret.Span, copy => RenewIfDueAsync(copy, isNewRecord)));
 
@@ -18,7 +23,8 @@ public sealed partial class UnlockedAccount
         SettlementReport settled = await Recovered.Settlement.ConfigureAwait(false);
         bool isVaultInWalk = _vault is { IsRootChanging: true } or { HasFormerKeys: true } or { IsFromBeforeNewKey: true };
 
-        // A closed vault would miss the new owner key, and could hide a walk.
+        // No renewal runs during a key replacement, or while the vault does not open. Such a vault could not store the new owner key, and
+        // the device could not see whether a replacement is unfinished.
         if (VaultError is not null || isVaultInWalk)
         {
             return false;
@@ -39,16 +45,20 @@ public sealed partial class UnlockedAccount
         await Custodians.RenewUnaskedAsync(Recovered, secret.Memory, sawDepositFail).ConfigureAwait(false);
         _beforeRenewal = settled;
 
-        // If the next recovery fails, a change must ask for the secret: the former recovery is of a destroyed record.
+        // The renewal has replaced the recovered record, so that recovery is dropped now. If the recovery below fails, a later change asks
+        // for the secret instead of using an outdated owner key.
         Recovered.Dispose();
         _recovered = null;
 
-        // This recovery puts the new owner key into the vault.
+        // Recovering the new record proves that it works, and stores its owner key in the vault or with the app.
         await RecoverAgainAsync(secret, progress: null, CancellationToken.None).ConfigureAwait(false);
         return true;
     }
 
-    /// <summary>The device that saw a Deposit fail has one try for a renewal. It keeps that try until every present node answers.</summary>
+    /// <summary>
+    /// Whether this device should renew now because some nodes failed to store the record that it made. The device tries that only once, so
+    /// it waits until every present node answers.
+    /// </summary>
     private async Task<bool> HasTryForMissedNodesAsync() =>
         Device.Notes.Read().Missed is { IsTried: false } missed
         && missed.Record == $"{Recovered.Record.Id}"

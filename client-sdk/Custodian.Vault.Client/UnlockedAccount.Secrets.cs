@@ -3,13 +3,16 @@ using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;
 
-// What a user who has their key can do about its secret.
+// The methods that confirm, change or replace the secret of an unlocked key.
 public sealed partial class UnlockedAccount
 {
     private RecoverResult Recovered =>
         _recovered ?? throw new AccountException(HasSecret ? AccountProblem.NeedsSecret : AccountProblem.NoSecret);
 
-    /// <summary>Has the user show that they know the secret. A wrong one costs an attempt. A renewal that is due follows.</summary>
+    /// <summary>
+    /// Checks that the user knows the secret, by recovering the key. A wrong secret costs an attempt. If a renewal is due, it follows in
+    /// the background.
+    /// </summary>
     /// <exception cref="AccountException"><see cref="AccountProblem.OtherKey"/>: the secret opens another key by now.</exception>
     public Task ConfirmAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
         WithSecretAsync(
@@ -32,7 +35,8 @@ public sealed partial class UnlockedAccount
             newSecret,
             async typed =>
             {
-                // The lower level would take the key for the user's choice, and destroy the others.
+                // The change is refused if another record may hold another key. CustodianClient.ReplaceAsync would assume that the user has
+                // chosen the key that it gets, and would destroy the other keys that the secret opened.
                 if (
                     !Recovered.OtherKeys.IsEmpty
                     || Recovered.Leftovers.Any(other => other is { IsNewer: true, Reason: LeftoverReason.NotTried })
@@ -52,7 +56,8 @@ public sealed partial class UnlockedAccount
                 }
                 catch (Exception failure) when (failure is CustodyException or AccountException or OperationCanceledException)
                 {
-                    // The new secret counts by now. So this must not look as if the change had failed.
+                    // Only the check after the change has failed, and the new secret is already valid. An exception would make the user
+                    // believe that the secret is unchanged.
                     return false;
                 }
             },
@@ -60,8 +65,8 @@ public sealed partial class UnlockedAccount
         );
 
     /// <summary>
-    /// Stores the key again at the present custodians, and so gives all attempts back. If this is interrupted, the same secret still
-    /// unlocks.
+    /// Stores the key in a new record at the present custodians, with a full number of attempts. If this is interrupted, the same secret
+    /// still unlocks.
     /// </summary>
     public Task RenewAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
         WithSecretAsync(
@@ -74,7 +79,8 @@ public sealed partial class UnlockedAccount
                 }
                 else if (!(await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false)).WithRecord().IsExhausted)
                 {
-                    // A Confirm has arrived although its answer was lost, or an earlier renewal has.
+                    // The key has attempts again, so it needs no renewal. A Confirm or an earlier renewal has reached the nodes, although
+                    // its answer was lost.
                     return await RecoverAgainAsync(typed, cancellation).ConfigureAwait(false);
                 }
 
@@ -121,26 +127,28 @@ public sealed partial class UnlockedAccount
         );
 
     /// <summary>
-    /// Has the custodians keep the same key a second time, under a new secret, and under this number or the lowest free one. The former
-    /// record and its secret stay. A crash before the enrolment leaves nothing. After it, the new secret unlocks under that number.
+    /// Enrols the same key a second time, under a new secret, as a fresh start with the given number or the lowest free number. The former
+    /// record and its secret stay. A crash before the enrolment leaves nothing. After a later crash, the new secret unlocks under that
+    /// number.
     /// </summary>
-    /// <returns>The number. Tell the user: a new device asks for it.</returns>
+    /// <returns>The number of the fresh start. Tell it to the user, because a new device asks for it.</returns>
     public Task<int> FreshStartAsync(ReadOnlySpan<char> newSecret, int? number = null, CancellationToken cancellation = default) =>
         WithSecretAsync(
             newSecret,
             async typed =>
             {
-                // Custodians would add nothing to a key that the service knows, and would lower the level of one that only the user has.
+                // Only a key that is meant for custodians gets a fresh start. They cannot protect a key that the service knows, and a key
+                // that only the user keeps must not be given to anybody.
                 AccountException.ThrowIf(!HasSecret, AccountProblem.NoSecret);
 
-                // Another device may have replaced this key.
+                // The key must still open the vault, because another device may have replaced it since the unlocking.
                 AccountException.ThrowIf(!await Device.FitsVaultAsync(Key, cancellation).ConfigureAwait(false), AccountProblem.OtherKey);
                 int start = number ?? await Device.FreeStartAsync(cancellation).ConfigureAwait(false);
                 await Device.EnrolAsync(start, Key, typed, cancellation).ConfigureAwait(false);
                 _recovered?.Dispose();
                 (_start, _recovered, Level, _isFromLevel, IsEndangered) = (start, null, RootHolder.Custodians, false, false);
 
-                // The user needs the number by now, also if this fails.
+                // A failure of this recovery is ignored. The key is already enrolled, so the caller must get the fresh start's number.
                 await ((Task)RecoverAgainAsync(typed, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 return start;
             },
@@ -155,7 +163,8 @@ public sealed partial class UnlockedAccount
             await Custodians.ReplaceAsync(ownerKey, Key.Span, secret.Span, null, Device.Progress, cancellation).ConfigureAwait(false)
         ).Dispose();
 
-        // The new secret counts by now. If this recovery fails, the next one gives the app the new owner key.
+        // A failure of this recovery is ignored, because the new secret is already valid. The next recovery then gives the app the new
+        // owner key.
         await ((Task)RecoverAgainAsync(secret, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
@@ -191,7 +200,8 @@ public sealed partial class UnlockedAccount
         }
         catch (Exception) when (!cancellation.IsCancellationRequested)
         {
-            // The app's store may throw anything, and the user must still get the warning.
+            // The app's OwnerKeyStore may throw any exception. The user must still be warned that no secret recovers the key, so only the
+            // suggested step is left out.
             return null;
         }
     }
@@ -199,7 +209,10 @@ public sealed partial class UnlockedAccount
     private Task<T> WithSecretAsync<T>(ReadOnlySpan<char> secret, Func<TypedSecret, Task<T>> step, CancellationToken cancellation) =>
         TypedSecret.UseAsync(secret, typed => StepQueue.TakeAsync(() => step(typed), cancellation));
 
-    /// <summary>Recovers the key that this device has. Another device may have put another key under this secret.</summary>
+    /// <summary>
+    /// Recovers with the secret, and checks that the result is this account's key. Another device may have stored a different key under the
+    /// same secret.
+    /// </summary>
     private Task<SettlementReport> RecoverAgainAsync(TypedSecret secret, CancellationToken cancellation) =>
         RecoverAgainAsync(secret, Device.Progress, cancellation);
 

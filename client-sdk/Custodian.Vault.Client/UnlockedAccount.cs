@@ -3,11 +3,13 @@ using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;
 
-/// <summary>An account whose key is back. Show <see cref="AttentionAsync"/> after unlocking, and dispose the account to lock it.</summary>
+/// <summary>
+/// An account whose key is in memory. Show the result of <see cref="AttentionAsync"/> after unlocking, and dispose the account to lock it.
+/// </summary>
 /// <remarks>
-/// Its methods and its background steps run one at a time. So a callback of <see cref="ReplaceKeyAsync"/> must not wait for one of them.
-/// Cancel that call before you dispose. Whoever holds this object can make any change. So if it has been unlocked for a while, call
-/// <see cref="ConfirmAsync"/> first.
+/// The account's methods and background steps run one at a time. So a callback of <see cref="ReplaceKeyAsync"/> deadlocks if it awaits
+/// another method of the account. Cancel a running replacement before you dispose the account. Whoever holds this object can make any
+/// change. So if it has been unlocked for a while, check the user with <see cref="ConfirmAsync"/> before a change.
 /// </remarks>
 public sealed partial class UnlockedAccount : IAsyncDisposable
 {
@@ -17,7 +19,10 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     /// <summary>The last recovery from the custodians, if the user has typed the secret.</summary>
     private RecoverResult? _recovered;
 
-    /// <summary>A sheet or a spare file does not show that the custodians or the service still have the key.</summary>
+    /// <summary>
+    /// Whether the key came from the place that is meant to keep it. False for a recovery sheet or a spare key file, which do not prove
+    /// that the custodians or the service still have this key.
+    /// </summary>
     private bool _isFromLevel;
 
     internal UnlockedAccount(AccountDevice device, SecretBytes key, RootHolder level, bool isFromLevel)
@@ -33,8 +38,8 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     public RootHolder Level { get; private set; }
 
     /// <summary>
-    /// The open vault; it throws the <see cref="VaultError"/> if there is one. The account disposes it, and has another client after
-    /// <see cref="ReplaceKeyAsync"/>.
+    /// The client of the open vault. Throws <see cref="VaultError"/> if the vault did not open. The account disposes the client, and
+    /// replaces it in <see cref="ReplaceKeyAsync"/>.
     /// </summary>
     public VaultClient Vault => _vault ?? throw VaultError ?? new InvalidOperationException("the account has no vault");
 
@@ -44,20 +49,23 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     /// <summary>The user's recovery sheets.</summary>
     public AccountSheets Sheets { get; }
 
-    /// <summary>The addresses for warnings.</summary>
+    /// <summary>The mail addresses to which the servers send warnings.</summary>
     public AccountNotices Notices { get; }
 
     /// <summary>The custodians' record, if the user has typed its secret.</summary>
     public RecordSummary? Record => _recovered?.Record;
 
-    /// <summary>Whether custodians keep this key under a secret, or should.</summary>
+    /// <summary>Whether custodians keep this key under a secret, or the key was generated for custodians to keep.</summary>
     public bool HasSecret =>
         Device.HasCustodians && (Level == RootHolder.Custodians || VaultRoots.MadeFor(Key.Span) == RootHolder.Custodians);
 
-    /// <summary>Whether <see cref="BelieveVaultAsync"/> would begin a vault if there is none.</summary>
+    /// <summary>Whether <see cref="BelieveVaultAsync"/> would create an empty vault if the user has no vault.</summary>
     public bool MayBeginVault { get; internal set; }
 
-    /// <summary>The custodians have not given the last attempt back. Do not dispose the account before <see cref="RenewAsync"/>.</summary>
+    /// <summary>
+    /// Whether the unlocking used the last attempt, and too few custodians have reset their counters. This object may then have the only
+    /// copy of the key, so call <see cref="RenewAsync"/> before you dispose it.
+    /// </summary>
     public bool IsEndangered { get; private set; }
 
     /// <summary>
@@ -71,10 +79,13 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
 
     private CustodianClient Custodians => Device.Custodians(_start);
 
-    /// <summary>Waits for the steps in the background: settlement, renewal, owner key, passes, and the service's records.</summary>
+    /// <summary>
+    /// Waits for the background steps. They finish the recovery, renew the record, store the owner key, repair the passes of recovery
+    /// sheets, and clean up the service's records.
+    /// </summary>
     public Task IdleAsync(CancellationToken cancellation = default) => StepQueue.TakeAsync(() => Task.CompletedTask, cancellation);
 
-    /// <summary>All that the user must know, the most urgent entry first. It waits for slow servers, and costs no attempt.</summary>
+    /// <summary>Lists the warnings to show to the user, the most urgent first. It waits for slow servers, and costs no attempt.</summary>
     public Task<IReadOnlyList<Attention>> AttentionAsync(CancellationToken cancellation = default) =>
         StepQueue.TakeAsync(
             async () =>
@@ -88,7 +99,8 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                     ? await Device.ServersAt(0).SheetsAsync(Key, cancellation).ConfigureAwait(false)
                     : null;
 
-                // The tidying in the background tells nobody of a failure. This one tries again, and does.
+                // The background repair of the sheets' passes ignores failures. The repair runs again here, so that a failure becomes a
+                // warning.
                 TidiedSheets? tidied =
                     _vault is not null && sheets?.Sheets.Any(sheet => sheet.HoldsKey == true) == true
                         ? await Sheets.TidyAsync(cancellation).ConfigureAwait(false)
@@ -97,7 +109,8 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                 await refreshed.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 cancellation.ThrowIfCancellationRequested();
 
-                // A recovery gives the attempts back, so only it remembers those before it.
+                // A successful recovery resets the nodes' attempt counters. So other devices' earlier attempts are known only from the
+                // recovery's results.
                 IReadOnlyDictionary<NodeId, int>?[] attempts = HasSecret
                     ? [_beforeRenewal?.ForeignAttempts, _recovered?.ForeignAttempts, settled?.ForeignAttempts, kept?.ForeignAttempts]
                     : [];
@@ -128,7 +141,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
             cancellation
         );
 
-    /// <summary>Tries to open the vault again, with the key that is back.</summary>
+    /// <summary>Tries again to open the vault with the account's key.</summary>
     public Task OpenVaultAsync(CancellationToken cancellation = default) =>
         StepQueue.TakeAsync(() => OpenAsync(options => VaultClient.OpenAsync(Key.Memory, options, cancellation)), cancellation);
 
@@ -162,7 +175,8 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                     return;
                 }
 
-                // The key may have been back for hours, so it must not decide between two roots.
+                // isRecovered is false, because the key may have been recovered hours ago. If the vault has two roots, only a key that was
+                // just recovered may decide which root stays.
                 (
                     await VaultClient.UndoResetAsync(Key.Memory, Device.Vault, isRecovered: false, cancellation).ConfigureAwait(false)
                 ).Dispose();
@@ -174,7 +188,10 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     /// <summary>Waits for the calls that run and the steps in the background. Then zeroes the keys, and closes the vault.</summary>
     public async ValueTask DisposeAsync() => await StepQueue.CloseAsync(DropKeys).ConfigureAwait(false);
 
-    /// <summary>The first turn. A new user waits for the owner key: they may forget their secret before they type it again.</summary>
+    /// <summary>
+    /// Opens the vault, as the account's first step. For a new user, it also waits for the background step that stores the owner key.
+    /// Without that key, a user who forgets the secret before the next unlocking could not change it.
+    /// </summary>
     internal async Task<UnlockedAccount> BeginAsync(bool beginsVault, CancellationToken cancellation)
     {
         StepQueue.Later(Device.EndLoginsLateAsync);
@@ -183,7 +200,10 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
         return this;
     }
 
-    /// <summary>Goes on with a recovery of this same key, and takes it over.</summary>
+    /// <summary>
+    /// Takes ownership of a new recovery of the account's key. Queues the background steps that await its settlement and store its owner
+    /// key.
+    /// </summary>
     internal void Keep(Recovery recovery)
     {
         _recovered?.Dispose();
@@ -193,7 +213,10 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
         StepQueue.Later(KeepOwnerKeyAsync);
     }
 
-    /// <summary>A vault that does not open must not cost the key, so it throws nothing.</summary>
+    /// <summary>
+    /// Opens the vault, and puts a failure into <see cref="VaultError"/> instead of throwing it. The user must get the recovered key even
+    /// if the vault does not open.
+    /// </summary>
     private async Task TryOpenAsync(bool beginsVault, CancellationToken cancellation)
     {
         if (!Device.HasVault)
@@ -223,14 +246,17 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
             throw;
         }
 
-        // A move that is not finished may still be undone.
+        // The device remembers who keeps the key, except during an unfinished move, which may still be undone.
         Device.Notes.Change(notes => _vault.HasFormerKeys ? notes : notes with { Level = Level });
         StepQueue.Later(KeepOwnerKeyAsync);
         StepQueue.Later(TidySheetsAsync);
         StepQueue.Later(DestroyAtServiceAsync);
     }
 
-    /// <summary>Another device may have deleted the key since the unlocking. While its level's nodes are silent, no vault begins.</summary>
+    /// <summary>
+    /// Checks that the custodians or the service still keep this key, before a vault is created under it. Another device may have deleted
+    /// the key since the unlocking. Returns false if too few nodes answer.
+    /// </summary>
     private async Task<bool> MayStillBeginVaultAsync(CancellationToken cancellation)
     {
         try

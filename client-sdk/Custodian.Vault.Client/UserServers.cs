@@ -6,9 +6,9 @@ using Custodian.Vault.NewKeys;
 namespace Custodian.Vault;
 
 /// <summary>
-/// All servers at which a user's login counts, and the operations that need them together: a new key after a theft or for another level,
-/// a new secret for a forgotten one (new-key.md), addresses for notices (notices.md), and recovery sheets (sheets.md). Leave out the
-/// servers that the app does not have. It disposes none of them. This is the lower level of <see cref="CustodianAccount"/>.
+/// All of a user's servers, and the operations that need them together: replacing the key, changing a forgotten secret (new-key.md),
+/// addresses for notices (notices.md), and recovery sheets (sheets.md). Leave out the servers that the app does not have. It disposes none
+/// of the clients. <see cref="CustodianAccount"/> is built on this class.
 /// </summary>
 /// <example>
 /// <code>
@@ -25,7 +25,7 @@ public sealed partial class UserServers
     /// <summary>The service's own nodes; null if the app has none.</summary>
     public ServiceCustody? Service { get; init; }
 
-    /// <summary>The vault; null if the app has none. No operation begins an account there.</summary>
+    /// <summary>The vault; null if the app has none. No operation of this class creates an account there.</summary>
     public VaultOptions? Vault { get; init; }
 
     /// <summary>Told about each step at the nodes; may be called from any thread. Default null.</summary>
@@ -37,11 +37,11 @@ public sealed partial class UserServers
     /// a theft, it begins with <see cref="LockOutAsync"/>.
     /// </summary>
     /// <remarks>It keeps no note of its progress. If it fails, nothing is lost: call it again, on this device or another one.</remarks>
-    /// <param name="options">The goal, the levels and the questions.</param>
+    /// <param name="options">The goal, who keeps the present key and the new key, and the questions for the user.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <returns>The key, for the caller to dispose.</returns>
     /// <exception cref="ArgumentException">An option is missing or wrong, or the new key or secret is the present one.</exception>
-    /// <exception cref="NewKeyException">The walk cannot go on.</exception>
+    /// <exception cref="NewKeyException">The replacement has stopped. <see cref="NewKeyException.Obstacle"/> says why.</exception>
     /// <exception cref="CustodyException">A step failed at the nodes.</exception>
     /// <exception cref="VaultException">A step failed at the vault.</exception>
     public async Task<NewKeyResult> ReplaceKeyAsync(NewKeyOptions options, CancellationToken cancellation = default)
@@ -53,13 +53,13 @@ public sealed partial class UserServers
     }
 
     /// <summary>
-    /// Has every server refuse the user's logins that are older than this device's. It needs no secret and no quorum, and removes no way
-    /// into the vault. It throws nothing for servers that fail.
+    /// Has every server refuse the user's logins that are older than this device's login. It needs no secret and no quorum, and removes no
+    /// root and no passkey. A server's failure is reported in the result, and is not thrown.
     /// </summary>
     /// <remarks>
     /// First the user must change their password, end their sessions at the provider, and sign in again. Otherwise the thief signs in too.
     /// </remarks>
-    /// <param name="root">With the vault's root, it also ends all sharing. Default null.</param>
+    /// <param name="root">The vault's root. If you give it, the call also ends all sharing. Default null.</param>
     /// <param name="cancellation">Cancels.</param>
     public Task<LockOut> LockOutAsync(SecretBytes? root = null, CancellationToken cancellation = default) =>
         LockOutFlow.RunAsync(this, root, cancellation);
@@ -71,7 +71,7 @@ public sealed partial class UserServers
     /// <param name="key">Any bytes.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="ArgumentException"><see cref="Vault"/> is null.</exception>
-    /// <exception cref="VaultException">The vault does not tell.</exception>
+    /// <exception cref="VaultException">The vault gives no valid answer.</exception>
     public async Task<bool> OpensVaultAsync(SecretBytes key, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(key);
@@ -83,8 +83,11 @@ public sealed partial class UserServers
     /// Whether an account of this login may be lost if a key is destroyed. It also knows the accounts that a reset has set aside. Ask
     /// before you delete or replace a key in your own way.
     /// </summary>
-    /// <param name="key">The key that goes. Null if you cannot read it, as with an owner key: it may then open any account.</param>
-    /// <param name="staying">The key that takes its place; null if none does.</param>
+    /// <param name="key">
+    /// The key to be destroyed. Pass null if you cannot read it, as in a change with an owner key. It is then assumed to open every
+    /// account.
+    /// </param>
+    /// <param name="staying">The key that replaces the destroyed key; null for a deletion.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <inheritdoc cref="OpensVaultAsync" path="/exception"/>
     public async Task<bool> VaultNeedsAsync(SecretBytes? key, SecretBytes? staying, CancellationToken cancellation = default)
@@ -94,13 +97,14 @@ public sealed partial class UserServers
     }
 
     /// <summary>
-    /// Destroys the keys at one level that do not open the user's present vault. If one of them opens another vault of the user, or a
-    /// client did not make it, the user must save it first. A record without attempts stays, because nobody can open or destroy it.
+    /// Destroys the keys at the custodians or the service that do not open the user's present vault. The user must first save a key that
+    /// opens another vault of theirs, or that they brought themselves. A record without attempts stays, because nobody can open or destroy
+    /// it.
     /// </summary>
     /// <param name="holder">The custodians or the service.</param>
     /// <param name="ask">The questions for the user.</param>
     /// <param name="cancellation">Cancels.</param>
-    /// <returns>False if that level keeps the vault's present key. That one stays.</returns>
+    /// <returns>False if the nodes keep the vault's present key. That key is not destroyed.</returns>
     /// <inheritdoc cref="ReplaceKeyAsync" path="/exception"/>
     public Task<bool> DestroyFormerKeyAsync(RootHolder holder, NewKeyQuestions ask, CancellationToken cancellation = default)
     {
@@ -115,8 +119,8 @@ public sealed partial class UserServers
     /// <param name="root">The key that the custodians keep.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="ArgumentException"><see cref="Custodians"/> or <see cref="Vault"/> is null.</exception>
-    /// <exception cref="TooFewNodesException">It needs every node.</exception>
-    /// <exception cref="VaultException">The vault does not tell.</exception>
+    /// <exception cref="TooFewNodesException">A node does not answer, and the change needs every node.</exception>
+    /// <exception cref="VaultException">The vault gives no valid answer.</exception>
     public async Task<bool> CanChangeForgottenSecretAsync(SecretBytes root, CancellationToken cancellation = default)
     {
         using SecretBytes? ownerKey = await FindOwnerKeyAsync(root, cancellation).ConfigureAwait(false);
@@ -136,7 +140,7 @@ public sealed partial class UserServers
     /// change. It stores nothing unless the custodians keep that record, and no other.
     /// </summary>
     /// <returns>Whether the vault has the owner key now.</returns>
-    /// <exception cref="VaultException">The vault does not tell.</exception>
+    /// <exception cref="VaultException">The vault gives no valid answer.</exception>
     public Task<bool> KeepOwnerKeyAsync(SecretBytes root, RecordId record, SecretBytes ownerKey, CancellationToken cancellation = default)
     {
         RequireOwnerKeyServers(root);
@@ -170,8 +174,8 @@ public sealed partial class UserServers
     }
 
     /// <summary>
-    /// Asks every server whether it will tell the user if somebody is at their key or vault, and at which addresses. Needs only the login,
-    /// and throws nothing for servers that fail.
+    /// Asks every server whether it sends the user warnings about their key or vault, and to which addresses. Needs only the login, and
+    /// throws nothing for servers that fail.
     /// </summary>
     /// <param name="cancellation">Cancels.</param>
     public Task<NoticeOverview> NoticesAsync(CancellationToken cancellation = default) =>

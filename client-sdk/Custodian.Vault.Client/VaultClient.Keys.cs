@@ -4,7 +4,7 @@ using Custodian.Vault.NewKeys;
 
 namespace Custodian.Vault;
 
-// The root, and the keys of the account.
+// The methods that change the root, and the keys inside the account.
 public sealed partial class VaultClient
 {
     /// <summary>
@@ -21,9 +21,9 @@ public sealed partial class VaultClient
     public bool HasFormerKeys => _session.HasFormerKeys;
 
     /// <summary>
-    /// Whether only a former key that the root carries opens the account. The operator has restored a backup from before the new key, or
-    /// somebody with the former key has forged the account. Tell the user so, and let them check the items. The account
-    /// <see cref="HasFormerKeys"/> until they agree to a walk with <see cref="NewKeyGoal.Finish"/>, or take a whole one.
+    /// Whether the account opens only with a former key that the root contains. The operator has restored a backup from before the new key,
+    /// or somebody with the former key has forged the account. Tell the user so, and let them check the items. <see cref="HasFormerKeys"/>
+    /// stays true until they finish the replacement with <see cref="NewKeyGoal.Finish"/>, or replace the key again.
     /// </summary>
     public bool IsFromBeforeNewKey => _session.IsFromBeforeNewKey;
 
@@ -37,9 +37,9 @@ public sealed partial class VaultClient
     /// another private key: if the new one does not open the account, first call <see cref="ChangeRootAsync"/> with it. Otherwise the vault
     /// is lost with the last device that has the former one.
     /// </summary>
-    /// <param name="root">The secret.</param>
+    /// <param name="root">The root to test.</param>
     /// <param name="vault">The vault's name.</param>
-    /// <param name="store">See <see cref="VaultOptions.Store"/>. If it is empty, no secret opens the account.</param>
+    /// <param name="store">See <see cref="VaultOptions.Store"/>. If the store is empty, the result is false.</param>
     public static bool IsKnownRoot(ReadOnlySpan<byte> root, VaultId vault, IVaultStore store)
     {
         ArgumentNullException.ThrowIfNull(store);
@@ -47,9 +47,9 @@ public sealed partial class VaultClient
     }
 
     /// <summary>
-    /// Begins to change the root: from now on both roots open the account. Then keep the new one with the custodians, recover it
-    /// once, and call <see cref="SettleRootAsync"/>. Until then, other clients can only read. If the call was interrupted, repeat it with
-    /// the same secret. The client refuses a third secret until the change is settled, because the custodians may keep either of the two.
+    /// Begins to change the root: from now on both roots open the account. Then store the new root with the custodians, recover it once,
+    /// and call <see cref="SettleRootAsync"/>. Until then, other clients can only read. If the call was interrupted, repeat it with the
+    /// same root. The client refuses a third root until the change is settled, because the custodians may keep either of the two.
     /// </summary>
     /// <param name="root">The new root: at least 32 random bytes.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -60,7 +60,7 @@ public sealed partial class VaultClient
     /// Whether a root is the former one, while <see cref="IsRootChanging"/>. After a theft, do not settle on it: the thief may have
     /// it.
     /// </summary>
-    /// <param name="root">The secret that a recovery returned.</param>
+    /// <param name="root">The root that a recovery returned.</param>
     /// <param name="cancellation">Cancels.</param>
     public Task<bool> IsFormerRootAsync(ReadOnlyMemory<byte> root, CancellationToken cancellation = default) =>
         FormerRoot.IsAsync(_session, _options.Vault, root, cancellation);
@@ -70,7 +70,7 @@ public sealed partial class VaultClient
     /// former one, the change is undone.
     /// </summary>
     /// <param name="recovered">
-    /// The secret that a recovery returned after the change. If it does not open the account, nothing changes.
+    /// The root that a recovery returned after the change. If it does not open the account, nothing changes.
     /// </param>
     /// <param name="cancellation">Cancels.</param>
     public Task SettleRootAsync(ReadOnlyMemory<byte> recovered, CancellationToken cancellation = default) =>
@@ -83,7 +83,8 @@ public sealed partial class VaultClient
     /// <param name="recovered">The recovery that gave this vault's root, not disposed. This call waits for its settlement.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <returns>
-    /// Whether the vault has it now. It does only if a client made the root for custodians, and no walk or change is unfinished.
+    /// Whether the vault has the owner key now. It is stored only if the root was generated for custodians, and no change of key or secret
+    /// is unfinished.
     /// </returns>
     public Task<bool> KeepOwnerKeyAsync(RecoverResult recovered, CancellationToken cancellation = default)
     {

@@ -14,7 +14,7 @@ internal static class AccountOpening
     /// its place.
     /// </summary>
     /// <param name="root">The root.</param>
-    /// <param name="isRecovered">Whether custody has just returned it.</param>
+    /// <param name="isRecovered">Whether the root was just recovered from where it is kept.</param>
     /// <param name="options">The vault's address, and the client's settings.</param>
     /// <param name="cancellation">Cancels.</param>
     internal static Task<VaultSession> UndoResetAsync(
@@ -27,7 +27,8 @@ internal static class AccountOpening
     /// <summary>Whether another account has taken the place of the one that this root opens.</summary>
     internal static async Task<bool> IsReplacedAsync(ReadOnlyMemory<byte> root, VaultOptions options, CancellationToken cancellation)
     {
-        // With DiscardStore, the call after this one still compares the vault with what the device knew.
+        // This check must not overwrite the device's saved state. A following call with DiscardStore needs that state to find out what the
+        // vault has lost.
         VaultOptions unsaved = options with { Store = new UnsavedStore(options.Store) };
         try
         {
@@ -42,8 +43,8 @@ internal static class AccountOpening
     }
 
     /// <summary>
-    /// If the root opens no account, it tries the keys that the root carries. A sheet's holder does not: a vault from before the sheet's
-    /// key lacks the sheet's pass, so only a forged vault would open.
+    /// Opens a session. If the root opens no account, it tries the former keys that the root contains. It does not for a recovery sheet's
+    /// holder: a real backup from before the sheet's key lacks the sheet's pass, so only a forged vault would open.
     /// </summary>
     private static async Task<VaultSession> BeginAsync(
         ReadOnlyMemory<byte> root,
@@ -68,7 +69,9 @@ internal static class AccountOpening
         }
     }
 
-    /// <summary>The carried key that opens an account of this login; null if none does.</summary>
+    /// <summary>
+    /// Finds, among the former keys that a root contains, a key that opens an account of this login; null if there is no such key.
+    /// </summary>
     private static async Task<byte[]?> FindOpeningAsync(CarriedKeys carried, VaultOptions options, CancellationToken cancellation) =>
         carried.All.Count == 0 ? null : (await ShownKeyrings.AskAsync(options, cancellation).ConfigureAwait(false)).FindOpening(carried);
 
@@ -101,7 +104,9 @@ internal static class AccountOpening
     }
 
     /// <summary>The state in the device's store; null if it has none for this root.</summary>
-    /// <exception cref="VaultException">The device has seen the account under the root, and now only a carried key opens it.</exception>
+    /// <exception cref="VaultException">
+    /// The vault was rolled back: the device has seen the account under this root, and now only a former key opens it.
+    /// </exception>
     private static DeviceState? Remembered(VaultSession session)
     {
         string? saved = session.Options.Store.Load();
@@ -125,7 +130,8 @@ internal static class AccountOpening
             return;
         }
 
-        // A reset may have set an account aside that a carried key opens. A new one would take its place.
+        // No account is created if a former key in the root opens an account that a reset has set aside. The new account would replace that
+        // account.
         using var carried = CarriedKeys.Of(root.Span);
         if (
             !session.Options.CreateAccount
@@ -138,7 +144,10 @@ internal static class AccountOpening
         await session.ChangeAsync(_ => { }, cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>Reads the whole account once, if an early SDK has dropped the answers that came with its Changes.</summary>
+    /// <summary>
+    /// Reads the whole account once if an older SDK wrote the device's state, because that SDK did not save the user's answers to
+    /// businesses.
+    /// </summary>
     private static async Task ReadMissedAnswersAsync(VaultSession session, CancellationToken cancellation)
     {
         if (session.State.ReplyLog.LacksAnswers)
@@ -156,9 +165,9 @@ internal static class AccountOpening
     }
 
     /// <summary>
-    /// Withdraws the grants that a backup brought back. If this device knows none, it makes no Change: after a restore, the vault lets
-    /// nobody read until the next Change, and another device may know a withdrawal that this one never saw. While the root is being
-    /// changed, the Change that settles it withdraws them.
+    /// Withdraws again the grants that this device saw withdrawn, and that a restored backup has revived. If it knows no such grant, it
+    /// makes no Change: any Change ends the pause of sharing after a restore, and another device may know of other withdrawals. During a
+    /// change of the root, the Change that ends it withdraws the grants.
     /// </summary>
     private static Task EndBroughtBackAsync(VaultSession session, CancellationToken cancellation) =>
         session.IsReadOnly || !session.State.BroughtBack.Any() ? Task.CompletedTask : session.ChangeAsync(_ => { }, cancellation);
@@ -195,7 +204,8 @@ internal static class AccountOpening
             return;
         }
 
-        // Any Change ends a reset. With former keys and one root, settling is a Change that is allowed and drops nothing.
+        // Any Change cancels a reset, but a read-only account accepts only the Change that settles on a root. With one root, that Change
+        // removes nothing. With two roots it removes the other root, so it needs a root that was just recovered.
         await (
             (session.State.IsRootChanging ? isRecovered : session.HasFormerKeys)
                 ? RootChange.SettleAsync(session, root, cancellation)

@@ -7,7 +7,7 @@ internal static class FormerRoot
     /// Whether a root is the one that is being replaced. False if the root is not being changed. Reads the whole account, so that
     /// the vault cannot lie about it.
     /// </summary>
-    /// <exception cref="VaultException">The secret does not open the account.</exception>
+    /// <exception cref="VaultException">The root does not open the account.</exception>
     internal static async Task<bool> IsAsync(VaultSession session, VaultId vault, ReadOnlyMemory<byte> root, CancellationToken cancellation)
     {
         byte[] key = Keyring.DeriveKey(root.Span, vault);

@@ -13,8 +13,8 @@ internal static class ReplacedAccount
     /// <summary>Brings the account back. If another device of the user was faster, there is nothing left to do.</summary>
     /// <param name="session">The session of the account. Its state is the device's earlier knowledge.</param>
     /// <param name="isRecovered">
-    /// Whether custody has just returned the root. Must be true if two roots open the account. The other one then no longer
-    /// opens it.
+    /// Whether the root was just recovered from where it is kept. Must be true if two roots open the account, because the other root then
+    /// stops working.
     /// </param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="VaultException">The vault shows an older state of the account than this device saw.</exception>
@@ -41,7 +41,7 @@ internal static class ReplacedAccount
         }
     }
 
-    /// <summary>The Change after the account's last one. It leaves everything as it is.</summary>
+    /// <summary>Builds the Change that brings the account back. It follows the account's last Change, and alters no item.</summary>
     private static SignedChange Follow(OlderAccount older, VaultSession session)
     {
         string text = KeyringOf(older, session.Key)!;

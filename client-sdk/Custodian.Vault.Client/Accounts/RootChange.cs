@@ -7,15 +7,15 @@ namespace Custodian.Vault.Accounts;
 internal static class RootChange
 {
     /// <summary>
-    /// Encrypts the keyring under a new root, and a copy of it under the present one until <see cref="SettleAsync"/>. If it was
-    /// interrupted, call it again with the same secret.
+    /// Encrypts the keyring under a new root, and keeps a copy under the present root until <see cref="SettleAsync"/>. If the call was
+    /// interrupted, repeat it with the same new root.
     /// </summary>
     /// <param name="session">The session of the account.</param>
     /// <param name="root">The new root.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <param name="isWalk">
-    /// Whether the session's root has just come from its level, and counts as stolen. Then the same Change drops any second root, and ends
-    /// all grants.
+    /// Whether the caller is the walk, which has just recovered the session's root, and treats that root as stolen. The same Change then
+    /// drops any second root, and ends all grants.
     /// </param>
     internal static Task BeginAsync(VaultSession session, ReadOnlyMemory<byte> root, CancellationToken cancellation, bool isWalk = false) =>
         WithKeyAsync(
@@ -48,7 +48,8 @@ internal static class RootChange
                 }
                 catch (VaultException other) when (other.Failure == VaultFailure.WrongRoot)
                 {
-                    // The custodians keep one of the two secrets. A third secret would replace one of them, perhaps the one that they keep.
+                    // Two other roots already open the account, and the custodians keep one of them. A third root is refused, because it
+                    // could displace the root that they keep.
                     throw IsGoingOn();
                 }
             },
@@ -70,7 +71,7 @@ internal static class RootChange
             cancellation
         );
 
-    /// <summary>Leaves the account with the session's own root.</summary>
+    /// <summary>Ends a change of the root: from now on, only the root that this session uses opens the account.</summary>
     internal static Task SettleOnOwnAsync(VaultSession session, CancellationToken cancellation) =>
         session.InTurnAsync(
             async () =>
@@ -90,7 +91,8 @@ internal static class RootChange
         );
 
     /// <summary>
-    /// A further root would not name the former keys, so devices would store items under them. The same call may come again.
+    /// Refuses a new root while the vault still has keys that the present root declares unsafe. The new root would lose that warning, and
+    /// devices would store items under those keys. Repeating an interrupted call with the same root is allowed.
     /// </summary>
     private static void RequireReplacedKeys(VaultSession session, byte[] key)
     {
@@ -102,7 +104,8 @@ internal static class RootChange
     }
 
     /// <summary>
-    /// Whoever kept the former root may have replaced the keys that the new root names. The move would then seem finished.
+    /// If the new root names the signing key that it replaces, checks that the vault still has that key. Whoever kept the former root may
+    /// have swapped in other keys that they know. Devices would then wrongly treat the move as finished.
     /// </summary>
     private static void RequireNamed(RootLines next, Keyring keyring)
     {
@@ -125,7 +128,8 @@ internal static class RootChange
     }
 
     /// <summary>
-    /// Derives the key of a root, and runs the work with it in turn. Zeroes the key afterwards, unless the session now uses it.
+    /// Derives a root's keyring key, and runs the work with it while no other operation of the session runs. Zeroes the key afterwards,
+    /// unless the session now uses it.
     /// </summary>
     private static Task WithKeyAsync(
         VaultSession session,

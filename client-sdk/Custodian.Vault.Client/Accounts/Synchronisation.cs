@@ -83,7 +83,10 @@ internal static class Synchronisation
         };
     }
 
-    /// <summary>If the vault's list of confirmed contacts is missing or does not count, the device keeps the one that it has.</summary>
+    /// <summary>
+    /// Adopts the vault's list of confirmed contacts. If that list is missing or not valid under the present keys, the device keeps its own
+    /// list.
+    /// </summary>
     private static DeviceState TakeConfirmations(DeviceState state, string sent, byte[] key)
     {
         if (sent.Length == 0 || sent == state.Confirmations || state.Keyring.Length == 0)

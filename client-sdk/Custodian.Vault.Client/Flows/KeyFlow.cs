@@ -21,7 +21,10 @@ internal sealed class KeyFlow(VaultSession session)
             .ConfigureAwait(false);
     }
 
-    /// <summary>Ends all grants in one Change. After a restore, a Change for each would put the others in force again meanwhile.</summary>
+    /// <summary>
+    /// Ends all grants in a single Change. After a restore, grants are paused until the next Change. With one Change for each grant, the
+    /// first Change would make the remaining grants readable again.
+    /// </summary>
     internal Task WithdrawAllAsync(CancellationToken cancellation) => session.ChangeAsync(draft => draft.WithdrawAll(), cancellation);
 
     /// <summary>
@@ -30,7 +33,8 @@ internal sealed class KeyFlow(VaultSession session)
     /// </summary>
     internal async Task ReplaceAllAsync(int rsaBits, CancellationToken cancellation)
     {
-        // New keys end the hybrid key. A crash before its successor is published leaves the account without one.
+        // Replacing the keys invalidates the published hybrid (post-quantum) key, so a new hybrid key is published afterwards. A crash in
+        // between leaves the account without a hybrid key.
         var hybrid = new HybridKeyFlow(session);
         bool wasPublished = await hybrid.IsPublishedAsync(cancellation).ConfigureAwait(false);
         using PrivateJwk signing = PrivateJwk.GeneratePoint();
@@ -49,9 +53,7 @@ internal sealed class KeyFlow(VaultSession session)
         await hybrid.PublishIfWantedAsync(wasPublished, cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>
-    /// Changes the account. Another device may change it at the same time, and then the vault shows newer data than this device knows.
-    /// </summary>
+    /// <summary>Changes the account. If another device has changed it meanwhile, reads the newer state and tries again.</summary>
     private async Task ChangeAsync(Func<ChangeDraft, Task> draw, CancellationToken cancellation) =>
         await StaleStateRetry
             .UseAsync(
@@ -74,8 +76,8 @@ internal sealed class KeyFlow(VaultSession session)
 
     private async Task DrawAsync(ChangeDraft draft, byte[] own, PrivateJwk signing, PrivateJwk reading, CancellationToken cancellation)
     {
-        // The thief may have the former root, so no new key may be encrypted under it. The state can change between rounds, so each
-        // round checks this.
+        // No new key may be encrypted under the former root, which the thief may have. So the account must have only one root. Another
+        // device can add a root between retries, so each retry checks again.
         session.RequireSettledRoot();
 
         // The device does not store the wrapped keys, so it reads the whole account.

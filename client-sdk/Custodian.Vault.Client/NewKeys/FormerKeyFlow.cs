@@ -2,7 +2,9 @@ using Custodian.Client;
 
 namespace Custodian.Vault.NewKeys;
 
-/// <summary>Destroys a key that a former level still keeps, because a walk was broken off before its last step.</summary>
+/// <summary>
+/// Destroys a former key that the custodians or the service still keep, because its replacement was interrupted before the last step.
+/// </summary>
 internal static class FormerKeyFlow
 {
     /// <summary>See <see cref="UserServers.DestroyFormerKeyAsync"/>.</summary>
@@ -21,7 +23,8 @@ internal static class FormerKeyFlow
             return true;
         }
 
-        // Without an account, every key would look like a former one.
+        // A key is kept if it opens the user's vault. If the vault shows no account, the present key cannot be told from a former key, so
+        // nothing is destroyed.
         if ((await ShownKeyrings.AskAsync(servers.Vault!, cancellation).ConfigureAwait(false)).Present.Length == 0)
         {
             throw new NewKeyException(NewKeyObstacle.VaultMissing);

@@ -3,48 +3,56 @@ using Custodian.Client;
 
 namespace Custodian.Vault.NewKeys;
 
-/// <summary>What a level shows without a secret.</summary>
-/// <param name="CanGiveBack">Whether enough nodes show a record.</param>
-/// <param name="Records">How many records it may have.</param>
-/// <param name="IsLocked">Whether its record has no attempts left.</param>
-/// <param name="Shortage">Why it cannot store a root now; null if it can.</param>
+/// <summary>
+/// The state of the place that keeps the user's key (custodians, service or key file), as far as it is known without a secret.
+/// </summary>
+/// <param name="CanGiveBack">Whether enough nodes show a record, so that the key can be recovered.</param>
+/// <param name="Records">How many records of the user the nodes may hold.</param>
+/// <param name="IsLocked">Whether the user's records have no attempts left.</param>
+/// <param name="Shortage">Why the nodes cannot store a new key now; null if they can.</param>
 internal sealed record LevelState(bool CanGiveBack, int Records, bool IsLocked, CustodyException? Shortage)
 {
-    /// <summary>Why it cannot destroy all its roots now; null if it can.</summary>
+    /// <summary>Why the nodes cannot delete all of the user's records now; null if they can.</summary>
     internal CustodyException? ShortageToLeave { get; init; }
 }
 
-/// <summary>A root that has just come from its level. The level disposes it.</summary>
+/// <summary>A root (the user's key) that was just recovered from nodes or read from a key file. The receiver must not dispose it.</summary>
 /// <param name="Root">The root.</param>
-/// <param name="Recovery">Its recovery; null for a file.</param>
+/// <param name="Recovery">The recovery that returned the root; null for a key file.</param>
 internal sealed record KeptRoot(SecretBytes Root, RecoverResult? Recovery = null)
 {
-    /// <summary>The replacement tag of an unfinished walk.</summary>
+    /// <summary>The tag in the root's record, if that tag shows an unfinished key replacement; else null.</summary>
     internal ReplacementTag? Unfinished { get; init; }
 
-    /// <summary>The records beside it that nobody has opened.</summary>
+    /// <summary>The user's other records at the same nodes that no secret has opened. Their keys are unknown.</summary>
     internal ImmutableArray<LeftoverRecord> Unopened { get; init; } = [];
 }
 
-/// <summary>A level, as the walk sees it: it can store a root, give it back, and destroy it. It lives as long as one walk.</summary>
+/// <summary>
+/// A place that keeps the user's root: the custodians, the service, or a key file. The walk, which replaces the root, uses it to store,
+/// recover and destroy roots. Each walk makes its own instances.
+/// </summary>
 internal interface IKeyLevel : IDisposable
 {
-    /// <summary>Looks at its nodes. A node that has failed to end the logins counts as missing.</summary>
+    /// <summary>Asks the nodes for the user's records. A node that has failed to end a thief's logins is treated as unavailable.</summary>
     Task<LevelState> LookAsync(LockOut? lockOut, CancellationToken cancellation);
 
-    /// <summary>Of several roots, it gives one that fits. From now on, it destroys only the records that were there at this call.</summary>
+    /// <summary>
+    /// Recovers the present root. If the secret opens several roots, prefers a root that <paramref name="fits"/> accepts. Also remembers
+    /// which records exist now, so that later calls destroy no record that another device adds.
+    /// </summary>
     Task<KeptRoot> GiveBackAsync(Func<SecretBytes, Task<bool>> fits, CancellationToken cancellation);
 
-    /// <summary>Asks the user for all that <see cref="DepositAsync"/> needs.</summary>
+    /// <summary>Asks the user for the new secret, or has them save the new key file, before <see cref="DepositAsync"/>.</summary>
     Task PrepareAsync(SecretBytes root, CancellationToken cancellation);
 
-    /// <summary>Stores a root, beside the one that it gave back.</summary>
+    /// <summary>Stores the new root. The record of the root that <see cref="GiveBackAsync"/> returned stays beside it.</summary>
     Task DepositAsync(SecretBytes root, ReplacementTag? tag, CancellationToken cancellation);
 
-    /// <summary>Gives the deposited root back.</summary>
+    /// <summary>Recovers the root that <see cref="DepositAsync"/> has stored, to prove that the user can get it back.</summary>
     Task<KeptRoot> RecoverAsync(CancellationToken cancellation);
 
-    /// <summary>Keeps only the root that it gave back last.</summary>
+    /// <summary>Destroys every record except the record of the root that was recovered last.</summary>
     Task DestroyOthersAsync(CancellationToken cancellation);
 
     Task DestroyAllAsync(CancellationToken cancellation);

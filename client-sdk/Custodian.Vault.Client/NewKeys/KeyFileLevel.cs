@@ -2,7 +2,10 @@ using Custodian.Client;
 
 namespace Custodian.Vault.NewKeys;
 
-/// <summary>The user's own file. Only they can destroy it. It copies no root, so it has none to dispose.</summary>
+/// <summary>
+/// Keeps the root in the user's own key file. Only the user can delete that file, so the methods that destroy do nothing. The class copies
+/// no root, so it has nothing to dispose.
+/// </summary>
 /// <param name="ask">The questions for the user.</param>
 /// <param name="present">The content of the present file; null if the user has none.</param>
 internal sealed class KeyFileLevel(NewKeyQuestions ask, SecretBytes? present) : IKeyLevel
@@ -14,7 +17,10 @@ internal sealed class KeyFileLevel(NewKeyQuestions ask, SecretBytes? present) : 
 
     public Task<KeptRoot> GiveBackAsync(Func<SecretBytes, Task<bool>> fits, CancellationToken cancellation) => RecoverAsync(cancellation);
 
-    /// <summary>The file must work before the vault gets a second root.</summary>
+    /// <summary>
+    /// Has the user save the new root as a file, and checks the file's content. The vault gets the new root only afterwards, so it never
+    /// depends on a file that was saved wrongly.
+    /// </summary>
     public async Task PrepareAsync(SecretBytes root, CancellationToken cancellation)
     {
         using SecretBytes file = await ask.NewFile!(root, cancellation).ConfigureAwait(false);

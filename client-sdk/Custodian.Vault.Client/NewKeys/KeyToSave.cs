@@ -5,13 +5,15 @@ namespace Custodian.Vault;
 /// <summary>Why a key is offered as a file.</summary>
 public enum WhichKey
 {
-    /// <summary>The walk replaces and destroys it. It may open something that the new key does not.</summary>
+    /// <summary>The key is being replaced, and will be destroyed. It may open data that the new key does not open.</summary>
     Former,
 
-    /// <summary>The same secret opens it beside the present key, and the walk destroys it too.</summary>
+    /// <summary>The user's secret opens this key as well as the present key. The replacement destroys both.</summary>
     Other,
 
-    /// <summary>It is the new key, and the walk has failed in its last steps. A thief may still replace it where it is kept.</summary>
+    /// <summary>
+    /// The key is the new key, and the replacement has failed in its last steps. A thief may still be able to overwrite it at the nodes.
+    /// </summary>
     New,
 }
 
@@ -25,22 +27,24 @@ public sealed class KeyToSave
     internal KeyToSave(bool isRequired, RecordId record, Func<CancellationToken, Task<SecretBytes>> read) =>
         (Which, IsRequired, UnreadRecord, _read) = (WhichKey.Former, isRequired, record, read);
 
-    /// <summary>Why it is offered.</summary>
+    /// <summary>Why the key is offered as a file.</summary>
     public WhichKey Which { get; }
 
-    /// <summary>Whether the walk stops if the user does not save it.</summary>
+    /// <summary>Whether the key replacement stops if the user does not save this key.</summary>
     public bool IsRequired { get; }
 
     /// <summary>
-    /// The key's record, if <see cref="ReadAsync"/> must ask for the former secret; else null. The walk that was broken off has then
-    /// offered this key already.
+    /// The record that holds the key, if <see cref="ReadAsync"/> must first ask for the former secret; else null. This happens when an
+    /// interrupted replacement continues.
     /// </summary>
     public RecordId? UnreadRecord { get; }
 
-    /// <summary>The key; null while nobody has read it.</summary>
+    /// <summary>The key; null until <see cref="ReadAsync"/> has recovered it from its record.</summary>
     internal SecretBytes? Key { get; private set; }
 
-    /// <summary>Gives the key. The SDK disposes it. After a wrong secret, call it again.</summary>
+    /// <summary>
+    /// Returns the key, which the SDK disposes. It may ask for the former secret. If that secret is wrong, call this method again.
+    /// </summary>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="CustodyException">The former secret does not open its record.</exception>
     public async Task<SecretBytes> ReadAsync(CancellationToken cancellation = default) =>

@@ -5,17 +5,20 @@ namespace Custodian.Vault;
 /// <summary>Whether a server refuses the user's older logins.</summary>
 public enum LoginsEnded
 {
-    /// <summary>It did not answer, or refused the call.</summary>
+    /// <summary>The server did not answer, or refused to end the logins.</summary>
     Failed,
 
-    /// <summary>It is too old for the call. A thief's login lasts there until it ends by itself.</summary>
+    /// <summary>The server's version cannot end logins. A thief's login works there until it expires.</summary>
     Unsupported,
 
-    /// <summary>It refuses them.</summary>
+    /// <summary>The server now refuses the user's older logins.</summary>
     Ended,
 }
 
-/// <summary>What a thief can no longer do after the first step of replacing a key (new-key.md section 2).</summary>
+/// <summary>
+/// The result of locking a thief out, the first step after a theft: which servers have ended the older logins, and whether sharing has
+/// ended (new-key.md section 2).
+/// </summary>
 public sealed class LockOut
 {
     internal LockOut(LoginsEnded? vault, IReadOnlyDictionary<NodeId, NodeOutcome> outcomes, bool isSharingEnded)
@@ -24,10 +27,10 @@ public sealed class LockOut
         Nodes = outcomes.ToDictionary(node => node.Key, node => ResultOf(node.Value));
     }
 
-    /// <summary>The logins at the vault; null if no vault was named.</summary>
+    /// <summary>Whether the vault has ended the user's older logins; null if no vault was named.</summary>
     public LoginsEnded? Vault { get; }
 
-    /// <summary>The logins at the nodes of the custodians and of the service.</summary>
+    /// <summary>For each node of the custodians and of the service, whether it has ended the user's older logins.</summary>
     public IReadOnlyDictionary<NodeId, LoginsEnded> Nodes { get; }
 
     /// <summary>Whether nobody can read what the user, or the thief, has shared. True without a vault.</summary>

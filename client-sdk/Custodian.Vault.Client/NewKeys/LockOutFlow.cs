@@ -4,11 +4,12 @@ using Custodian.Vault.Transport;
 namespace Custodian.Vault.NewKeys;
 
 /// <summary>
-/// The first step after a theft (new-key.md section 2). It needs no secret and no quorum, and removes no way into the vault.
+/// Locks a thief out: ends the user's older logins at all servers, and ends all sharing (new-key.md section 2). It needs no secret and no
+/// quorum. It removes no root and no passkey, because the owner may have nothing else that opens the vault.
 /// </summary>
 internal static class LockOutFlow
 {
-    /// <summary>Asks all servers at once, so that one that hangs delays no other.</summary>
+    /// <summary>Ends the logins at all servers in parallel, so that a server that hangs delays no other server.</summary>
     internal static async Task<LockOut> RunAsync(UserServers servers, SecretBytes? root, CancellationToken cancellation)
     {
         CustodianClient?[] clients = [servers.Custodians, servers.Service?.Client];
@@ -18,7 +19,7 @@ internal static class LockOutFlow
         var atVault = AtVaultAsync(servers.Vault, root, cancellation);
         await Task.WhenAll(atNodes, atVault).ConfigureAwait(false);
 
-        // One node may serve both sets. Its worse answer counts.
+        // A node that serves both the custodians and the service is asked twice. If either call failed, the failure is reported.
         var outcomes = (await atNodes.ConfigureAwait(false))
             .SelectMany(nodes => nodes)
             .OrderBy(node => node.Value.Condition == NodeCondition.Answered)
@@ -34,14 +35,15 @@ internal static class LockOutFlow
     }
 
     /// <summary>
-    /// Withdraws all grants, unless two roots open the account: a Change by this device would drop the other one. Returns whether nobody
-    /// can read a grant now.
+    /// Withdraws all grants, and returns whether sharing has ended. While two roots open the account, it withdraws nothing, because a
+    /// Change by this device would remove the other root. Sharing has then ended only if the vault has paused it, or there are no grants.
     /// </summary>
     internal static async Task<bool> EndSharingAsync(VaultSession session, CancellationToken cancellation)
     {
         try
         {
-            // This Change stores nothing, so former keys may sign it, as they may sign one that settles.
+            // An account whose keys await replacement is normally read-only. isSettling lifts that guard, which is safe here because a
+            // withdrawal stores no new data under those keys.
             await session
                 .InTurnAsync(() => session.ChangeInTurnAsync(WithdrawAll, cancellation, isSettling: true), cancellation)
                 .ConfigureAwait(false);
@@ -81,7 +83,8 @@ internal static class LockOutFlow
         }
         catch (VaultException)
         {
-            // The device's root may be outdated. That must not keep the walk from going on with the level's root.
+            // The root on this device may be outdated, so the failure is ignored. The key replacement ends the sharing later, with the root
+            // that it recovers.
             return (failure, isPaused);
         }
     }

@@ -3,13 +3,19 @@ using Custodian.Client;
 
 namespace Custodian.Vault;
 
-/// <summary>Why a walk does not go on. More may be added.</summary>
+/// <summary>Why the replacement of a key has stopped. More values may be added.</summary>
 public enum NewKeyObstacle
 {
-    /// <summary>It needs every node, or as many as <see cref="CustodianClientOptions.AllowPartialEnrolment"/> says. Go on later.</summary>
+    /// <summary>
+    /// Too few nodes answer. The replacement needs all, or as many as <see cref="CustodianClientOptions.AllowPartialEnrolment"/> allows.
+    /// Try again later.
+    /// </summary>
     NodesMissing,
 
-    /// <summary>The custodians keep another key. Move to them, under a free number of <see cref="CustodianClient.ForRestart"/>.</summary>
+    /// <summary>
+    /// The custodians already keep another key of the user. Move the new key to the custodians as a fresh start, with an unused number for
+    /// <see cref="CustodianClient.ForRestart"/>.
+    /// </summary>
     CustodiansKeepKey,
 
     /// <summary>
@@ -17,13 +23,16 @@ public enum NewKeyObstacle
     /// </summary>
     ServiceLocked,
 
-    /// <summary>The key does not open the vault, or the file that came back is not the new key.</summary>
+    /// <summary>The key does not open the vault, or the file that the user has saved and picked again does not hold the new key.</summary>
     WrongKey,
 
-    /// <summary>The walk needs a vault, and finds none.</summary>
+    /// <summary>The step needs the user's vault, and no vault was found.</summary>
     VaultMissing,
 
-    /// <summary>The root is the new one, or did not come back from where it is kept, or the custodians keep a second one.</summary>
+    /// <summary>
+    /// The replacement cannot be undone. The given key is the new key, or was not recovered from where it is kept, or the custodians keep a
+    /// second key.
+    /// </summary>
     CannotUndo,
 
     /// <summary>The user has not saved a key that may still be needed, or has not given up other records or recovery sheets.</summary>
@@ -32,10 +41,13 @@ public enum NewKeyObstacle
     /// <summary>Another device has changed the key meanwhile. It may be the thief's, so the user must end their sessions again.</summary>
     Overtaken,
 
-    /// <summary>Too few nodes have destroyed the former key. Go on when all answer.</summary>
+    /// <summary>Too few nodes have destroyed the former key. Try again when all nodes answer.</summary>
     FormerKeyStays,
 
-    /// <summary>The vault is from before this key file, and the custodians or the service still keep a key. Unlock with that key.</summary>
+    /// <summary>
+    /// The key file may be left from a move that was never finished: the vault is still under an earlier key, and the custodians or the
+    /// service still keep a key. Unlock with the key that they keep.
+    /// </summary>
     AbandonedKeyFile,
 }
 
@@ -48,7 +60,7 @@ public sealed class NewKeyException : Exception
     internal NewKeyException(NewKeyObstacle obstacle, CustodyException? cause = null)
         : base(Explain(obstacle), cause) => (Obstacle, Nodes) = (obstacle, cause?.Nodes ?? ReadOnlyDictionary<NodeId, NodeOutcome>.Empty);
 
-    /// <summary>What is in the way.</summary>
+    /// <summary>Why the replacement has stopped.</summary>
     public NewKeyObstacle Obstacle { get; }
 
     /// <summary>The outcome at each node, if nodes caused the failure; else empty.</summary>

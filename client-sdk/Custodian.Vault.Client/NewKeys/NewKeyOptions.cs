@@ -7,10 +7,10 @@ namespace Custodian.Vault;
 /// <summary>The purpose of a walk: the steps that replace a user's key (new-key.md section 1).</summary>
 public enum NewKeyGoal
 {
-    /// <summary>Locks a thief out, and replaces the key. Call it again after a failure.</summary>
+    /// <summary>Locks a thief out, and replaces the key. After a failure, repeat the call with the same goal.</summary>
     Theft,
 
-    /// <summary>Replaces the key, and moves the user to another level.</summary>
+    /// <summary>Replaces the key, and changes who keeps it: the custodians, or the user alone.</summary>
     Move,
 
     /// <summary>
@@ -33,10 +33,10 @@ public enum NewKeyStep
     /// <summary>Lets both keys open the vault, and ends all grants.</summary>
     AddRoot,
 
-    /// <summary>Stores the new key at its level, beside the former one.</summary>
+    /// <summary>Stores the new key with whoever will keep it. The former key is not destroyed yet.</summary>
     Deposit,
 
-    /// <summary>Gets the new key back.</summary>
+    /// <summary>Recovers the new key, to prove that it was stored.</summary>
     Recover,
 
     /// <summary>Calls <see cref="NewKeyOptions.UseNewKey"/>.</summary>
@@ -48,14 +48,14 @@ public enum NewKeyStep
     /// <summary>Replaces every key in the vault.</summary>
     ReplaceKeys,
 
-    /// <summary>Destroys the former key at its level.</summary>
+    /// <summary>Destroys the former key at the custodians or the service.</summary>
     DestroyFormer,
 }
 
 /// <summary>The settings of <see cref="UserServers.ReplaceKeyAsync"/>. The caller disposes the keys in it.</summary>
 public sealed class NewKeyOptions
 {
-    /// <summary>What the walk is for.</summary>
+    /// <summary>Why the key is replaced, or whether an unfinished replacement is finished or undone.</summary>
     public required NewKeyGoal Goal { get; init; }
 
     /// <summary>The questions for the user.</summary>
@@ -64,7 +64,7 @@ public sealed class NewKeyOptions
     /// <summary>Who keeps the present key. Default the custodians.</summary>
     public RootHolder Holder { get; init; }
 
-    /// <summary>Who keeps the new key. Default null: the level stays. Nobody can move to the service.</summary>
+    /// <summary>Who keeps the new key. Default null: the same as <see cref="Holder"/>. A key cannot move to the service.</summary>
     public RootHolder? NewHolder { get; init; }
 
     /// <summary>
@@ -78,20 +78,23 @@ public sealed class NewKeyOptions
     public SecretBytes? NewKey { get; init; }
 
     /// <summary>
-    /// Whether the walk may add lines to <see cref="NewKey"/> also if the key stays with the custodians. With these lines, it opens backups
-    /// of the vault from before the walk. Default false: the key stays byte for byte.
+    /// Whether the SDK may append the vault's former keys to <see cref="NewKey"/>, as lines of text, even if the key stays with the
+    /// custodians. The new key then also opens older backups of the vault. Default false: the key is stored byte for byte.
     /// </summary>
     public bool MayExtendNewKey { get; init; }
 
     /// <summary>Settings for the new record at the custodians, such as its label. Default null: those of the former record.</summary>
     public EnrollOptions? Enroll { get; init; }
 
-    /// <summary>Whether to finish a walk although the vault that it was changing is gone. Name no vault then. Default false.</summary>
+    /// <summary>
+    /// Whether to finish an interrupted replacement although the vault that it was changing no longer exists. If you set this, leave
+    /// <see cref="UserServers.Vault"/> null. Default false.
+    /// </summary>
     public bool LeavesVaultOut { get; init; }
 
     /// <summary>
-    /// Gets the new key once it has come back from where it is kept, while the former one is still there. Keep it on the device, or move
-    /// other data to it. After a crash it is called again. The recovery is null for a file. Dispose neither.
+    /// Called with the new key after it was stored and recovered, and before the former key is destroyed. Save the key on the device, or
+    /// encrypt other data under it. After a crash the callback runs again. The recovery is null for a key file. Dispose neither argument.
     /// </summary>
     public Func<SecretBytes, RecoverResult?, CancellationToken, Task>? UseNewKey { get; init; }
 
@@ -104,10 +107,13 @@ public sealed class NewKeyOptions
     /// <summary>Called when a step begins, with its index and all steps of this walk. To stop the walk, throw.</summary>
     public Action<int, ImmutableArray<NewKeyStep>>? OnStep { get; init; }
 
-    /// <summary>Gets the new record at the end of a walk without a vault.</summary>
+    /// <summary>For an app without a vault: stores the new record's owner key at the end of the replacement.</summary>
     internal AppOwnerKeys? OwnerKeys { get; private init; }
 
-    /// <summary>A copy for an account, which knows the present key, and hears of each step first.</summary>
+    /// <summary>
+    /// Copies the app's options for an <see cref="UnlockedAccount"/>, which fills in the present key and who keeps it. The account's
+    /// callbacks run before the app's callbacks.
+    /// </summary>
     internal NewKeyOptions For(
         RootHolder holder,
         SecretBytes root,

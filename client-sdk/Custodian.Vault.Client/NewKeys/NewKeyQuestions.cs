@@ -3,7 +3,7 @@ using Custodian.Client;
 
 namespace Custodian.Vault;
 
-/// <summary>A secret of the custodians that a walk asks for.</summary>
+/// <summary>Which of the user's secrets the SDK asks for while it replaces the key.</summary>
 public enum WhichSecret
 {
     /// <summary>
@@ -31,8 +31,8 @@ public sealed class NewKeyQuestions
     public Func<WhichSecret, CancellationToken, Task<ReadOnlyMemory<char>>>? Secret { get; init; }
 
     /// <summary>
-    /// Gives a recovery from the custodians that the app makes itself, or has just made. The app disposes it after the walk. Default null:
-    /// the walk asks for <see cref="WhichSecret.Present"/>.
+    /// Lets the app recover the present key from the custodians itself, or pass a recovery that it has just made. The app disposes the
+    /// result after the replacement. Default null: the SDK asks for <see cref="WhichSecret.Present"/>, and recovers the key.
     /// </summary>
     public Func<CancellationToken, Task<RecoverResult>>? Recover { get; init; }
 
@@ -49,11 +49,14 @@ public sealed class NewKeyQuestions
     public Func<RecordSummary, CancellationToken, Task<bool>>? IsOwnWalk { get; init; }
 
     /// <summary>
-    /// These recovery sheets hold the present key, so the walk will delete them. Returns whether it may go on. It is asked before the
-    /// questions about keys to save, and only if there are such sheets. Default yes.
+    /// Asks whether the listed recovery sheets may be deleted, because they hold the key that is being replaced. False stops the
+    /// replacement. It is called before <see cref="SaveKey"/>, and only if there are such sheets. Default yes.
     /// </summary>
     public Func<ImmutableArray<SheetSummary>, CancellationToken, Task<bool>>? DeleteSheets { get; init; }
 
-    /// <summary>Returns whether the walk may destroy these records, which the secret does not open. Default no: the walk stops.</summary>
+    /// <summary>
+    /// Asks whether the listed records may be destroyed. The secret does not open them, so they may hold other keys. Default no: the
+    /// replacement stops.
+    /// </summary>
     public Func<ImmutableArray<LeftoverRecord>, CancellationToken, Task<bool>>? GiveUpOthers { get; init; }
 }

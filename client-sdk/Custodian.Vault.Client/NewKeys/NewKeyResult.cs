@@ -2,29 +2,35 @@ using Custodian.Client;
 
 namespace Custodian.Vault;
 
-/// <summary>The end of a walk. Dispose it: that zeroes the key.</summary>
+/// <summary>The result of replacing a key. Dispose it to zero the key.</summary>
 public sealed class NewKeyResult : IDisposable
 {
     internal NewKeyResult(SecretBytes key) => Key = key;
 
-    /// <summary>The key that counts now. It opens the vault.</summary>
+    /// <summary>The user's key from now on. It opens the vault.</summary>
     public SecretBytes Key { get; }
 
-    /// <summary>Its record at the custodians or the service; null for a file.</summary>
+    /// <summary>The key's record at the custodians or the service; null for a key file.</summary>
     public RecordSummary? Record { get; internal init; }
 
-    /// <summary>Whether the walk found a vault under the key.</summary>
+    /// <summary>Whether the user has a vault that the key opens.</summary>
     public bool HasVault { get; internal init; }
 
-    /// <summary>Whether the walk has taken over a vault that <see cref="VaultClient.IsFromBeforeNewKey"/>. Have the user check its items.</summary>
+    /// <summary>
+    /// Whether the vault opened only with an earlier key (<see cref="VaultClient.IsFromBeforeNewKey"/>). It was then a restored backup or a
+    /// forgery, so have the user check its items.
+    /// </summary>
     public bool WasFromBeforeNewKey { get; internal init; }
 
-    /// <summary>Whether a client had made the former key. If not, the user may have used it elsewhere, and must revoke it there.</summary>
+    /// <summary>
+    /// Whether an SDK, the web app or <c>custody</c> had generated the former key. If not, the user may have used that key elsewhere, and
+    /// must revoke it there.
+    /// </summary>
     public bool WasFormerKeyMade { get; internal init; }
 
     /// <summary>
-    /// The recovery sheets of the former key that the walk has deleted, and those that are left. Null without custodians, and if this call
-    /// drew no new key.
+    /// Which recovery sheets of the former key were deleted, and which are left. Null without custodians, and if this call generated no new
+    /// key.
     /// </summary>
     public SheetRemoval? Sheets { get; internal init; }
 

@@ -11,12 +11,18 @@ internal sealed record OwnedRoot(SetId Set, RecordId Record, SecretBytes Root, S
 /// </summary>
 internal static class OwnerKeySlot
 {
-    /// <summary>Stores it, if the recovered key is the account's one root. It tries once: the next recovery tries again.</summary>
+    /// <summary>
+    /// Stores a recovered record's owner key in the vault, if the recovered key is the vault's only root and the nodes hold no other
+    /// record. It does not retry, because the next recovery calls it again.
+    /// </summary>
     /// <param name="session">The session of the account.</param>
     /// <param name="recovered">The recovery of the root.</param>
     /// <param name="isAlone">Whether the caller has destroyed all other records since the recovery.</param>
     /// <param name="cancellation">Cancels.</param>
-    /// <returns>False also if another device was faster, or if the vault is older than this kind of slot.</returns>
+    /// <returns>
+    /// Whether the vault has the owner key now. False also if another device changed the vault first, or if the vault's version cannot
+    /// store owner keys.
+    /// </returns>
     internal static async Task<bool> StoreAsync(VaultSession session, RecoverResult recovered, bool isAlone, CancellationToken cancellation)
     {
         SettlementReport settlement = await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
@@ -32,7 +38,8 @@ internal static class OwnerKeySlot
     /// <summary>See <see cref="UserServers.KeepOwnerKeyAsync"/>.</summary>
     internal static async Task<bool> StoreAsync(UserServers servers, OwnedRoot owned, CancellationToken cancellation)
     {
-        // Another device may have made a newer record, and stored its owner key.
+        // The record must still be the user's only record. Otherwise this call could overwrite the owner key of a newer record, which
+        // another device has stored.
         AccountDescription account = await servers.Custodians!.DescribeAsync(servers.Progress, cancellation).ConfigureAwait(false);
         if (account.Record?.Id != owned.Record || !account.Leftovers.IsEmpty)
         {
@@ -58,7 +65,10 @@ internal static class OwnerKeySlot
             : await ReadAsync(session, record.SetId, record.RecordId, root, cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>The record that its owner key may replace now; null if there is none, or if another record is held.</summary>
+    /// <summary>
+    /// Finds the user's present record, for a change with its owner key. Returns null if there is no record, or if a second record could be
+    /// held: the change would destroy that record too.
+    /// </summary>
     /// <exception cref="CustodyException">Too few nodes answer for a change.</exception>
     internal static async Task<Header?> FindRecordAsync(UserServers servers, CancellationToken cancellation)
     {
@@ -105,7 +115,8 @@ internal static class OwnerKeySlot
         }
         catch (Exception failure) when (failure is CustodyException or VaultException or OperationCanceledException)
         {
-            // The secret is changed. The next recovery finishes the change, and stores the owner key.
+            // The failure is ignored, because the secret has already changed. The next recovery finishes the change, and stores the owner
+            // key.
         }
 
         return recovered;

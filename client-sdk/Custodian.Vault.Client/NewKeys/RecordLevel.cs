@@ -5,9 +5,12 @@ using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault.NewKeys;
 
-/// <summary>Nodes that keep a root in a record: custodians under the user's secret, or the service under the public one.</summary>
-/// <param name="kind">Which of the two.</param>
-/// <param name="servers">The servers. They have this level.</param>
+/// <summary>
+/// Keeps the user's root in a record at nodes. Custodians keep it under the user's secret. The service keeps it under a fixed, public
+/// secret.
+/// </summary>
+/// <param name="kind">Whose nodes keep the root: the custodians' or the service's.</param>
+/// <param name="servers">The user's servers. They must include the nodes that <paramref name="kind"/> names.</param>
 /// <param name="ask">The questions for the user.</param>
 /// <param name="saved">Decides whether a root may be destroyed.</param>
 /// <param name="enroll">The settings of new records.</param>
@@ -16,20 +19,23 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
 {
     private readonly CustodianClient _client = kind == RootHolder.Service ? servers.Service!.Client : servers.Custodians!;
 
-    /// <summary>The recoveries that this level has made, and must dispose.</summary>
+    /// <summary>The recoveries that this object has run itself, and therefore must dispose.</summary>
     private readonly List<RecoverResult> _made = [];
 
-    /// <summary>The roots that it has seen, by their records.</summary>
+    /// <summary>Every root that a recovery has returned so far, by the id of its record.</summary>
     private readonly Dictionary<RecordId, SecretBytes> _roots = [];
 
-    /// <summary>The records that were there when the user was asked, and those that the walk has replaced. No other is destroyed.</summary>
+    /// <summary>
+    /// The records that may be destroyed: the other records that existed when the present root was recovered, and the records that this
+    /// object has replaced since.
+    /// </summary>
     private readonly HashSet<RecordId> _givenUp = [];
 
     private ReadOnlyMemory<char>? _presentSecret;
     private ReadOnlyMemory<char> _newSecret;
     private RecordId _newRecord;
 
-    /// <summary>The recovery of the root that it gave back last; null before the first.</summary>
+    /// <summary>The most recent recovery of the present or the new root; null before the first recovery.</summary>
     internal RecoverResult? Recovered { get; private set; }
 
     private RecoverResult Present => Recovered ?? throw new InvalidOperationException("the holder has given no root back");
@@ -75,7 +81,10 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         };
     }
 
-    /// <summary>The offer of the key that an unfinished walk replaces. Reading it costs the present record no attempt.</summary>
+    /// <summary>
+    /// Builds the offer to save the former key, when an interrupted replacement continues. If that key is not known yet, the offer tries
+    /// the former secret at the former record only, so the present record loses no attempt.
+    /// </summary>
     internal KeyToSave OfferOf(RecordId former, bool isRequired) =>
         _roots.TryGetValue(former, out SecretBytes? root)
             ? new KeyToSave(WhichKey.Former, isRequired, root)
@@ -110,7 +119,10 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         await ReplaceAsync(root, tag is null ? how : how with { ContentType = tag.ContentType }, cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>It tries no other record: a wrong secret there would look like the thief's.</summary>
+    /// <summary>
+    /// Recovers the new root from the new record only. At any other record, the new secret would be logged as a wrong attempt, and look
+    /// like a thief's guess.
+    /// </summary>
     public async Task<KeptRoot> RecoverAsync(CancellationToken cancellation)
     {
         Recovered = await RecoverAtAsync(_newRecord, _newSecret, cancellation).ConfigureAwait(false);
@@ -123,7 +135,8 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         AccountDescription account = await DescribeKnownAsync(cancellation).ConfigureAwait(false);
         await ReleaseAsync(cancellation).ConfigureAwait(false);
 
-        // A Retire reaches only older records, at nodes that have the present one in effect.
+        // Retire destroys only older records, and only at nodes where the present record is ACTIVE. If that would leave a record behind, a
+        // renewal replaces all records instead.
         bool isPresentEverywhere = account.Record?.Id == Present.Record.Id && account.MissingAt.IsEmpty;
         bool canRetire = isPresentEverywhere && account.Leftovers.All(other => other.CanBeRetired);
         if (canRetire)
@@ -135,7 +148,8 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
             await RenewAsync(cancellation).ConfigureAwait(false);
         }
 
-        // Whoever can recover another record can replace the new one.
+        // The present record must be the only record left, because anybody who can recover another record could use its owner key to
+        // replace the new key.
         account = await DescribeKnownAsync(cancellation).ConfigureAwait(false);
         if (Records(account).Any(record => record != Present.Record.Id))
         {
@@ -155,7 +169,8 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         await saved.ReleaseAsync(Present.PrivateKey, cancellation).ConfigureAwait(false);
         if (Beside(account, settlement: null).Any(other => other.IsNewer))
         {
-            // The present owner key does not reach a newer record.
+            // An owner key cannot delete a record that is newer than its own. So a renewal first replaces all records by one new record,
+            // which is then deleted.
             await RenewAsync(cancellation).ConfigureAwait(false);
         }
 
@@ -168,12 +183,13 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
 
     public void Dispose() => _made.ForEach(recovered => recovered.Dispose());
 
-    /// <summary>The records that could be held.</summary>
+    /// <summary>The ids of all records that enough nodes may hold for a recovery.</summary>
     private static IEnumerable<RecordId> Records(AccountDescription account) =>
         account.Leftovers.Select(other => other.Record).Append(account.Record).OfType<RecordSummary>().Select(record => record.Id);
 
     /// <summary>
-    /// The records beside the present one. The description has them all, and the settlement knows what the secret has shown of them.
+    /// Lists the user's records other than the recovered record. The list comes from <paramref name="account"/>. The
+    /// <paramref name="settlement"/> adds, for each record, the result of trying the secret there.
     /// </summary>
     private ImmutableArray<LeftoverRecord> Beside(AccountDescription account, SettlementReport? settlement)
     {
@@ -202,7 +218,10 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
     private Task<ReadOnlyMemory<char>> SecretAsync(WhichSecret which, CancellationToken cancellation) =>
         IsService ? Task.FromResult(NewSecret.Public.AsMemory()) : ask.Secret!(which, cancellation);
 
-    /// <summary>Nobody types a secret for a record that is not there.</summary>
+    /// <summary>
+    /// Asks for the secret, and recovers the root that <paramref name="fits"/> accepts, or else the newest root. The nodes are asked first,
+    /// so that the user types no secret if there is no record.
+    /// </summary>
     private async Task<RecoverResult> RecoverFittingAsync(Func<SecretBytes, Task<bool>> fits, CancellationToken cancellation)
     {
         using RecoverySession session = await _client.PrepareRecoveryAsync(servers.Progress, cancellation).ConfigureAwait(false);
@@ -215,7 +234,8 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
             {
                 if (await fits(other.PrivateKey).ConfigureAwait(false))
                 {
-                    // A change keeps only the record of its recovery.
+                    // The matching key is recovered again from its own record. A later change keeps only the main record of the recovery
+                    // that it is given, and destroys the others.
                     return await RecoverAtAsync(other.Record.Id, secret, cancellation).ConfigureAwait(false);
                 }
             }
@@ -256,7 +276,10 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         return recovered;
     }
 
-    /// <summary>A further record reaches the nodes that a broken Deposit left out, and takes the place of newer ones.</summary>
+    /// <summary>
+    /// Stores the present root again in a new record, under the same secret. The new record replaces all others, also newer records and
+    /// those at nodes that an interrupted Deposit has missed.
+    /// </summary>
     private async Task RenewAsync(CancellationToken cancellation)
     {
         _newSecret = _presentSecret ?? await SecretAsync(WhichSecret.Present, cancellation).ConfigureAwait(false);
@@ -265,10 +288,13 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         await RecoverAsync(cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>Label and content type stay, unless the options name others.</summary>
+    /// <summary>
+    /// Stores a root in a new record that replaces the present record. The label and the content type stay, unless the options name others.
+    /// </summary>
     private async Task ReplaceAsync(SecretBytes root, EnrollOptions how, CancellationToken cancellation)
     {
-        // A record that has turned up since the user was asked must not be destroyed.
+        // This call throws if another device has added a record meanwhile. The change below would destroy that record without the user's
+        // consent.
         await DescribeKnownAsync(cancellation).ConfigureAwait(false);
         how = how.CompletedFrom(Present.Label, Present.ContentType) with { RemoveOtherRecords = true };
         using EnrollResult made = await _client
@@ -278,7 +304,10 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         _givenUp.Add(Present.Record.Id);
     }
 
-    /// <summary>Has each root checked that it knows in the records that are given up, unless that root stays.</summary>
+    /// <summary>
+    /// Checks that each known root in the records to be destroyed may be lost; the user may have to save it first. The present root needs
+    /// no check, because it stays.
+    /// </summary>
     private async Task ReleaseAsync(CancellationToken cancellation)
     {
         foreach ((RecordId record, SecretBytes root) in _roots)
@@ -301,7 +330,8 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         return Records(account).Contains(Present.Record.Id) ? account : throw new NewKeyException(NewKeyObstacle.Overtaken);
     }
 
-    /// <exception cref="NewKeyException">Another device has made a record since the user was asked.</exception>
+    /// <summary>Asks the nodes for the user's records, and checks that each is the present record or may be destroyed.</summary>
+    /// <exception cref="NewKeyException">Another device has added a record, or has removed the present record.</exception>
     private async Task<AccountDescription> DescribeKnownAsync(CancellationToken cancellation)
     {
         AccountDescription account = await DescribeAsync(cancellation).ConfigureAwait(false);

@@ -3,12 +3,13 @@ using Custodian.Client;
 namespace Custodian.Vault.NewKeys;
 
 /// <summary>
-/// Says that a walk made a record, so that any device can continue that walk (new-key.md section 5). It is the content type in the
-/// record's envelope. So no node can read or change it. A thief who knows a secret can write one under that secret.
+/// A tag in a new key's record that names the record which it replaces. With it, any device can continue an interrupted replacement
+/// (new-key.md section 5). The tag is the content type in the record's encrypted envelope, so no node can read or change it. A thief who
+/// knows a secret can forge a tag under that secret.
 /// </summary>
 /// <param name="Former">The record of the stolen key.</param>
 /// <param name="HasVault">Whether the stolen key opened a vault.</param>
-/// <param name="WasMade">Whether a client had made the stolen key.</param>
+/// <param name="WasMade">Whether an SDK, the web app or <c>custody</c> had generated the stolen key.</param>
 internal sealed record ReplacementTag(RecordId Former, bool HasVault, bool WasMade)
 {
     private const string Start = "application/octet-stream; replaces=";
@@ -19,8 +20,9 @@ internal sealed record ReplacementTag(RecordId Former, bool HasVault, bool WasMa
     internal string ContentType => $"{Start}{Former}{(HasVault ? Vault : "")}{(WasMade ? Made : "")}";
 
     /// <summary>
-    /// The tag of a walk that is not finished; null if there is none. A few nodes that still show the former record are not enough: after
-    /// a second theft, they could make the walk keep the stolen key.
+    /// Returns the tag if the replacement is unfinished, which means that a threshold of nodes still show the former record; else null.
+    /// Fewer nodes are not enough: after a second theft, a few lying nodes could make the device resume the first replacement, and so keep
+    /// a stolen key.
     /// </summary>
     internal static ReplacementTag? Unfinished(string contentType, IEnumerable<LeftoverRecord> beside) =>
         Parse(contentType) is { } tag && beside.Any(other => other.IsHeld && other.Record.Id == tag.Former) ? tag : null;

@@ -8,13 +8,14 @@ namespace Custodian.Vault.NewKeys;
 /// </summary>
 /// <param name="ask">The questions for the user.</param>
 /// <param name="vault">The vault; null if there is none.</param>
-/// <param name="offersEach">Whether nobody has offered the roots before. They are then offered also if they may go unsaved.</param>
+/// <param name="offersEach">Whether the user is offered every root as a file, even a root that may be destroyed without a copy.</param>
 internal sealed class SavedKeys(NewKeyQuestions ask, VaultOptions? vault, bool offersEach = false)
 {
-    // Their levels dispose them, at the end of the walk.
+    // The keys that the user has saved as files. This class does not own them, and must not dispose them.
     private readonly List<SecretBytes> _saved = [];
 
-    /// <exception cref="NewKeyException">The user must save it, and has not.</exception>
+    /// <summary>Offers the user a key as a file, and remembers the key if they save it.</summary>
+    /// <exception cref="NewKeyException">The offer is required, and the user has not saved the key.</exception>
     internal async Task OfferAsync(KeyToSave offer, CancellationToken cancellation)
     {
         bool isSaved = await ask.SaveKey(offer, cancellation).ConfigureAwait(false);
@@ -29,8 +30,11 @@ internal sealed class SavedKeys(NewKeyQuestions ask, VaultOptions? vault, bool o
         }
     }
 
-    /// <summary>Returns once the root may be destroyed. Without a vault to ask, the root may open one.</summary>
-    /// <exception cref="NewKeyException">The user must save it, and has not.</exception>
+    /// <summary>
+    /// Returns only if the root may be destroyed. The user must first save a root that they brought themselves, or that still opens a
+    /// vault. If no vault is configured, the root is assumed to open a vault elsewhere.
+    /// </summary>
+    /// <exception cref="NewKeyException">The user had to save the root, and has not.</exception>
     internal async Task ReleaseAsync(SecretBytes root, CancellationToken cancellation)
     {
         if (_saved.Exists(root.FixedTimeEquals))
@@ -46,7 +50,7 @@ internal sealed class SavedKeys(NewKeyQuestions ask, VaultOptions? vault, bool o
         }
     }
 
-    /// <summary>Returns once records may be destroyed whose key nobody has seen.</summary>
+    /// <summary>Asks the user to agree that records are destroyed whose keys are unknown, because no secret has opened them.</summary>
     /// <exception cref="NewKeyException">The user does not agree.</exception>
     internal async Task GiveUpAsync(ImmutableArray<LeftoverRecord> records, CancellationToken cancellation)
     {

@@ -3,7 +3,8 @@ using Custodian.Client;
 namespace Custodian.Vault.NewKeys;
 
 /// <summary>
-/// A record's owner key as a text, for an app without a vault (new-key.md, section 7). The text opens for no other record.
+/// Encrypts a record's owner key under the user's key, as a text that an app without a vault can store (new-key.md, section 7). The text is
+/// bound to that one record.
 /// </summary>
 internal sealed class SealedOwnerKey(AccountId account, RecordId record, ulong generation)
 {

@@ -3,25 +3,26 @@ using Custodian.Vault.Transport;
 
 namespace Custodian.Vault.NewKeys;
 
-/// <summary>How a key stands to accounts that the vault shows.</summary>
+/// <summary>Whether a key opens any of a group of accounts at the vault.</summary>
 internal enum KeyMatch
 {
-    /// <summary>There is no such account.</summary>
+    /// <summary>The vault shows no account to try the key on.</summary>
     None,
     Closed,
     Opened,
 }
 
 /// <summary>
-/// The encrypted keyrings of a login's accounts. They tell which accounts a key opens, without reading an item. A key also opens an account
-/// whose root is another of its <see cref="RootSpellings"/>, or one that its <see cref="CarriedKeys"/> open.
+/// The encrypted keyrings of a login's accounts at the vault. They show which accounts a key opens, without reading an item. A key also
+/// opens an account through a variant of its text (<see cref="RootSpellings"/>), or through a former key that it contains
+/// (<see cref="CarriedKeys"/>).
 /// </summary>
 /// <param name="Vault">The vault's name.</param>
-/// <param name="Present">Those of the newest account, also while a reset has set it aside.</param>
-/// <param name="Older">Those of the accounts that it has replaced.</param>
+/// <param name="Present">The keyrings of the newest account, even if a reset has set that account aside.</param>
+/// <param name="Older">The keyrings of the earlier accounts, which were replaced after a reset.</param>
 internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] Older)
 {
-    /// <exception cref="VaultException">The vault does not tell.</exception>
+    /// <exception cref="VaultException">The vault does not answer, or its answer is invalid.</exception>
     internal static async Task<ShownKeyrings> AskAsync(VaultOptions vault, CancellationToken cancellation)
     {
         using var calls = new VaultCalls(vault);
@@ -42,9 +43,11 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
         }
     }
 
-    /// <summary>Opens the present account, and begins none.</summary>
+    /// <summary>Opens the user's present account at the vault. It never creates an account.</summary>
     /// <returns>The keyrings, and a session for the caller to dispose if the key opens that account.</returns>
-    /// <exception cref="VaultException">The vault does not tell, or another account has replaced the one that the key opens.</exception>
+    /// <exception cref="VaultException">
+    /// The vault gives no valid answer, or another account has replaced the account that the key opens.
+    /// </exception>
     internal static async Task<(ShownKeyrings Shown, VaultSession? Session)> OpenAsync(
         VaultOptions vault,
         SecretBytes key,
@@ -57,13 +60,15 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
             ?? (spellings.All is [var exact, ..] ? exact : null);
         try
         {
-            // Also a key that fits no keyring is tried: only this device's own state shows whether the vault hides its account.
+            // The account is opened even if the key matches no keyring. Opening compares the vault's answer with this device's saved state,
+            // and only that comparison detects a vault that hides the account.
             VaultOptions existing = vault with { CreateAccount = false };
             return (shown, root is null ? null : await AccountOpening.OpenAsync(root, existing, cancellation).ConfigureAwait(false));
         }
         catch (VaultException closed) when (closed.Failure is VaultFailure.WrongRoot or VaultFailure.NotFound)
         {
-            // With NotFound, a reset may have set the newest account aside. It is then in nobody's way.
+            // NotFound can mean that a reset has set the newest account aside. Its keyrings are then listed as older, so that callers treat
+            // the user as having no present account.
             return (
                 closed.Failure == VaultFailure.NotFound ? shown with { Present = [], Older = [.. shown.Present, .. shown.Older] } : shown,
                 null
@@ -71,14 +76,17 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
         }
     }
 
-    /// <summary>The spelling of a key that opens the present account, for the caller to dispose; null if none does.</summary>
+    /// <summary>
+    /// Finds the variant of a key's text, such as with other line ends, that opens the present account. The caller disposes it. Null if no
+    /// variant opens the account.
+    /// </summary>
     internal SecretBytes? SpellingOf(SecretBytes key)
     {
         using var spellings = RootSpellings.Of(key.Span);
         return spellings.All.FirstOrDefault(spelling => Opens(spelling, Present)) is { } root ? new SecretBytes(root) : null;
     }
 
-    /// <summary>The same, also for the accounts that a reset has set aside.</summary>
+    /// <summary>Like <see cref="SpellingOf"/>, but also tries the accounts that a reset has set aside.</summary>
     internal SecretBytes? SpellingOfAny(SecretBytes key) => SpellingOf(key) ?? (this with { Present = Older }).SpellingOf(key);
 
     internal KeyMatch PresentFit(SecretBytes key) => FitOf(key, Present);
@@ -87,7 +95,10 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
 
     internal bool OpensAny(SecretBytes key) => FitOf(key, [.. Present, .. Older]) == KeyMatch.Opened;
 
-    /// <summary>The same without the carried keys. The root of an abandoned walk carries the present one, and nothing needs it.</summary>
+    /// <summary>
+    /// Whether the key itself is the root of any account. The former keys that it contains are ignored: the new root of an abandoned
+    /// replacement contains the present key, yet no account needs that root.
+    /// </summary>
     internal bool IsRootOfAny(SecretBytes key)
     {
         using var spellings = RootSpellings.Of(key.Span);
@@ -106,7 +117,10 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
         }
     }
 
-    /// <summary>The carried key that opens the present account, or else an older one; null if none does.</summary>
+    /// <summary>
+    /// Finds, among the former keys that a root contains, the key that opens the present account, or else an older account. Null if there
+    /// is no such key.
+    /// </summary>
     internal byte[]? FindOpening(CarriedKeys carried) => FindOpening(carried, [.. Present, .. Older]);
 
     private static byte[]? FindOpening(CarriedKeys carried, string[] keyrings) =>

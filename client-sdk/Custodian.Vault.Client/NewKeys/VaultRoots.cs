@@ -16,7 +16,9 @@ public enum RootHolder
     Own,
 }
 
-/// <summary>Makes roots, and tells what a root or its record says. No method asks a server.</summary>
+/// <summary>
+/// Generates roots (the keys that open vaults), and reads the facts that a root or its record states. No method asks a server.
+/// </summary>
 public static class VaultRoots
 {
     private const int Digits = 64;
@@ -25,7 +27,7 @@ public static class VaultRoots
     /// A new root, for the caller to dispose: a first line that names its level, and 32 random bytes in hexadecimal (keys.md section 2).
     /// It is a text, so that its file survives a mail or a printer.
     /// </summary>
-    /// <param name="holder">Who will keep it.</param>
+    /// <param name="holder">Who will keep the root.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no such level.</exception>
     public static SecretBytes Make(RootHolder holder)
     {
@@ -44,8 +46,8 @@ public static class VaultRoots
     }
 
     /// <summary>
-    /// The level for which <see cref="Make"/>, the web app or <c>custody</c> has made a key. Null for any other key: that one may open
-    /// more than a vault.
+    /// Reads from a key's first line who was meant to keep it, if <see cref="Make"/>, the web app or <c>custody</c> generated the key. Null
+    /// for any other key: the user may also use such a key outside the vault.
     /// </summary>
     /// <param name="key">Any bytes.</param>
     public static RootHolder? MadeFor(ReadOnlySpan<byte> key) =>
@@ -54,7 +56,7 @@ public static class VaultRoots
         : key.StartsWith(RootLines.OfOwner) ? RootHolder.Own
         : null;
 
-    /// <summary>Whether the record says that a walk after a theft made it. A thief who knows the secret can fake that.</summary>
+    /// <summary>Whether the record is tagged as the replacement of a stolen key. A thief who knows the secret can forge that tag.</summary>
     /// <param name="recovered">A recovery from the custodians.</param>
     public static bool IsFromWalk(RecoverResult recovered)
     {
@@ -80,15 +82,16 @@ public static class VaultRoots
     }
 
     /// <summary>
-    /// Whether a vault may begin under this key; pass it as <see cref="VaultOptions.CreateAccount"/>. If a walk was changing a vault that
-    /// is now gone, an empty one would let it destroy the key of that vault's backups (new-key.md section 5).
+    /// Whether a new vault may be created under this key; pass the result as <see cref="VaultOptions.CreateAccount"/>. False if a newer key
+    /// exists, or if an unfinished replacement was changing a vault. With a new, empty vault, that replacement would finish, and destroy
+    /// the key that the missing vault's backups need (new-key.md section 5).
     /// </summary>
     /// <param name="recovered">A recovery from the custodians.</param>
     public static bool MayBeginVault(RecoverResult recovered) => !IsBeingReplaced(recovered) && Unfinished(recovered)?.HasVault != true;
 
     /// <summary>
-    /// The key in a file's content, for the caller to dispose. An editor may have saved a key that a client made with other line ends, in
-    /// another encoding, or with blanks around it. Any other content is the key, byte for byte.
+    /// Reads the key from a file's content, for the caller to dispose. For a generated key, it undoes an editor's changes: other line ends,
+    /// another encoding, or surrounding spaces. Any other content is the key, byte for byte.
     /// </summary>
     internal static SecretBytes InFile(SecretBytes file)
     {
@@ -107,11 +110,16 @@ public static class VaultRoots
         return new SecretBytes(MadeFor(text) is null ? file.Span : text);
     }
 
-    /// <summary>A copy of a root that carries the keyring key of the root that it replaces, and the keys which that one carries.</summary>
+    /// <summary>
+    /// Copies a new root, and appends the keyring keys of the roots before it. With them, the new root also opens older backups of the
+    /// vault.
+    /// </summary>
     /// <param name="root">The new root.</param>
-    /// <param name="replaced">The root that it replaces.</param>
-    /// <param name="replacedKey">The keyring key of that one.</param>
-    /// <param name="signing">The signing key that must go, for the last line; null for no such line.</param>
+    /// <param name="replaced">The root that is being replaced.</param>
+    /// <param name="replacedKey">The keyring key of the root that is being replaced.</param>
+    /// <param name="signing">
+    /// The thumbprint of the vault's signing key, which the root's last line names as replaced; null for no such line.
+    /// </param>
     internal static SecretBytes Extended(SecretBytes root, SecretBytes replaced, byte[] replacedKey, ObjectHash? signing)
     {
         using var earlier = CarriedKeys.Of(replaced.Span);

@@ -6,8 +6,9 @@ using Custodian.Vault.Sheets;
 namespace Custodian.Vault.NewKeys;
 
 /// <summary>
-/// One try at the walk to a new key. It looks at the present state, asks its questions, and then takes the steps that
-/// <see cref="WalkRule"/> names (new-key.md section 4). It keeps no note of its progress.
+/// One run of the walk: the steps that replace a user's key (new-key.md section 4). It reads the servers' state, asks the user its
+/// questions, and then takes the steps that <see cref="WalkRule"/> returns. It saves no progress: after a crash, the next run finds out
+/// from the servers what is left to do.
 /// </summary>
 internal sealed class Walk : IDisposable
 {
@@ -22,7 +23,9 @@ internal sealed class Walk : IDisposable
     private bool _wasMade;
     private SheetRemoval? _sheets;
 
-    /// <summary>The root that its level gave back last.</summary>
+    /// <summary>
+    /// The root that was recovered last: the present root at first, and the new root after <see cref="NewKeyStep.Recover"/>.
+    /// </summary>
     private KeptRoot _kept = null!;
 
     /// <summary>The new root, from the step <see cref="NewKeyStep.Prepare"/> on.</summary>
@@ -39,10 +42,13 @@ internal sealed class Walk : IDisposable
 
     private VaultSession Vault => _session ?? throw new InvalidOperationException("the rule names this step only for an open vault");
 
-    /// <summary>The sheets of the root that its level gave back last; null without custodians.</summary>
+    /// <summary>Lists and deletes the recovery sheets of the root that was recovered last; null without custodians.</summary>
     private UserSheetsFlow? Sheets => _servers.Custodians is { } custodians ? new(custodians, _servers.Vault, _kept.Root) : null;
 
-    /// <summary>Every other walk names the former keys in the new root.</summary>
+    /// <summary>
+    /// Whether the new record gets a <see cref="ReplacementTag"/>, which it does if the key stays with the custodians. Otherwise the new
+    /// root itself names the vault keys that it replaces.
+    /// </summary>
     private bool TagsRecord => _options.Holder == RootHolder.Custodians && _from == _to;
 
     internal async Task<NewKeyResult> RunAsync(CancellationToken cancellation)
@@ -63,7 +69,7 @@ internal sealed class Walk : IDisposable
                 ? _options.OwnerKeys?.SaveAsync(recovered, isAlone)
                 : OwnerKeySlot.StoreAsync(_session, recovered, isAlone, cancellation);
 
-            // The walk is done without the owner key, and the next recovery tries again.
+            // A failure to store the owner key is ignored. The key is already replaced, and the next recovery stores the owner key.
             await (storing ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
@@ -90,7 +96,7 @@ internal sealed class Walk : IDisposable
         {
             { Obstacle: NewKeyObstacle.NodesMissing } when shortage is null => throw _lockOut!.VaultError!,
 
-            // A new login would bring these nodes back.
+            // The nodes are up, but reject the tokens. The caller gets that error, because a new login solves it.
             { Obstacle: NewKeyObstacle.NodesMissing } when shortage is TokenRejectedException => throw shortage,
             { Obstacle: { } obstacle } => throw new NewKeyException(obstacle, obstacle == NewKeyObstacle.NodesMissing ? shortage : null),
             var plan => plan,
@@ -107,7 +113,10 @@ internal sealed class Walk : IDisposable
         _options.OnLockOut?.Invoke(lockOut);
     }
 
-    /// <summary>Looks at the present state, and asks all questions but that for the new secret or file.</summary>
+    /// <summary>
+    /// Reads the servers' state, asks the user's consent where it is needed, and returns the steps to take. The new secret or key file is
+    /// asked for later, in <see cref="NewKeyStep.Prepare"/>.
+    /// </summary>
     private async Task<ImmutableArray<NewKeyStep>> AskAsync(CancellationToken cancellation)
     {
         WalkSurvey survey = new(_servers, _options, _from, _to);
@@ -171,7 +180,10 @@ internal sealed class Walk : IDisposable
         }
     }
 
-    /// <summary>The service's other keys are left to <see cref="SavedKeys.ReleaseAsync"/>: no user has ever seen them.</summary>
+    /// <summary>
+    /// Offers the user the keys that will be destroyed, to save as files. Additional keys at the service are not offered, because the user
+    /// has never seen them. <see cref="SavedKeys.ReleaseAsync"/> checks them before they are destroyed.
+    /// </summary>
     private async Task OfferKeysAsync(ReplacementTag? tag, bool isRequired, CancellationToken cancellation)
     {
         ImmutableArray<RecoveredKey> others = _options.Holder == RootHolder.Custodians ? _kept.Recovery!.OtherKeys : [];
@@ -180,7 +192,8 @@ internal sealed class Walk : IDisposable
             await _saved.OfferAsync(new KeyToSave(WhichKey.Other, isRequired: false, other.PrivateKey), cancellation).ConfigureAwait(false);
         }
 
-        // A root of the walk's own carries what backups of the vault need. An app's key may not.
+        // A root that the SDK generates also opens older backups of the vault, so the user does not need the former key. A key from the app
+        // may not open them, so the former key is then always offered.
         if (!isRequired && _options.NewKey is null)
         {
             return;
@@ -210,7 +223,10 @@ internal sealed class Walk : IDisposable
         }
     }
 
-    /// <summary>Once only the new root opens the vault, it must not depend on a record that the former owner key can replace.</summary>
+    /// <summary>
+    /// Whether a failure after these steps must offer the new key as a file. By then the vault may open only with the new key, while the
+    /// thief's owner key can still replace that key's record at the same nodes.
+    /// </summary>
     private bool IsNewKeyExposed(ImmutableArray<NewKeyStep> taken) =>
         _options.Goal == NewKeyGoal.Theft && _from == _to && _to is RecordLevel && taken.Contains(NewKeyStep.UseNewKey);
 
@@ -253,11 +269,15 @@ internal sealed class Walk : IDisposable
             : VaultRoots.Extended(plain, _kept.Root, Vault.Key, named?.Signing.Public.Thumbprint);
         await _to.PrepareAsync(_next, cancellation).ConfigureAwait(false);
 
-        // Only the former key deletes its sheets, and after a crash in a later step no device may have it. So they go now.
+        // The former key's recovery sheets are deleted this early because only that key can delete them. After a crash in a later step, it
+        // may be that no device has the former key.
         _sheets = Sheets is { } flow ? await flow.DeleteAllAsync(cancellation).ConfigureAwait(false) : null;
     }
 
-    /// <summary>The session has the new root already, and settles on it. So the level must have given back that very root.</summary>
+    /// <summary>
+    /// Recovers the new root, and checks that it is the root that this run has stored. A later step makes it the vault's only root, so the
+    /// vault would be lost if the nodes kept another key.
+    /// </summary>
     private async Task RecoverAsync(CancellationToken cancellation)
     {
         KeptRoot back = await _to.RecoverAsync(cancellation).ConfigureAwait(false);
@@ -273,7 +293,8 @@ internal sealed class Walk : IDisposable
         }
         else if (_servers.Service is not null)
         {
-            // The root does not say who kept the former one. Custodians need their secret, so the app asks the user about that key later.
+            // The new root does not say who kept the former key. The service needs no secret, so a former key there is destroyed now. A
+            // former key at the custodians needs its secret, so the app asks the user about it later.
             await FormerKeyFlow.RunAsync(_servers, RootHolder.Service, _options.Ask, cancellation).ConfigureAwait(false);
         }
     }

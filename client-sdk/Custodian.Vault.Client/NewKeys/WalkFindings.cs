@@ -1,15 +1,15 @@
 namespace Custodian.Vault.NewKeys;
 
-/// <summary>How the present key stands to the user's vault.</summary>
+/// <summary>Whether the user has a vault, whether the present key opens it, and how many roots it has.</summary>
 internal enum VaultFinding
 {
     /// <summary>No vault was named, or the user has no account there.</summary>
     None,
 
-    /// <summary>The user has said that the vault does not matter.</summary>
+    /// <summary>The user has chosen to replace the key without the vault.</summary>
     LeftOut,
 
-    /// <summary>The key does not open it.</summary>
+    /// <summary>The user has a vault, and the present key does not open it.</summary>
     Closed,
 
     OneRoot,
@@ -17,7 +17,9 @@ internal enum VaultFinding
     TwoRoots,
 }
 
-/// <summary>All that <see cref="WalkRule"/> knows. The README beside new-key-v1.json explains each member.</summary>
+/// <summary>
+/// The input of <see cref="WalkRule"/>: the state of servers and device. The README beside new-key-v1.json explains each member.
+/// </summary>
 internal sealed record WalkFindings(NewKeyGoal Goal, RootHolder Level, RootHolder NewLevel)
 {
     internal bool IsSharingEnded { get; init; }
@@ -32,29 +34,35 @@ internal sealed record WalkFindings(NewKeyGoal Goal, RootHolder Level, RootHolde
 
     internal bool IsServiceLocked { get; init; }
 
-    /// <summary>Null before the device has the present key.</summary>
+    /// <summary>The facts that only the present key reveals; null until the device has that key.</summary>
     internal KeyFindings? Key { get; init; }
 }
 
-/// <summary>What the present key shows.</summary>
-/// <param name="Vault">How it stands to the present account.</param>
-/// <param name="OlderVault">How it stands to the accounts that a reset has set aside.</param>
-/// <param name="Tag">The replacement tag of an unfinished walk in its record.</param>
+/// <summary>The facts that the device learns once it has the user's present key.</summary>
+/// <param name="Vault">Whether the key opens the user's present account at the vault.</param>
+/// <param name="OlderVault">Whether the key opens an account that a reset has set aside.</param>
+/// <param name="Tag">The tag in the key's record, if it shows an unfinished replacement; else null.</param>
 internal sealed record KeyFindings(VaultFinding Vault, KeyMatch OlderVault, ReplacementTag? Tag)
 {
     internal bool HasFormerKeys { get; init; }
 
-    /// <summary>Whether it is a key file that opens the vault only with a former key, while custodians or service keep a record.</summary>
+    /// <summary>
+    /// Whether the key may be a file from a move that was never finished: it opens the vault only through a former key that it contains,
+    /// and the custodians or the service still keep a record.
+    /// </summary>
     internal bool MayBeAbandoned { get; init; }
 
     internal bool IsFromLevel { get; init; }
 
     internal bool IsMade { get; init; }
 
-    /// <summary>Null before the user has answered <see cref="WalkQuestion.OwnWalk"/>.</summary>
+    /// <summary>
+    /// Whether the user says that they began the interrupted replacement themselves; null until they have answered
+    /// <see cref="WalkQuestion.OwnWalk"/>.
+    /// </summary>
     internal bool? IsOwnWalk { get; init; }
 
-    /// <summary>Whether the level has records that nobody has opened, apart from the one that the tag names.</summary>
+    /// <summary>Whether the nodes hold records that no secret has opened, apart from the former record that the tag names.</summary>
     internal bool HasOthers { get; init; }
 
     internal bool HasVault => Vault is VaultFinding.OneRoot or VaultFinding.TwoRoots;

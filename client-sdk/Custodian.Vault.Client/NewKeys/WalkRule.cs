@@ -19,8 +19,9 @@ internal enum WalkQuestion
 internal sealed record WalkPlan(ImmutableArray<WalkQuestion> Questions, ImmutableArray<NewKeyStep> Steps, NewKeyObstacle? Obstacle = null);
 
 /// <summary>
-/// What is left of a walk to a new key (new-key.md section 3). Pure. In doubt, the present key counts as stolen: one replacement too many
-/// does no harm. The former key goes last, so its level always keeps a key that opens the vault.
+/// Decides which questions and steps remain in the replacement of a key (new-key.md section 3). Pure. In doubt, it treats the present key
+/// as stolen, because one replacement too many does no harm. The former key is destroyed last, so a key that opens the vault can be
+/// recovered at every moment.
 /// </summary>
 internal static class WalkRule
 {
@@ -29,7 +30,8 @@ internal static class WalkRule
         NewKeyObstacle? obstacle = found.Goal == NewKeyGoal.Finish ? null : ObstacleAtNodes(found);
         if (found.Key is not { } key)
         {
-            // With the key, a walk after a theft can still end the sharing, or take its last steps.
+            // After a theft, the rule asks for the present key even if there is an obstacle. With that key, the device can still end the
+            // sharing, or finish an interrupted replacement.
             bool isKeyOfUse = found is { Goal: NewKeyGoal.Theft, CanGetKey: true } && (!found.IsSharingEnded || found.HasSeveralRecords);
             return obstacle is null || isKeyOfUse ? new([WalkQuestion.PresentKey], []) : Stop(obstacle);
         }
@@ -39,13 +41,15 @@ internal static class WalkRule
             return Stop(NewKeyObstacle.WrongKey);
         }
 
-        // Every walk would first give the vault to this file. The key that the user's secret gives would then open nothing.
+        // The key file may be from an abandoned move. Going on would make it the vault's only root, and the key that the custodians or the
+        // service keep would no longer open the vault.
         if (key.MayBeAbandoned)
         {
             return Stop(NewKeyObstacle.AbandonedKeyFile);
         }
 
-        // A thief can tag a record too. So a tagged walk goes on only if the user says that it is their own.
+        // A tag shows an interrupted replacement, but a thief can forge a tag. So the replacement is resumed only if the user confirms that
+        // they began it.
         ReplacementTag? tag = found is { Goal: NewKeyGoal.Theft, NewLevel: RootHolder.Custodians } ? key.Tag : null;
         if (tag is not null && key.IsOwnWalk is null)
         {
@@ -82,7 +86,10 @@ internal static class WalkRule
             _ => null,
         };
 
-    /// <summary>A further root would not name the keys that the present one replaces, so these go first.</summary>
+    /// <summary>
+    /// Plans a replacement from its first step. If an earlier replacement has not yet replaced the keys inside the vault, the plan does
+    /// that first. Only the present root says that those keys are unsafe, and the next root would lose that warning.
+    /// </summary>
     private static WalkPlan Whole(KeyFindings key) =>
         new(
             [
@@ -92,7 +99,10 @@ internal static class WalkRule
             [.. If(key.HasFormerKeys, Settle, ReplaceKeys), Prepare, .. If(key.HasVault, AddRoot), Deposit, Recover, .. LastSteps(key)]
         );
 
-    /// <summary>The former key is not at hand, so it may open any older account.</summary>
+    /// <summary>
+    /// Plans the remaining steps of an interrupted replacement. The device lacks the former key, and cannot test it. So if a reset has set
+    /// any account aside, the plan assumes that this account needs the former key.
+    /// </summary>
     private static WalkPlan Resuming(KeyFindings key, ReplacementTag tag) =>
         tag.HasVault && key.Vault == VaultFinding.None
             ? Stop(NewKeyObstacle.VaultMissing)
@@ -113,7 +123,10 @@ internal static class WalkRule
             _ => Stop(NewKeyObstacle.CannotUndo),
         };
 
-    /// <summary>Nothing shows whether a walk at the custodians has replaced the vault's keys already. So they are replaced again.</summary>
+    /// <summary>
+    /// The steps after the new key is stored. With a vault, they always replace the keys inside it, because a resumed run cannot tell
+    /// whether the interrupted run has done so.
+    /// </summary>
     private static ImmutableArray<NewKeyStep> LastSteps(KeyFindings key) =>
         [UseNewKey, .. If(key.HasVault, Settle, ReplaceKeys), DestroyFormer];
 

@@ -6,29 +6,35 @@ namespace Custodian.Vault.NewKeys;
 /// <summary>Gathers what <see cref="WalkRule"/> needs to know. It changes nothing.</summary>
 /// <param name="servers">The user's servers.</param>
 /// <param name="options">The settings of the walk.</param>
-/// <param name="from">The present level.</param>
-/// <param name="to">The new level. It is the same object if the key stays.</param>
+/// <param name="from">The place that keeps the present key.</param>
+/// <param name="to">
+/// The place that will keep the new key. It is the same object as <paramref name="from"/> if the place does not change.
+/// </param>
 internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKeyLevel from, IKeyLevel to)
 {
     private RootHolder NewLevel => options.NewHolder ?? options.Holder;
 
-    /// <summary>False if the user's present account does not open with this key.</summary>
+    /// <summary>Whether the key opens the user's present account at the vault. Also true if there is no vault or no account.</summary>
     internal static async Task<bool> FitsAsync(VaultOptions? vault, SecretBytes key, CancellationToken cancellation) =>
         vault is null || (await ShownKeyrings.AskAsync(vault, cancellation).ConfigureAwait(false)).PresentFit(key) != KeyMatch.Closed;
 
-    /// <summary>What the nodes show without a secret, and why some of them are missing.</summary>
+    /// <summary>
+    /// Gathers the facts that the nodes show without a secret. If too few nodes are available, also returns the error that says why.
+    /// </summary>
     internal async Task<(WalkFindings Found, CustodyException? Shortage)> LookAtNodesAsync(LockOut? lockOut, CancellationToken cancellation)
     {
         LevelState present = await from.LookAsync(lockOut, cancellation).ConfigureAwait(false);
         LevelState next = from == to ? present : await to.LookAsync(lockOut, cancellation).ConfigureAwait(false);
 
-        // A service that is gone must not keep anybody from leaving it.
+        // A user who leaves the custodians needs them to answer, so that they delete the former key. The service need not answer: users
+        // must be able to leave a service that has shut down.
         CustodyException? shortage = next.Shortage
             ?? (options.Holder == RootHolder.Custodians && from != to ? present.ShortageToLeave : null);
         bool keepKey = from != to && NewLevel == RootHolder.Custodians && next.Records > 0;
         if (NewLevel == RootHolder.Service && options.Goal != NewKeyGoal.Finish && shortage is null)
         {
-            // No device would use the service's key while the custodians keep one, under whatever number.
+            // Devices ignore the service's key if the custodians keep a key for the user. So the custodians are asked for the first key and
+            // for every fresh start.
             AccountDescription[] all = await DescribeAllNumbersAsync(cancellation).ConfigureAwait(false);
             (keepKey, shortage) = (all.Any(account => account.Record is not null), DoubtIn(all));
         }
@@ -37,7 +43,8 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
         {
             IsSharingEnded = lockOut?.IsSharingEnded == true,
 
-            // With a login at the vault, the thief could still put a root of their own in the place of the new one.
+            // The vault must have ended the older logins too. Otherwise the thief could still replace the new root there by a root of their
+            // own.
             IsEveryNodeReady = shortage is null && lockOut?.VaultError is null,
             CanGetKey = present.CanGiveBack || options is { Holder: RootHolder.Service, Root: not null },
             HasSeveralRecords = present.Records > 1,
@@ -48,7 +55,9 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
     }
 
     /// <summary>Gets the present key, and opens the vault with it.</summary>
-    /// <returns>With them, a session for the caller to dispose; null if the key opens no vault.</returns>
+    /// <returns>
+    /// The findings, the key, and a vault session for the caller to dispose. The session is null if the key opens no vault.
+    /// </returns>
     internal async Task<(WalkFindings Found, KeptRoot Kept, VaultSession? Session)> LookAtKeyAsync(
         WalkFindings known,
         CancellationToken cancellation
@@ -78,7 +87,7 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
     /// <summary>
     /// Whether the custodians or the service keep a record that has attempts left. A finished move to a key file leaves none.
     /// </summary>
-    /// <exception cref="NewKeyException">Silent nodes could hide one.</exception>
+    /// <exception cref="NewKeyException">Too few nodes answer to rule such a record out.</exception>
     internal async Task<bool> IsAnyKeyKeptAsync(CancellationToken cancellation)
     {
         AccountDescription[] all = await DescribeAllNumbersAsync(cancellation).ConfigureAwait(false);
@@ -91,7 +100,10 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
         return !isKept && DoubtIn(all) is { } doubt ? throw new NewKeyException(NewKeyObstacle.NodesMissing, doubt) : isKept;
     }
 
-    /// <summary>Anybody with the login can lock or replace the service's record. So there, a spare key will do.</summary>
+    /// <summary>
+    /// Recovers the present key. If the service keeps it and cannot return a key that opens the vault, the device's own copy is used
+    /// instead, because anybody with the login can lock or replace the service's record.
+    /// </summary>
     private async Task<(KeptRoot Kept, bool IsFromLevel, bool IsLocked)> PresentKeyAsync(CancellationToken cancellation)
     {
         KeptRoot? spare = options is { Holder: RootHolder.Service, Root: { } root } ? new KeptRoot(root) : null;

@@ -21,7 +21,8 @@ internal sealed class AccountDevice : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(servers);
         UserServers.Require(servers.Custodians is not null || servers.Vault is not null, "Custodians or Vault should be given");
 
-        // The service's public secret would use up the attempts of users who have custodians.
+        // The two sets must differ. Otherwise the service's public secret would be tried at the custodians' records, and use up their
+        // attempts.
         bool isSameSet =
             servers is { Custodians: { } own, Service: { } service } && own.Custodians.OwnId == service.Client.Custodians.OwnId;
         UserServers.Require(!isSameSet, "the set_id of the service should differ from that of the custodians");
@@ -29,7 +30,8 @@ internal sealed class AccountDevice : IAsyncDisposable
         OwnerKeys = options.OwnerKeyStore is { } store ? new(store, options.IsKeyRandom) : null;
         (Notes, _allowsWeakSecret) = (new(options.Store("notes.json")), options.AllowWeakSecret);
 
-        // Custodians, service and vault may each know the user under another name.
+        // Each client checks separately that its tokens stay those of one user, because custodians, service and vault may each know the
+        // user under another name.
         Servers = new()
         {
             Custodians = servers.Custodians,
@@ -45,7 +47,10 @@ internal sealed class AccountDevice : IAsyncDisposable
 
     internal AppOwnerKeys? OwnerKeys { get; }
 
-    /// <summary>The number that the user has picked. The device notes it once it has proved right.</summary>
+    /// <summary>
+    /// The number of the fresh start that the user has picked. It is saved on the device only after a recovery or enrolment has succeeded
+    /// under it.
+    /// </summary>
     internal int? ChosenStart { get; set; }
 
     internal int Start => ChosenStart ?? Notes.Read().Start ?? 0;
@@ -87,7 +92,9 @@ internal sealed class AccountDevice : IAsyncDisposable
             }
         );
 
-    /// <summary>Locks a thief out of the custodians that were down during the walk.</summary>
+    /// <summary>
+    /// Ends the user's older logins at the custodians that failed to do so after a theft, and remembers which of them fail again.
+    /// </summary>
     internal async Task EndLoginsLateAsync()
     {
         if (HasCustodians && Notes.Read().LoginsToEnd is [_, ..] names)
@@ -110,7 +117,8 @@ internal sealed class AccountDevice : IAsyncDisposable
         AccountDescription first = await Custodians(0).DescribeAsync(null, cancellation).ConfigureAwait(false);
         var all = (await Custodians(0).DescribeRestartsAsync(cancellation).ConfigureAwait(false)).Prepend(new(0, first));
 
-        // The remains of a record open nothing, and still keep an enrolment out.
+        // A number is taken even if only a few nodes hold a record under it. They are too few to recover a key, but would refuse a new
+        // enrolment.
         var taken = all.Where(at => at.Value.Certain().Absence is not RecordNotFoundException { Remains: [] }).ToDictionary();
         return new(Start, Kept(taken), [.. Enumerable.Range(0, SetId.MaxFreshStarts + 1).Except(taken.Keys)]);
     }
@@ -120,7 +128,10 @@ internal sealed class AccountDevice : IAsyncDisposable
             ? lowest
             : throw new AccountException(AccountProblem.NoFreeStart);
 
-    /// <summary>Whether the custodians certainly keep no key under this device's number.</summary>
+    /// <summary>
+    /// Whether it is certain that the custodians keep no key for the fresh start that this device uses, or for the first key if it uses
+    /// none.
+    /// </summary>
     internal async Task<bool> LacksRecordAsync(CancellationToken cancellation)
     {
         try
@@ -134,20 +145,24 @@ internal sealed class AccountDevice : IAsyncDisposable
         }
     }
 
-    /// <summary>Throws unless the service says what it keeps.</summary>
+    /// <summary>Asks the service's nodes for the user's record. Throws if their answers leave it unknown whether a record exists.</summary>
     internal async Task<AccountDescription> DescribeServiceAsync(CancellationToken cancellation)
     {
         AccountDescription kept = await Service.DescribeAsync(null, cancellation).ConfigureAwait(false);
         return kept.Doubt is { } doubt ? throw AccountException.OfService(doubt) : kept;
     }
 
-    /// <summary>Renews the service's record if that is due, and disposes the recovery. No user looks after these nodes.</summary>
+    /// <summary>
+    /// Renews the service's record if that is due, and disposes the recovery. The user is never asked, because users do not manage the
+    /// service's nodes.
+    /// </summary>
     internal async Task RenewAtServiceAsync(RecoverResult recovered)
     {
         using RecoverResult owned = recovered;
         SettlementReport settled = await owned.Settlement.ConfigureAwait(false);
 
-        // Nobody could be asked about a large change, and the service has the key anyway.
+        // If nodes have left the service's set, the record is renewed however much the set has changed. With custodians, a large change
+        // needs the user's consent, but the service knows the key anyway.
         bool haveNodesLeft = owned.Record.Participants.Except(Service.Client.Custodians.Participants.Select(node => node.Id)).Any();
         bool isCrowded = 1 + settled.Leftovers.Length >= RenewalRule.MostRecordsForWords;
         if (settled.MayRenewalBeDue && !haveNodesLeft)
@@ -160,14 +175,16 @@ internal sealed class AccountDevice : IAsyncDisposable
         }
     }
 
-    /// <summary>The vault's own word; null if the app has no vault.</summary>
+    /// <summary>The state of the user's account as the vault reports it, unverified; null if the app has no vault.</summary>
     internal async Task<Protocol.Wire.AccountState?> DescribeVaultAsync(CancellationToken cancellation)
     {
         using VaultCalls? calls = HasVault ? new(Vault) : null;
         return calls is null ? null : await calls.StateAsync(cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>False if the user has a vault that these very bytes do not open. One that a reset has replaced counts as opened.</summary>
+    /// <summary>
+    /// Whether the key, byte for byte, opens the user's vault or a vault that a reset has replaced. Also true if the user has no vault.
+    /// </summary>
     internal async Task<bool> FitsVaultAsync(SecretBytes key, CancellationToken cancellation)
     {
         ShownKeyrings? shown = HasVault ? await ShownKeyrings.AskAsync(Vault, cancellation).ConfigureAwait(false) : null;

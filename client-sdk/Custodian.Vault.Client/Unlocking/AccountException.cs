@@ -8,7 +8,7 @@ public enum AccountProblem
     /// <summary>The user has a key or a vault already.</summary>
     NotNew,
 
-    /// <summary>This is another key than that of the user's vault or account.</summary>
+    /// <summary>The given or recovered key is not the key of the user's vault or account.</summary>
     OtherKey,
 
     /// <summary>A key of fewer than 32 bytes opens no vault.</summary>
@@ -17,25 +17,25 @@ public enum AccountProblem
     /// <summary>This sheet is not the user's own, or its key does not open their vault.</summary>
     OtherSheet,
 
-    /// <summary>The service must not keep or give this user's key.</summary>
+    /// <summary>The user's key is not with the service, or may not be stored there.</summary>
     NotAtService,
 
     /// <summary>The service's nodes failed.</summary>
     ServiceFails,
 
-    /// <summary>This key has no secret.</summary>
+    /// <summary>The key has no secret, because the service or the user keeps it instead of custodians.</summary>
     NoSecret,
 
-    /// <summary>This needs the user's secret.</summary>
+    /// <summary>The call needs the user's secret. Call <see cref="UnlockedAccount.ConfirmAsync"/> first.</summary>
     NeedsSecret,
 
-    /// <summary>No stored owner key can change this secret.</summary>
+    /// <summary>The forgotten secret cannot be changed, because the record's owner key is not stored. Offer a fresh start.</summary>
     NeedsFreshStart,
 
-    /// <summary>The custodians keep a key under every number.</summary>
+    /// <summary>No fresh start is possible, because all its numbers are taken.</summary>
     NoFreeStart,
 
-    /// <summary>A deletion needs every custodian.</summary>
+    /// <summary>Some custodians do not answer, and a deletion needs all of them.</summary>
     NodesMissing,
 
     /// <summary>The key stays, because it opens a vault that a reset has set aside.</summary>
@@ -48,7 +48,7 @@ public sealed class AccountException : Exception
     internal AccountException(AccountProblem problem, Exception? cause = null)
         : base(Explain(problem), cause) => Problem = problem;
 
-    /// <summary>What is in the way.</summary>
+    /// <summary>Why the account has refused the step.</summary>
     public AccountProblem Problem { get; }
 
     internal static void ThrowIf(bool isRefused, AccountProblem problem)
@@ -59,7 +59,10 @@ public sealed class AccountException : Exception
         }
     }
 
-    /// <summary>A user of the service has no custodians and no secret, so an app must not take its failures for theirs.</summary>
+    /// <summary>
+    /// Wraps a failure of the service's nodes, so that the app does not show a message about custodians or a secret to a user who has
+    /// neither. A rejected token is not wrapped.
+    /// </summary>
     internal static Exception OfService(CustodyException failure) =>
         failure is TokenRejectedException ? failure : new AccountException(AccountProblem.ServiceFails, failure);
 

@@ -4,8 +4,8 @@ using Custodian.Vault.Unlocking;
 namespace Custodian.Vault;
 
 /// <summary>
-/// The addresses to which the servers send warnings. Only a server that keeps something of the user's learns one; the others would drop it
-/// after 30 days. For a first sheet, pass the addresses to <see cref="AccountSheets.BeginAsync"/>.
+/// The mail addresses to which the servers send warnings. Only servers that keep data of the user get the addresses, because other servers
+/// would drop them after 30 days. For the user's first recovery sheet, pass the addresses to <see cref="AccountSheets.BeginAsync"/>.
 /// </summary>
 public sealed class AccountNotices
 {
@@ -38,12 +38,16 @@ public sealed class AccountNotices
         NodeId[] keeping = [.. present.Where(node => WillKeep(node) && !declined.Contains(node.Value))];
         return keeping is [] ? null : AddressQuestion.Of((await servers.NoticesAsync(cancellation).ConfigureAwait(false)).Servers, keeping);
 
-        // The successor of a worn sheet goes to every present node.
+        // A node needs an address if it keeps, or will keep, the user's key or a recovery sheet. If a sheet is due for replacement, every
+        // present node will keep the new sheet.
         bool WillKeep(NodeId node) =>
             _account.Level == RootHolder.Custodians || _sheets.Any(sheet => sheet.ShouldBeReplaced || sheet.AtNodes.ContainsKey(node));
     }
 
-    /// <summary>This device does not ask again for the custodians that <see cref="ToConfirmAsync"/> names now.</summary>
+    /// <summary>
+    /// Records that the user gives no address to the custodians that <see cref="ToConfirmAsync"/> names now. This device does not ask about
+    /// them again.
+    /// </summary>
     public async Task DeclineAsync(CancellationToken cancellation = default)
     {
         IReadOnlyList<NodeId> nodes = (await ToConfirmAsync(cancellation).ConfigureAwait(false))?.Nodes ?? [];
@@ -58,12 +62,12 @@ public sealed class AccountNotices
         RootHolder level = _account.Level;
         if (level != RootHolder.Custodians && _account.Servers.Custodians is { } custodians)
         {
-            // If no custodian answers, their last word counts.
+            // If no custodian answers, the list of recovery sheets from the previous call is kept.
             SheetOverview seen = await custodians.SheetsAsync(default, cancellation).ConfigureAwait(false);
             _sheets = seen.Silent.Length < seen.Nodes.Count ? [.. seen.Sheets.Where(sheet => sheet.State != SheetState.Deleted)] : _sheets;
         }
 
-        // A retired node may hold the record of a fresh start.
+        // The client is that of the fresh start in use, because a retired node may hold that record and no other record of the user.
         AccountDevice device = _account.Device;
         return device.ServersAt(device.Start, level == RootHolder.Custodians || _sheets.Length > 0, level == RootHolder.Service);
     }

@@ -16,8 +16,8 @@ public sealed class AccountOptions
     public bool AllowWeakSecret { get; init; }
 
     /// <summary>
-    /// Lets an account without a vault change a forgotten secret. It gets the record's owner key, sealed under the user's key. Whoever has
-    /// this text, the key and the login can replace or delete what the custodians keep.
+    /// The app's storage for the record's owner key, which is encrypted under the user's key. It lets an account without a vault change a
+    /// forgotten secret. Whoever has the stored text, the user's key and the login can replace or delete the record.
     /// </summary>
     public OwnerKeyStore? OwnerKeyStore { get; init; }
 
@@ -29,7 +29,7 @@ public sealed class AccountOptions
     /// <summary>Changes the settings for the nodes that <see cref="CustodianAccount.FromFiles"/> has made, such as the audience.</summary>
     public Action<CustodianClientOptions>? ConfigureNodes { get; init; }
 
-    /// <summary>The same for the vault.</summary>
+    /// <summary>Changes the settings for the vault that <see cref="CustodianAccount.FromFiles"/> has made.</summary>
     public Func<VaultOptions, VaultOptions>? ConfigureVault { get; init; }
 
     internal IVaultStore Store(string name) =>

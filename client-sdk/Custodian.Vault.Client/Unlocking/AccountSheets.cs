@@ -2,7 +2,10 @@ using Custodian.Client;
 
 namespace Custodian.Vault;
 
-/// <summary>The user's recovery sheets. The account keeps the vault's passes in step with them. A node that fails throws nothing.</summary>
+/// <summary>
+/// The user's recovery sheets. The account also updates each sheet's pass, which lets the sheet read the vault. A node's failure is
+/// reported in the result, and is not thrown.
+/// </summary>
 public sealed class AccountSheets
 {
     private readonly UnlockedAccount _account;
@@ -11,7 +14,9 @@ public sealed class AccountSheets
 
     private UserServers Servers => _account.Device.ServersAt(0, withService: _account.Level == RootHolder.Service);
 
-    /// <summary>Lists them. It also repairs the passes, and deletes what is left of sheets that were never finished.</summary>
+    /// <summary>
+    /// Lists the recovery sheets. It also repairs their passes at the vault, and deletes the remains of sheets that were never finished.
+    /// </summary>
     public Task<TidiedSheets> ListAsync(CancellationToken cancellation = default) =>
         _account.StepQueue.TakeAsync(() => TidyAsync(cancellation), cancellation);
 
@@ -31,7 +36,9 @@ public sealed class AccountSheets
             cancellation
         );
 
-    /// <summary>Ends a claim, and refuses further ones. If the result is not complete, call this again.</summary>
+    /// <summary>
+    /// Stops a recovery sheet: cancels its running claim, and blocks new claims. If the result is not complete, call this again.
+    /// </summary>
     public Task<UserSheetChange> StopAsync(SheetSummary sheet, CancellationToken cancellation = default) =>
         _account.StepQueue.TakeAsync(() => Servers.StopSheetAsync(sheet, _account.Key, cancellation), cancellation);
 

@@ -12,7 +12,7 @@ public enum AccountStatus
     /// <summary>The user has neither a key nor a vault.</summary>
     New,
 
-    /// <summary>The user has a key. The level says what unlocks it.</summary>
+    /// <summary>The user has a key. <see cref="AccountState.Level"/> says who keeps it, and so how to unlock it.</summary>
     Locked,
 }
 
@@ -22,7 +22,7 @@ public enum KeyLoss
     /// <summary>No custodian shows a key, and all of the user's custodians may have closed.</summary>
     Possible,
 
-    /// <summary>Some custodians show the key, and too many of the others are gone.</summary>
+    /// <summary>Some custodians still show the key's record, but too many of the others have closed to recover it.</summary>
     Certain,
 }
 
@@ -32,24 +32,33 @@ public enum KeyLoss
 /// <param name="Start">The number of the fresh start that this state is about, or 0.</param>
 public sealed record AccountState(AccountStatus Status, RootHolder? Level = null, int Start = 0)
 {
-    /// <summary>At the custodians: the attempts that are left, the delay, and attempts from elsewhere.</summary>
+    /// <summary>
+    /// If custodians keep the key: the attempts left, the wait before the next attempt, and the attempts of other devices.
+    /// </summary>
     public AccountDescription? Description { get; init; }
 
-    /// <summary>If new: false after a fresh start, and if the service keeps a locked key.</summary>
+    /// <summary>
+    /// For a new user: whether the service may keep their key. False under a fresh start, and if the service already keeps a record without
+    /// attempts.
+    /// </summary>
     public bool MayUseService { get; init; }
 
     /// <summary>With <see cref="RootHolder.Own"/>: whether custodians have lost the key; null if they have not.</summary>
     public KeyLoss? Loss { get; init; }
 
-    /// <summary>If unknown: the failure.</summary>
+    /// <summary>Why the status is <see cref="AccountStatus.Unknown"/>; null for any other status.</summary>
     public Exception? Error { get; init; }
 
-    /// <summary>The fresh starts, if this device must ask for the number. See <see cref="CustodianAccount.ChooseStart"/>.</summary>
+    /// <summary>
+    /// The fresh starts from which the user must pick, if this device does not know which is theirs. See
+    /// <see cref="CustodianAccount.ChooseStart"/>.
+    /// </summary>
     public ImmutableArray<KeptStart> StartsToChoose { get; init; } = [];
 }
 
 /// <summary>
-/// A key at the custodians. The first has the number 0. Its date comes from the device that stored it, and nobody has checked it.
+/// A key that the custodians keep, with the number of its fresh start; the user's first key has the number 0. The date is the unverified
+/// claim of the device that stored the key.
 /// </summary>
 public sealed record KeptStart(int Number, DateTimeOffset? Created);
 

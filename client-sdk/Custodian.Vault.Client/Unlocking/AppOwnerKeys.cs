@@ -3,15 +3,18 @@ using Custodian.Vault.NewKeys;
 
 namespace Custodian.Vault.Unlocking;
 
-/// <summary>Gives the app a record's sealed owner key, and gets it back (new-key.md, section 7).</summary>
+/// <summary>Saves a record's encrypted owner key in the app's store, and loads it from there (new-key.md, section 7).</summary>
 internal sealed class AppOwnerKeys(OwnerKeyStore store, bool isKeyRandom)
 {
-    /// <summary>A sealed owner key lets its keeper test guesses of the user's key. So that key must be random.</summary>
+    /// <summary>
+    /// Whether the user's key is random enough to encrypt the owner key. Whoever stores the encrypted text can test guesses of the user's
+    /// key against it.
+    /// </summary>
     internal bool MaySealUnder(SecretBytes key) =>
         key.Length >= Keyring.MinRootSize && (isKeyRandom || VaultRoots.MadeFor(key.Span) == RootHolder.Custodians);
 
     /// <param name="recovered">The recovery of the user's key.</param>
-    /// <param name="isAlone">Whether the caller has destroyed all other records since then.</param>
+    /// <param name="isAlone">Whether the caller has destroyed all other records since the recovery.</param>
     internal async Task SaveAsync(RecoverResult recovered, bool isAlone)
     {
         SettlementReport settled = await recovered.Settlement.ConfigureAwait(false);
@@ -21,7 +24,10 @@ internal sealed class AppOwnerKeys(OwnerKeyStore store, bool isKeyRandom)
         }
     }
 
-    /// <summary>The text opens only under the key that its record holds. So a wrong key cannot take the place of the user's.</summary>
+    /// <summary>
+    /// Loads the owner key, and decrypts it with the user's key. Only the key that the record holds decrypts it, so a caller with a wrong
+    /// key cannot overwrite the record.
+    /// </summary>
     /// <returns>The present record's owner key, for the caller to dispose; null if the app lacks it, or another record is held.</returns>
     internal async Task<SecretBytes?> FindAsync(UserServers servers, SecretBytes key, CancellationToken cancellation) =>
         await store.Load().WaitAsync(cancellation).ConfigureAwait(false) is { Length: > 0 } text

@@ -2,77 +2,92 @@ using Custodian.Client;
 
 namespace Custodian.Vault;
 
-/// <summary>What the user must know. More may be added.</summary>
+/// <summary>The kinds of warning that an unlocked account has for its user. More may be added.</summary>
 public enum AttentionKind
 {
     /// <summary>No secret would bring the key back. This device may have the only copy.</summary>
     KeyNotKept,
 
-    /// <summary>Somebody has claimed the sheet.</summary>
+    /// <summary>
+    /// Somebody has claimed the recovery sheet in <see cref="Attention.Sheet"/>, and gets the key when its waiting time is over.
+    /// </summary>
     Claim,
 
-    /// <summary>Somebody has asked the vault for a reset. It sets the vault aside at the time.</summary>
+    /// <summary>Somebody has asked for a reset of the vault. The reset sets the vault aside at <see cref="Attention.Time"/>.</summary>
     Reset,
 
-    /// <summary>Somebody opened the sheet at the time, and may have the key.</summary>
+    /// <summary>Somebody opened a recovery sheet at <see cref="Attention.Time"/>, and may have the key.</summary>
     SheetOpened,
 
-    /// <summary>The vault does not open, because of the error.</summary>
+    /// <summary>The vault does not open. <see cref="Attention.Error"/> says why.</summary>
     VaultClosed,
 
     /// <summary>The vault is from before the user's new key: a restored backup, or a forgery. Let the user check the items first.</summary>
     BeforeNewKey,
 
-    /// <summary>A walk to a new key has begun, and is not finished.</summary>
+    /// <summary>A replacement of the user's key has begun, and is not finished.</summary>
     UnfinishedWalk,
 
     /// <summary>Attempts came from other devices. Somebody may be guessing.</summary>
     UnknownAttempts,
 
-    /// <summary>The custodians keep a second key, whose secret can replace or delete this one.</summary>
+    /// <summary>The custodians keep a second record. Whoever knows its secret can replace or delete the present key.</summary>
     Leftover,
 
-    /// <summary>The custodians still keep a key, although only the user should have one.</summary>
+    /// <summary>The user has moved to a key file, and the custodians still keep a former key.</summary>
     FormerKey,
 
-    /// <summary>These nodes gave false answers.</summary>
+    /// <summary>The nodes in <see cref="Attention.Nodes"/> gave false answers.</summary>
     FaultyNodes,
 
-    /// <summary>The key is with these nodes, which the app's set lacks. No change works until the app has the present set.</summary>
+    /// <summary>
+    /// The key's record names nodes that the app's set file lacks; see <see cref="Attention.Nodes"/>. No change works until the app has the
+    /// present set file.
+    /// </summary>
     OutdatedSet,
 
     /// <summary>
-    /// These nodes lack the key, or have left, and the account has not renewed by itself. Name the custodians, who would get a share for
-    /// the first time, and ask for the secret once.
+    /// The nodes in <see cref="Attention.Nodes"/> lack the key or have left, and the account has not renewed the record by itself. Show
+    /// <see cref="Attention.Custodians"/>, who would get a key share for the first time, and ask for the secret once.
     /// </summary>
     RenewalDue,
 
-    /// <summary>The sheet gives the key, but opens no vault: the vault lacks its pass. If there is an error, it says why.</summary>
+    /// <summary>
+    /// A recovery sheet recovers the key, but cannot read the vault, because the vault lacks its pass. <see cref="Attention.Error"/> may
+    /// say why.
+    /// </summary>
     SheetWithoutPass,
 
-    /// <summary>The sheet has lost custodians.</summary>
+    /// <summary>Some custodians no longer hold their part of a recovery sheet, so the sheet should be replaced.</summary>
     SheetWorn,
 
-    /// <summary>These nodes have no address for warnings, although other servers have one.</summary>
+    /// <summary>
+    /// The nodes in <see cref="Attention.Nodes"/> have no mail address for warnings, although other servers have an address.
+    /// </summary>
     AddressesMissing,
 
     /// <summary>Nobody can read what the user shares until the next change of the vault.</summary>
     SharingPaused,
 
-    /// <summary>Servers did not answer, so the list may lack entries.</summary>
+    /// <summary>Some servers did not answer, so the list of warnings may be incomplete.</summary>
     Unchecked,
 
-    /// <summary>The account has renewed, and the key has not come back from the new record. This device may have the only copy.</summary>
+    /// <summary>
+    /// The account has renewed the record, and then failed to recover the key from the new record. This device may have the only copy.
+    /// </summary>
     RenewalUnchecked,
 
     /// <summary>The custodians keep a record that the user cannot replace. The user must ask their operators to destroy it.</summary>
     ForeignRecord,
 
-    /// <summary>The custodians did not store the key when this device sent it. The count says how many others may still close.</summary>
+    /// <summary>
+    /// Some custodians did not store their key share when this device sent it. <see cref="Attention.Count"/> says how many more custodians
+    /// can be lost while the key stays recoverable.
+    /// </summary>
     SmallMargin,
 }
 
-/// <summary>The step that helps. More may be added.</summary>
+/// <summary>The action that resolves a warning. More may be added.</summary>
 public enum NextStep
 {
     /// <summary>Call <see cref="UnlockedAccount.RenewAsync"/>.</summary>
@@ -84,7 +99,10 @@ public enum NextStep
     /// <summary>Call <see cref="AccountSheets.StopAsync"/>.</summary>
     StopSheet,
 
-    /// <summary>Print a new sheet of this kind, wait and label. Delete this one when the user has handed the new one over.</summary>
+    /// <summary>
+    /// Print a new recovery sheet with the same kind, waiting time and label. Delete the old sheet once the user has handed the new sheet
+    /// to its holder.
+    /// </summary>
     ReplaceSheet,
 
     /// <summary>Call <see cref="UnlockedAccount.UndoResetAsync"/>.</summary>
@@ -93,7 +111,9 @@ public enum NextStep
     /// <summary>Call <see cref="UnlockedAccount.OpenVaultAsync"/>.</summary>
     OpenVault,
 
-    /// <summary>If the user expects this, call <see cref="UnlockedAccount.BelieveVaultAsync"/>.</summary>
+    /// <summary>
+    /// If the user expects the vault to be missing or to show older data, call <see cref="UnlockedAccount.BelieveVaultAsync"/>.
+    /// </summary>
     BelieveVault,
 
     /// <summary>
@@ -136,7 +156,7 @@ public enum NextStep
     FreshStart,
 }
 
-/// <summary>One entry of <see cref="UnlockedAccount.AttentionAsync"/>. Its kind says which of the other values it has.</summary>
+/// <summary>One warning of <see cref="UnlockedAccount.AttentionAsync"/>. Its kind says which of the optional values are set.</summary>
 public sealed record Attention(
     AttentionKind Kind,
     NextStep Next,
@@ -147,6 +167,6 @@ public sealed record Attention(
     Exception? Error = null
 )
 {
-    /// <summary>The custodians whose operators the user should hear of.</summary>
+    /// <summary>The custodians that the warning is about. Show the user who operates them.</summary>
     public IReadOnlyList<CustodianNode> Custodians { get; init; } = [];
 }

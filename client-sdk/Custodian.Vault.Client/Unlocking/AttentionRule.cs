@@ -3,7 +3,9 @@ using static Custodian.Vault.AttentionKind;
 
 namespace Custodian.Vault.Unlocking;
 
-/// <summary>The members of <see cref="VaultClient"/> with these names. All are false without an open vault.</summary>
+/// <summary>
+/// A copy of the <see cref="VaultClient"/> properties with the same names. All are false or null if the vault is not open.
+/// </summary>
 internal readonly record struct VaultFindings(
     DateTimeOffset? ResetTime = null,
     bool IsPaused = false,
@@ -12,7 +14,7 @@ internal readonly record struct VaultFindings(
     bool IsFromBeforeNewKey = false
 );
 
-/// <summary>All that <see cref="AttentionRule"/> knows.</summary>
+/// <summary>The input of <see cref="AttentionRule"/>: the state of the user's key, recovery sheets and vault.</summary>
 /// <remarks>
 /// <c>Custody</c> is what the custodians show now; null if they were not asked. <c>RefreshError</c> says why the open vault could not be
 /// read just now.
@@ -30,7 +32,10 @@ internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool Is
 
     internal bool IsRenewalUnchecked { get; init; }
 
-    /// <summary>The step that would give the key a secret again; null if it needs none, or if servers are silent.</summary>
+    /// <summary>
+    /// How the user can set a new secret if the key's record is missing or has no attempts left. Null if the record works, or if servers do
+    /// not answer.
+    /// </summary>
     internal NextStep? StepToNewSecret { get; init; }
 
     /// <summary>The records that the last recovery has proved to hold the same key.</summary>
@@ -57,7 +62,7 @@ internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool Is
     internal bool CouldHideClaim { get; init; }
 }
 
-/// <summary>What the user must know about an unlocked account, and what helps. Pure.</summary>
+/// <summary>Lists the warnings for the user of an unlocked account, each with the action that resolves it. Pure.</summary>
 internal static class AttentionRule
 {
     internal static IReadOnlyList<Attention> List(AccountFindings found)
@@ -76,14 +81,15 @@ internal static class AttentionRule
                 ? new(ForeignRecord, NextStep.TellOperator, Nodes: blocked) { Custodians = Named(found, blocked) }
                 : null,
             .. found.Sheets.SelectMany(OfSheet),
-            // A vault that does not open has its own entry, and that step comes first.
+            // Missing passes of recovery sheets are not reported while the vault does not open. The user must solve that first, and gets a
+            // separate warning for it.
             .. (error is null ? found.WithoutPass : []).Select(sheet => OfMissingPass(sheet, found.PassError)),
             found.WithoutAddress is { } nodes ? new(AddressesMissing, NextStep.ConfirmAddresses, Nodes: nodes) : null,
             found.ForeignAttempts > 0 ? new(UnknownAttempts, NextStep.CheckHistory, Count: found.ForeignAttempts) : null,
             found.Faulty.Count > 0 ? new(FaultyNodes, NextStep.TellOperator, Nodes: found.Faulty) : null,
             error is not null ? new(VaultClosed, StepForVault(error, found.MayBeginVault), Error: error) : null,
             found.Vault.ResetTime is { } time ? new(Reset, NextStep.UndoReset, Time: time) : null,
-            // During a walk, the pause comes from locking the thief out.
+            // Paused sharing is not reported during a key replacement, because locking the thief out pauses it on purpose.
             found.Vault.IsPaused && walk is null
                 ? new(SharingPaused, NextStep.CheckShares)
                 : null,
@@ -92,7 +98,10 @@ internal static class AttentionRule
         return [.. all.OfType<Attention>().OrderBy(entry => Urgency(entry.Kind))];
     }
 
-    /// <summary>Released kinds keep their numbers. So a later kind ranks with an earlier one.</summary>
+    /// <summary>
+    /// The sort key of a warning. The enum is in order of urgency, but released values cannot be renumbered. So each kind that was appended
+    /// later is sorted like an earlier kind of the same urgency.
+    /// </summary>
     private static AttentionKind Urgency(AttentionKind kind) =>
         kind switch
         {
@@ -108,7 +117,8 @@ internal static class AttentionRule
     private static Attention? OfWalk(AccountFindings found) =>
         found switch
         {
-            // The key file may be from an abandoned move.
+            // The custodians still keep a key, so the key file may be from an abandoned move. The user should unlock with the secret
+            // instead.
             { Vault.IsFromBeforeNewKey: true, Level: RootHolder.Own, Custody: { Record: not null, IsExhausted: false } } => new(
                 BeforeNewKey,
                 NextStep.UnlockAgain
@@ -119,12 +129,16 @@ internal static class AttentionRule
             _ => null,
         };
 
-    /// <summary>Only the first step. A renewal needs a record that stands alone, and a walk ends with one.</summary>
+    /// <summary>
+    /// Returns at most one warning about the custodians' records: the problem to solve first. For example, a second record must be removed
+    /// before a renewal works, and finishing a key replacement removes it anyway.
+    /// </summary>
     private static Attention? OfCustody(AccountFindings found, AccountDescription kept, bool isWalking)
     {
         bool isLost = kept.Record is null || kept.IsExhausted;
 
-        // An interrupted renewal leaves a second record of this key. The secret alone ends that only if no node is down or holds it up.
+        // An interrupted renewal leaves a second record of the same key. Typing the secret removes that record only if every node answers,
+        // and the renewal needs no consent. Otherwise the user is not asked to confirm the secret for it.
         bool canSecretFinish = kept.Nodes.Values.All(node => node.HasAnswered) && !kept.RenewalNeedsRequest;
         IReadOnlyList<RecordId> waiting = canSecretFinish ? [] : found.SameKey;
         return found switch
@@ -151,7 +165,8 @@ internal static class AttentionRule
             return null;
         }
 
-        // Gone nodes have no outcome. A node whose answer to the Deposit was lost shows the record.
+        // A node that failed the Deposit is reported only if it still lacks the record or is silent, because only its answer may have been
+        // lost. Nodes that have closed for good were not asked, and are left out.
         NodeId[] asked = [.. record.Participants.Where(kept.Nodes.ContainsKey)];
         NodeId[] silent = [.. asked.Where(node => !kept.Nodes[node].HasAnswered)];
         NodeId[] missed = [.. kept.MissingAt.Union(silent).Where(node => names.Contains(node.Value))];
@@ -165,7 +180,10 @@ internal static class AttentionRule
         return new(SmallMargin, next, Count: margin, Nodes: missed) { Custodians = Named(found, missed) };
     }
 
-    /// <summary>A claim counts also for a sheet of another key, which may open a former vault.</summary>
+    /// <summary>
+    /// The warnings about one recovery sheet. A claim is reported even if the sheet holds another key, because that key may open a former
+    /// vault.
+    /// </summary>
     private static Attention?[] OfSheet(SheetSummary sheet) =>
         [
             sheet.State is SheetState.Waiting or SheetState.Open ? new(Claim, NextStep.StopSheet, sheet) : null,

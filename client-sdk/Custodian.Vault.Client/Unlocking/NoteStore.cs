@@ -4,12 +4,14 @@ using System.Text.Json.Serialization;
 namespace Custodian.Vault.Unlocking;
 
 /// <summary>What a device remembers of one user. Nothing in it is secret.</summary>
-/// <param name="Level">The level at which the vault was last open. Without it, a service could pretend that the user never left it.</param>
+/// <param name="Level">
+/// Who kept the key when the vault was last open. Without this note, the service could pretend that the user never moved away from it.
+/// </param>
 /// <param name="Start">The number of the fresh start that the user uses, or 0.</param>
 /// <param name="Stolen">Names the keys that the user has reported as stolen: the vault's invitation, or the record's id.</param>
 /// <param name="DeclinedNodes">The custodians to which the user has declined to give their addresses.</param>
-/// <param name="LoginsToEnd">The nodes that were down after a theft, and may still take the thief's login.</param>
-/// <param name="Missed">Null unless nodes have missed the last record that this device made.</param>
+/// <param name="LoginsToEnd">The nodes that failed to end the logins after a theft, and may still accept the thief's login.</param>
+/// <param name="Missed">The nodes that failed to store the last record that this device made; null if all stored it.</param>
 internal sealed record DeviceNotes(
     RootHolder? Level = null,
     int? Start = null,
@@ -26,12 +28,12 @@ internal sealed record MissedDeposit(string? Record, string[]? Nodes, bool IsTri
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
 internal sealed partial class DeviceNotesJson : JsonSerializerContext;
 
-/// <summary>Keeps the notes as one text. A damaged text counts as none, as on a new device.</summary>
+/// <summary>Stores the device's notes about a user as JSON. Damaged notes are read as empty, as on a new device.</summary>
 internal sealed class NoteStore(IVaultStore store)
 {
     private readonly Lock _lock = new();
 
-    /// <summary>A device that cannot store its notes must still go on with them.</summary>
+    /// <summary>The newest notes, if saving them has failed. They stay in memory, so that the account keeps working.</summary>
     private volatile DeviceNotes? _unsaved;
 
     internal DeviceNotes Read()
@@ -57,7 +59,7 @@ internal sealed class NoteStore(IVaultStore store)
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            // The next change tries again.
+            // The notes could not be saved. They stay in memory, and the next change tries to save them again.
         }
     }
 }

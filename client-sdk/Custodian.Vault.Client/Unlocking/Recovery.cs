@@ -2,10 +2,15 @@ using Custodian.Client;
 
 namespace Custodian.Vault.Unlocking;
 
-/// <summary>A key that is back. It is endangered if it took the last attempt, and too few nodes have given that back.</summary>
+/// <summary>
+/// A recovered key. It is endangered if the recovery used the record's last attempt, and too few nodes have reset their counters: the key
+/// may then not be recoverable again.
+/// </summary>
 internal sealed record Recovery(RecoverResult Result, bool IsEndangered)
 {
-    /// <summary>The secret may open several keys. It gives the one that fits, or else the newest.</summary>
+    /// <summary>
+    /// Recovers the key. If the secret opens several keys, returns the key that <paramref name="fits"/> accepts, or else the newest key.
+    /// </summary>
     internal static async Task<Recovery> RunAsync(
         CustodianClient client,
         TypedSecret secret,
@@ -22,7 +27,8 @@ internal sealed record Recovery(RecoverResult Result, bool IsEndangered)
             {
                 if (await fits(other.PrivateKey).ConfigureAwait(false))
                 {
-                    // A change keeps only the record of its recovery.
+                    // The matching key is recovered again from its own record. A later change keeps only the main record of the recovery
+                    // that it is given, and destroys the others.
                     await newest.Result.Settlement.ConfigureAwait(false);
                     Recovery fitting = await RunAtAsync(other.Record.Id).ConfigureAwait(false);
                     newest.Result.Dispose();
@@ -32,7 +38,7 @@ internal sealed record Recovery(RecoverResult Result, bool IsEndangered)
         }
         catch (Exception) when (newest.IsEndangered)
         {
-            // This device may have the only copy of that key.
+            // The newest key is returned despite the failure. Its record may have no attempts left, so this device may have the only copy.
         }
         catch
         {

@@ -3,16 +3,21 @@ using Custodian.Client.Access;
 
 namespace Custodian.Vault.Unlocking;
 
-/// <summary>Lets the steps of an unlocked account run one after the other. So none of them finds its key zeroed or replaced.</summary>
+/// <summary>
+/// Runs the operations of an unlocked account one at a time, so that no operation zeroes or replaces the key while another uses it.
+/// </summary>
 internal sealed class StepQueue
 {
-    /// <summary>It has an item while a step runs.</summary>
+    /// <summary>An asynchronous lock: the channel holds an item while a step runs.</summary>
     private readonly Channel<bool> _taken = Channel.CreateBounded<bool>(1);
     private readonly Queue<Func<Task>> _later = [];
     private bool _isClosed;
     private bool _isFirstTurn = true;
 
-    /// <summary>Runs a step between the present one and the next. If it fails, the next unlocking takes it again.</summary>
+    /// <summary>
+    /// Queues a background step, which runs after the present operation and before the next. Its failure is ignored, because the next
+    /// unlocking repeats the step.
+    /// </summary>
     internal void Later(Func<Task> step) => _later.Enqueue(step);
 
     internal async Task<T> TakeAsync<T>(Func<Task<T>> step, CancellationToken cancellation)
@@ -22,7 +27,8 @@ internal sealed class StepQueue
         {
             ObjectDisposedException.ThrowIf(_isClosed, typeof(UnlockedAccount));
 
-            // The first turn belongs to the call that unlocks, and has its tokens.
+            // Each step is a new call, which asks the app for access tokens again. The first step is part of the unlocking call, and reuses
+            // that call's tokens.
             if (!Interlocked.Exchange(ref _isFirstTurn, false))
             {
                 CallToken.BeginCall();
@@ -46,7 +52,9 @@ internal sealed class StepQueue
             cancellation
         );
 
-    /// <summary>Takes the last turn. It can be repeated.</summary>
+    /// <summary>
+    /// Waits for the running steps, runs <paramref name="last"/>, and refuses all later steps. A second call does nothing.
+    /// </summary>
     internal async Task CloseAsync(Action last)
     {
         await _taken.Writer.WriteAsync(true).ConfigureAwait(false);

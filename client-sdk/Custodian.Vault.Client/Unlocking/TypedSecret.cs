@@ -1,6 +1,8 @@
 namespace Custodian.Vault.Unlocking;
 
-/// <summary>A copy of what the user has typed, for work that awaits. It is pinned, and <see cref="Dispose"/> zeroes it.</summary>
+/// <summary>
+/// A copy of the user's secret for asynchronous code, which cannot hold a span. The copy is pinned, and <see cref="Dispose"/> zeroes it.
+/// </summary>
 internal sealed class TypedSecret : IDisposable
 {
     private readonly char[] _text;
@@ -13,7 +15,7 @@ internal sealed class TypedSecret : IDisposable
 
     internal static Task<T> UseAsync<T>(ReadOnlySpan<char> text, Func<TypedSecret, Task<T>> use) => new TypedSecret(text).UseUpAsync(use);
 
-    /// <summary>Copies the text now, for a step that runs later and once.</summary>
+    /// <summary>Copies the secret now, and returns a step that uses the copy and then zeroes it. Run that step exactly once.</summary>
     internal static Func<Task> UseLater<T>(ReadOnlySpan<char> text, Func<TypedSecret, Task<T>> use) => new TypedSecret(text).Deferred(use);
 
     public void Dispose() => Array.Clear(_text);
