@@ -93,8 +93,9 @@ internal sealed class ClientFlows(ClientCore core)
             _ = OwnedChoice(operation, view, ownerKey);
         }
 
-        // An owner key does not prove who made the record, as a recovery does. Whoever has a copy of the key can ask for stretching that no
-        // device of the user could do. So only a lower number of attempts is kept, unless a few liars could have made it up.
+        // The new record does not inherit the Argon2id cost. No secret has opened the present record, so somebody with a copy of the key
+        // may have made it with a cost that the user's devices cannot compute. Only a lower limit of attempts is inherited, and only if a
+        // threshold of nodes show the record, so that a few lying nodes cannot set it.
         HeldRecord present = view.Choice.Chosen!;
         if (present.Reports.Length >= core.Set.Threshold)
         {
@@ -148,7 +149,7 @@ internal sealed class ClientFlows(ClientCore core)
         return changed;
     }
 
-    /// <summary>A change of the record that the user's secret opened, whether it is the chosen one or the one fallen back to.</summary>
+    /// <summary>Replaces the record that the user's secret has opened, even if that is not the newest record.</summary>
     internal async Task<EnrollResult> ReplaceAsync(
         RecoverResult recovered,
         OwnerKeyRing ring,
@@ -162,11 +163,13 @@ internal sealed class ClientFlows(ClientCore core)
         using KeyMaterial key = material;
         using SecretBytes utf8 = secret;
 
-        // Programs of version 1.0 may dispose the result once this method has returned.
+        // The key is copied before the first await. Programs written for version 1.0 may dispose the recovery as soon as they have the
+        // task.
         key.KeptIn = recovered.Find(key.Key)?.KeptIn ?? [];
         using SecretBytes presentKey = new(recovered.PrivateKey.Span);
 
-        // The settlement may put the record into effect where it was PENDING. Only then can its owner key sign for the next one.
+        // The change waits for the recovery's Confirms, which activate the record where it was PENDING. The owner key of a PENDING record
+        // cannot sign a replacement.
         await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
         ChangeFlow change = new(new Operation(core, progress), recovered, owners, key, presentKey);
         return await change.RunAsync(utf8, cancellation).ConfigureAwait(false);
@@ -189,7 +192,7 @@ internal sealed class ClientFlows(ClientCore core)
 
     /// <param name="utf8">The secret.</param>
     /// <param name="awaitsSettlement">Whether the caller's call waits for the settlement too.</param>
-    /// <param name="progress">Where the steps are told.</param>
+    /// <param name="progress">Receives the progress reports.</param>
     /// <param name="cancellation">Cancels.</param>
     internal async Task<RecoverResult> RecoverAsync(
         SecretBytes utf8,
@@ -242,7 +245,8 @@ internal sealed class ClientFlows(ClientCore core)
             return await removal.RunAsync(cancellation).ConfigureAwait(false);
         }
 
-        // A former owner key cannot delete a newer record, but it can replace it. A crash in between leaves the key under this secret.
+        // The secret opened an older record, whose owner key cannot delete a newer record but can replace it. So all records are first
+        // replaced by one new record, which is then deleted. After a crash in between, this secret still recovers the key.
         EnrollOptions options = new EnrollOptions { RemoveOtherRecords = true }.CompletedFrom(recovered.Label, recovered.ContentType);
         KeyMaterial key = KeyMaterial.Copy(recovered.PrivateKey.Span, options);
         using EnrollResult only = await ReplaceAsync(recovered, recovered.Owners(), key, utf8, progress, cancellation)
@@ -251,7 +255,7 @@ internal sealed class ClientFlows(ClientCore core)
     }
 
     /// <summary>
-    /// Prepares for a secret that is there already: does not wait for slow nodes if a record can be tried.
+    /// Prepares a recovery for a secret that is already typed, so it does not wait for slow nodes once a record can be tried.
     /// </summary>
     private Task<RecoverySession> PrepareForSecretAsync(GuardedProgress progress, CancellationToken cancellation) =>
         RecoverySession.PrepareAsync(new Operation(core, progress), isShown: false, cancellation);
@@ -271,7 +275,7 @@ internal sealed class ClientFlows(ClientCore core)
     }
 
     /// <summary>
-    /// Whether a node has a record that the others had not shown: perhaps that of another device that enrolled at the same time.
+    /// Whether a node could not store the enrolment because it has another record, perhaps from a device that enrolled at the same time.
     /// </summary>
     private static bool WasOvertaken(NodeOutcome outcome) =>
         outcome == EnrolmentFlow.OtherOwner || outcome.Refusal?.Reason is RefusalReason.StaleGeneration or RefusalReason.BadSignature;
@@ -302,11 +306,11 @@ internal sealed class ClientFlows(ClientCore core)
         return stretched.FixedTimeEquals(recovered.Stretched);
     }
 
-    /// <summary>The record to use. Throws if the owner key is that of another one.</summary>
+    /// <summary>The header of the account's present record. Throws if the owner key does not belong to that record.</summary>
     private static Header OwnedChoice(Operation operation, AccountView view, SecretBytes ownerKey) =>
         OwnedHeader(operation, view, ownerKey, [AccountReading.ChosenOrThrow(operation, view)]);
 
-    /// <summary>The record that an owner key belongs to. Throws if it is none of these.</summary>
+    /// <summary>Finds the record that an owner key belongs to, among the given records. Throws if there is no match.</summary>
     private static Header OwnedHeader(Operation operation, AccountView view, SecretBytes ownerKey, IReadOnlyCollection<HeldRecord> records)
     {
         if (records.Count == 0)

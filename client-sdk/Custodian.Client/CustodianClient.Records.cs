@@ -29,7 +29,7 @@ public sealed partial class CustodianClient
     /// <exception cref="EnrollmentRefusedException">
     /// Not enough nodes stored the record. It was deleted again at the nodes that could be reached.
     /// </exception>
-    /// <exception cref="TokenRejectedException">The tokens are not taken.</exception>
+    /// <exception cref="TokenRejectedException">The nodes do not accept the access tokens.</exception>
     public Task<EnrollResult> EnrollAsync(
         ReadOnlySpan<byte> key,
         ReadOnlySpan<char> secret,
@@ -60,9 +60,9 @@ public sealed partial class CustodianClient
     /// <param name="cancellation">See <see cref="EnrollAsync"/>.</param>
     /// <returns>The new record, for the caller to dispose.</returns>
     /// <exception cref="ArgumentException"><paramref name="key"/> is the owner key.</exception>
-    /// <exception cref="OwnerKeyRejectedException">The key is not the present record's.</exception>
+    /// <exception cref="OwnerKeyRejectedException">The owner key does not belong to the present record.</exception>
     /// <exception cref="RecordNotFoundException">The user has no record.</exception>
-    /// <exception cref="TooFewNodesException">Too few nodes answered to tell.</exception>
+    /// <exception cref="TooFewNodesException">Too few nodes answered to tell which records the user has.</exception>
     /// <inheritdoc cref="EnrollAsync" path="/exception"/>
     public Task<EnrollResult> ReplaceAsync(
         SecretBytes ownerKey,
@@ -106,7 +106,7 @@ public sealed partial class CustodianClient
     /// </exception>
     /// <exception cref="OwnerKeyRejectedException">Another device has replaced the record since.</exception>
     /// <exception cref="RecordNotFoundException">The record was deleted since.</exception>
-    /// <exception cref="TooFewNodesException">Too few nodes answered to tell.</exception>
+    /// <exception cref="TooFewNodesException">Too few nodes answered to tell which records the user has.</exception>
     /// <inheritdoc cref="EnrollAsync" path="/exception"/>
     public Task<EnrollResult> ReplaceAsync(
         RecoverResult recovered,
@@ -136,9 +136,9 @@ public sealed partial class CustodianClient
     }
 
     /// <summary>
-    /// Recovers with the old secret and puts a new record with the same key under the new one. Label and content type stay as they were.
-    /// Attempts and stretching are those of the client's options, or stricter if they were so: somebody who knew the old secret may have
-    /// chosen weak ones.
+    /// Recovers the key with the old secret, and stores it in a new record under the new secret. Label and content type stay. The limit of
+    /// attempts and the Argon2id cost come from the client's options. With default options, stricter values of the old record are kept.
+    /// Weaker values never are, because somebody who knew the old secret may have chosen them.
     /// </summary>
     /// <param name="oldSecret">The secret now. Copied before this returns.</param>
     /// <param name="newSecret">The secret from now on. Copied before this returns.</param>
@@ -170,7 +170,9 @@ public sealed partial class CustodianClient
     /// <inheritdoc
     ///   cref="ChangeSecretAsync(ReadOnlySpan{char}, ReadOnlySpan{char}, IProgress{CustodyProgress}, CancellationToken)"
     ///   path="/exception"/>
-    /// <exception cref="ArgumentException">An option is no text or out of range; thrown at once.</exception>
+    /// <exception cref="ArgumentException">
+    /// The label or content type is not valid Unicode, or a number is out of range; thrown at once.
+    /// </exception>
     /// <exception cref="KeyTooLargeException">The key is too large with its new label; the record stays as it was.</exception>
     [OverloadResolutionPriority(-1)] // A third argument that is null means the progress, as it did before there was this method.
     [SuppressMessage("ApiDesign", "RS0026:Do not add multiple overloads with optional parameters", Justification = "the priority decides")]
@@ -195,11 +197,11 @@ public sealed partial class CustodianClient
     /// useless afterwards.
     /// </summary>
     /// <param name="recovered">The result of the recovery, not disposed. This call waits for its settlement.</param>
-    /// <param name="secret">The secret that recovered it. Copied before this returns.</param>
+    /// <param name="secret">The secret that recovered the key. Copied before this returns.</param>
     /// <param name="progress">See <see cref="EnrollAsync"/>.</param>
     /// <param name="cancellation">See <see cref="EnrollAsync"/>.</param>
     /// <returns>The new record with its owner key, for the caller to dispose.</returns>
-    /// <exception cref="ArgumentException">It is another secret. Nothing was changed.</exception>
+    /// <exception cref="ArgumentException">The secret differs from the secret that recovered the key. Nothing was changed.</exception>
     /// <exception cref="EnrollmentRefusedException">Not enough nodes stored the new record; the former one stays in effect.</exception>
     /// <exception cref="LockedException">
     /// Another record may hold another key, and cannot be tried yet: see <see cref="RecoverResult.NewerRecordError"/>.
@@ -210,8 +212,8 @@ public sealed partial class CustodianClient
     /// </exception>
     /// <exception cref="OwnerKeyRejectedException">Another device has replaced the record since.</exception>
     /// <exception cref="RecordNotFoundException">The record was deleted since.</exception>
-    /// <exception cref="TooFewNodesException">Too few nodes answered to tell.</exception>
-    /// <exception cref="TokenRejectedException">The tokens are not taken.</exception>
+    /// <exception cref="TooFewNodesException">Too few nodes answered to tell which records the user has.</exception>
+    /// <exception cref="TokenRejectedException">The nodes do not accept the access tokens.</exception>
     public Task<EnrollResult> RenewAsync(
         RecoverResult recovered,
         ReadOnlySpan<char> secret,
@@ -235,13 +237,13 @@ public sealed partial class CustodianClient
     /// the key, recover the new key once before you give up the former one.
     /// </summary>
     /// <param name="ownerKey">The owner key of the record that stays, 32 bytes. Copied before this returns.</param>
-    /// <param name="records">The records that the user gives up. Those that are gone already are skipped.</param>
+    /// <param name="records">The records to destroy. Records that no longer exist are skipped.</param>
     /// <param name="progress">Told about each node; may be called from any thread.</param>
     /// <param name="cancellation">Cancels; what was destroyed stays destroyed.</param>
     /// <exception cref="OwnerKeyRejectedException">The key is not that of a record that the nodes hold.</exception>
     /// <exception cref="RecordNotFoundException">The user has no record.</exception>
-    /// <exception cref="TooFewNodesException">Too few nodes answered to tell.</exception>
-    /// <exception cref="TokenRejectedException">Too few nodes took the tokens.</exception>
+    /// <exception cref="TooFewNodesException">Too few nodes answered to tell which records the user has.</exception>
+    /// <exception cref="TokenRejectedException">Too few nodes accepted the access tokens.</exception>
     public Task<RetireResult> RetireAsync(
         SecretBytes ownerKey,
         IEnumerable<RecordId> records,
@@ -269,8 +271,8 @@ public sealed partial class CustodianClient
     /// <param name="cancellation">Cancels; what was deleted stays deleted.</param>
     /// <exception cref="OwnerKeyRejectedException">The key is not that of any record the nodes show.</exception>
     /// <exception cref="RecordNotFoundException">The user has no record.</exception>
-    /// <exception cref="TooFewNodesException">Too few nodes answered to tell.</exception>
-    /// <exception cref="TokenRejectedException">Too few nodes took the tokens.</exception>
+    /// <exception cref="TooFewNodesException">Too few nodes answered to tell which records the user has.</exception>
+    /// <exception cref="TokenRejectedException">Too few nodes accepted the access tokens.</exception>
     public Task<DeleteResult> DeleteAsync(
         SecretBytes ownerKey,
         IProgress<CustodyProgress>? progress = null,
@@ -311,7 +313,10 @@ public sealed partial class CustodianClient
         }
     }
 
-    /// <summary>The secret of a new record. If it is refused, zeroes the earlier copies and throws.</summary>
+    /// <summary>
+    /// Normalises and checks a new secret. If the secret is refused, disposes <paramref name="others"/>, so that no copy of a key or secret
+    /// stays in memory.
+    /// </summary>
     private SecretBytes NormaliseNewOr(IDisposable others, ReadOnlySpan<char> secret)
     {
         try

@@ -5,12 +5,15 @@ using Custodian.Client.Secrets;
 
 namespace Custodian.Client;
 
-/// <content>What the account and the walk to a new key (new-key.md) need beyond the public methods. Both are in the vault's SDK.</content>
+/// <content>The internal methods that the vault's SDK needs for its account classes, and to replace a key (new-key.md).</content>
 public sealed partial class CustodianClient
 {
     internal CustodianClientOptions Options => _core.Options;
 
-    /// <summary>A client with other options, for the first key or a fresh start, over the same connections. Dispose it first.</summary>
+    /// <summary>
+    /// Makes a client with changed options that shares this client's connections. <paramref name="start"/> is the number of a fresh start,
+    /// or 0 for the first key. Dispose the new client before this client.
+    /// </summary>
     internal CustodianClient With(Action<CustodianClientOptions> change, int start = 0)
     {
         CustodianClientOptions options = Options.Checked();
@@ -22,8 +25,10 @@ public sealed partial class CustodianClient
     internal Task<AccountDescription> DescribeAfterAsync(RecoverResult? recovered, CancellationToken cancellation) =>
         CallAsync(progress: null, told => _flows.DescribeAsync(recovered, told, cancellation));
 
-    /// <summary>Renews a record if the rule allows that unasked. It asks the nodes again before it decides.</summary>
-    /// <exception cref="CustodyException">It cannot be made now, and the record stays.</exception>
+    /// <summary>
+    /// Renews a record without the user's request, if the renewal rule allows that. It asks the nodes again before it decides.
+    /// </summary>
+    /// <exception cref="CustodyException">The renewal is not possible now. The present record stays.</exception>
     internal async Task RenewUnaskedAsync(RecoverResult recovered, ReadOnlyMemory<char> secret, bool sawDepositFail = false)
     {
         using CustodianClient unasked = With(options => (options.IsUnasked, options.SawDepositFail) = (true, sawDepositFail));
@@ -56,7 +61,7 @@ public sealed partial class CustodianClient
         });
 
     /// <summary>Why a new record could not be stored now; null if enough nodes have answered.</summary>
-    /// <param name="nodes">How each node has fared.</param>
+    /// <param name="nodes">The outcome of the last call to each node.</param>
     /// <param name="isDeletion">Whether the record is to be deleted instead. An account needs every present node for that.</param>
     internal CustodyException? FindShortage(IReadOnlyDictionary<NodeId, NodeOutcome> nodes, bool isDeletion = false)
     {
@@ -81,8 +86,8 @@ public sealed partial class CustodianClient
     /// <param name="secret">The new secret.</param>
     /// <param name="former">The recovery of the record that it replaces; null if there is none.</param>
     /// <param name="cancellation">Cancels.</param>
-    /// <exception cref="UnsupportedSecretException">It cannot be used.</exception>
-    /// <exception cref="ArgumentException">It opens the former record.</exception>
+    /// <exception cref="UnsupportedSecretException">The secret is not acceptable as a new secret.</exception>
+    /// <exception cref="ArgumentException">The new secret is the same as the former secret.</exception>
     internal async Task RequireNewSecretAsync(ReadOnlyMemory<char> secret, RecoverResult? former, CancellationToken cancellation)
     {
         NewSecret.Normalise(secret.Span, _core.Options.AllowWeakSecret).Dispose();
@@ -93,7 +98,7 @@ public sealed partial class CustodianClient
     }
 
     /// <summary>Checks a secret that is typed a second time, before a new record depends on it.</summary>
-    /// <exception cref="ArgumentException">It did not open the recovered record.</exception>
+    /// <exception cref="ArgumentException">The secret differs from the secret that opened the recovered record.</exception>
     internal async Task RequireSecretOfAsync(RecoverResult recovered, ReadOnlyMemory<char> secret, CancellationToken cancellation)
     {
         if (!await IsSecretOfAsync(recovered, secret, cancellation).ConfigureAwait(false))

@@ -6,8 +6,8 @@ using Custodian.Client.Retirement;
 namespace Custodian.Client;
 
 /// <summary>
-/// A recovery that is prepared: connected, and described while the user types. It can be tried with several secrets, one after the other.
-/// Dispose it when done; settlements of a recovery go on.
+/// A prepared recovery: it connects to the nodes and asks for the records while the user types. It can try several secrets, one after the
+/// other. Dispose it when done; the settlement of a successful recovery continues in the background.
 /// </summary>
 public sealed class RecoverySession : IDisposable
 {
@@ -25,12 +25,16 @@ public sealed class RecoverySession : IDisposable
         TryOlderRecords = operation.Core.Options.TryOlderRecords;
     }
 
-    /// <summary>As <see cref="CustodianClientOptions.TryOlderRecords"/>, which is the default, for the next tries of this session.</summary>
+    /// <summary>
+    /// Overrides <see cref="CustodianClientOptions.TryOlderRecords"/> for the next tries of this session. The default is that option's
+    /// value.
+    /// </summary>
     public bool TryOlderRecords { get; set; }
 
     /// <summary>
-    /// Whether the secret is tried at no older record once it has opened a newer one; false by default. Set it if you know that the older
-    /// one has another secret: a try there stands in the user's history as a wrong secret. It overrides <see cref="TryOlderRecords"/>.
+    /// Whether older records are skipped once the secret has opened a newer record; false by default. Set it if you know that the older
+    /// record has another secret, because a try there appears in the user's history as a wrong secret. It overrides
+    /// <see cref="TryOlderRecords"/>.
     /// </summary>
     public bool SkipOlderRecords { get; set; }
 
@@ -38,21 +42,24 @@ public sealed class RecoverySession : IDisposable
     public AccountDescription Account => Leftovers.Describe(_operation, _query.View());
 
     /// <summary>
-    /// The record that takes the next attempt. After an interrupted change of the secret there are two, and one may be locked while the
-    /// other is not: see <see cref="AccountDescription.Attempts"/> of <see cref="Account"/>.
+    /// The record at which the next secret is tried. After an interrupted change of the secret there are two records, and only one of them
+    /// may be locked: see <see cref="AccountDescription.Attempts"/> of <see cref="Account"/>.
     /// </summary>
     public RecordSummary Record { get; private set; }
 
-    /// <summary>How many attempts are left there: the threshold-th highest count over the nodes (protocol.md section 14).</summary>
+    /// <summary>
+    /// How many attempts are left at <see cref="Record"/>: the highest number that a threshold of nodes still allow (protocol.md section
+    /// 14).
+    /// </summary>
     public int AttemptsLeft => _query.View().Next?.AttemptsLeft ?? 0;
 
     /// <summary>
-    /// How long the next attempt has to wait; zero for not at all, null if too few of the nodes that answered have one left, at every
-    /// record. <see cref="RecordAttempts.IsExhausted"/> says whether the others could have one.
+    /// How long the next attempt has to wait; zero if it can be made now. Null if no record has attempts left at enough of the nodes that
+    /// answered. <see cref="RecordAttempts.IsExhausted"/> then says whether that holds whatever the silent nodes have.
     /// </summary>
     public TimeSpan? Delay => _query.View().Next?.Wait is { } wait ? Max(wait - Age, TimeSpan.Zero) : null;
 
-    /// <summary>How each node has fared so far.</summary>
+    /// <summary>The outcome of the query at each node so far.</summary>
     public IReadOnlyDictionary<NodeId, NodeOutcome> Nodes => _query.View().Outcomes;
 
     /// <summary>The only record at which the secret is tried; null for all that are held.</summary>
@@ -68,10 +75,10 @@ public sealed class RecoverySession : IDisposable
     /// <exception cref="WrongSecretException">The secret is wrong, or a node is faulty.</exception>
     /// <exception cref="LockedException">No attempt can be made now.</exception>
     /// <exception cref="RecordNotFoundException">The record was deleted meanwhile.</exception>
-    /// <exception cref="RecordLostException">Too many of its nodes are gone.</exception>
+    /// <exception cref="RecordLostException">Too many of the record's nodes have closed for good.</exception>
     /// <exception cref="TooFewNodesException">Too few nodes answered. See <see cref="TooFewNodesException.CostAttempt"/>.</exception>
-    /// <exception cref="TokenRejectedException">Too few nodes took the tokens.</exception>
-    /// <exception cref="TooLittleMemoryException">This device cannot try the secret at a record.</exception>
+    /// <exception cref="TokenRejectedException">Too few nodes accepted the access tokens.</exception>
+    /// <exception cref="TooLittleMemoryException">This device has too little memory to stretch the secret for a record.</exception>
     /// <exception cref="DamagedRecordException">The secret is right, and no record that it opens can be read.</exception>
     /// <exception cref="InvalidOperationException">Another call of this session still runs.</exception>
     public Task<RecoverResult> RecoverAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default)
@@ -83,9 +90,12 @@ public sealed class RecoverySession : IDisposable
     /// <summary>Cancels the calls to nodes that have not answered.</summary>
     public void Dispose() => _query.Dispose();
 
-    /// <summary>Connects to the nodes and asks them, until enough is seen.</summary>
-    /// <param name="operation">The calls, for one user.</param>
-    /// <param name="isShown">Whether it is shown while the secret is typed; else the secret is there and waits.</param>
+    /// <summary>Sends Describe to all nodes, and waits until enough have answered to choose a record.</summary>
+    /// <param name="operation">Sends the calls to the nodes, for one user.</param>
+    /// <param name="isShown">
+    /// Whether the account's state is shown to the user, so that slow nodes get a short extra wait. False if the secret is already typed,
+    /// and speed matters more.
+    /// </param>
     /// <param name="cancellation">Cancels.</param>
     internal static async Task<RecoverySession> PrepareAsync(Operation operation, bool isShown, CancellationToken cancellation)
     {
@@ -102,7 +112,7 @@ public sealed class RecoverySession : IDisposable
         }
     }
 
-    /// <summary>Takes the secret over, and opens the record it is for.</summary>
+    /// <summary>Recovers the key with the secret, and disposes the secret.</summary>
     /// <param name="utf8">The secret.</param>
     /// <param name="awaitsSettlement">Whether the caller's call waits for the settlement too.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -125,8 +135,8 @@ public sealed class RecoverySession : IDisposable
     }
 
     /// <summary>
-    /// The nodes that lack a record, once every node has answered or failed. <see cref="RecoverResult.MissingAt"/> leaves out nodes that
-    /// answered after the key was there.
+    /// Waits until every node has answered or failed, and lists the nodes that lack the recovered record.
+    /// <see cref="RecoverResult.MissingAt"/> leaves out nodes that answered after the key was recovered.
     /// </summary>
     /// <param name="recovered">The result of this session. It may be disposed already.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -175,7 +185,7 @@ public sealed class RecoverySession : IDisposable
         return await OpenOnceAsync(utf8, awaitsSettlement, cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>Tries one reading of the secret at what the nodes showed last.</summary>
+    /// <summary>Tries exactly these bytes as the secret, at the records that the nodes showed last.</summary>
     private async Task<RecoverResult> OpenOnceAsync(SecretBytes utf8, bool awaitsSettlement, CancellationToken cancellation)
     {
         _isTried = true;
@@ -210,7 +220,10 @@ public sealed class RecoverySession : IDisposable
         Record = NextRecordOrThrow(_operation, _query.View());
     }
 
-    /// <summary>Whether every record took an attempt: else a delay may be over by now, or a node may be back.</summary>
+    /// <summary>
+    /// Whether every record accepted attempts when the nodes answered. If not, asking again may help: a delay may be over, or a node may be
+    /// back.
+    /// </summary>
     private static bool IsOpen(AccountView view) => view.IsUsable() && view.ToTry.All(r => r.CanBeTried);
 
     private async Task RefreshAsync(bool isShown, CancellationToken cancellation)
@@ -220,7 +233,10 @@ public sealed class RecoverySession : IDisposable
         await _query.EnoughAsync(isShown, cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>Why no record opened. Only a new Describe tells the delay that a counted secret brings.</summary>
+    /// <summary>
+    /// Builds the error for a secret that opened no record. If the nodes counted a wrong attempt, it asks them again, because only Describe
+    /// reports the new delay.
+    /// </summary>
     private async Task<CustodyException> ExplainAsync(RecoveryFlow flow, CancellationToken cancellation)
     {
         if (flow.IsCounted)

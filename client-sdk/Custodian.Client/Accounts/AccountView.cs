@@ -11,7 +11,10 @@ internal sealed record AccountView
 {
     internal required ImmutableArray<NodeView> Nodes { get; init; }
 
-    /// <summary>The nodes that the set calls gone. Nobody asks them, and they are not silent.</summary>
+    /// <summary>
+    /// The nodes that have closed for good, according to the set file. They are never asked. Unlike silent nodes, they are assumed to hold
+    /// nothing.
+    /// </summary>
     internal ImmutableArray<NodeId> Gone { get; init; } = [];
 
     /// <summary>
@@ -20,7 +23,7 @@ internal sealed record AccountView
     /// </summary>
     internal ImmutableArray<NodeView> Strays { get; init; } = [];
 
-    /// <summary>The participants of the records in <see cref="Nodes"/> that the set lacks.</summary>
+    /// <summary>The nodes that the records in <see cref="Nodes"/> name as participants, and that are missing from the set file.</summary>
     internal ImmutableArray<NodeId> Unknown => [.. RecordChoice.Shown(Nodes).SelectMany(r => UnknownIn(r.Header)).Distinct().Order()];
 
     /// <summary>Whether enough nodes could hold a record that is not in the view.</summary>
@@ -35,24 +38,26 @@ internal sealed record AccountView
     private static NodeOutcome FarAbove => NodeOutcome.Faulty("it claims a generation far above the others'");
 
     /// <summary>
-    /// Every record that is held, in the order in which a secret is tried at them: credible ones first, and among these the chosen one.
-    /// Else a few liars could use up every try, and the device's memory, with records of their own.
+    /// Every record that enough nodes hold, in the order in which a secret is tried. Records that pass <see cref="IsCredible"/> come first,
+    /// led by the chosen record. Otherwise a few lying nodes could use up every try, and the device's memory, with invented records.
     /// </summary>
     internal required ImmutableArray<HeldRecord> ToTry { get; init; }
 
     /// <summary>
-    /// The record that takes the next attempt: the first that takes one now, else the one that does so soonest. The chosen one if none ever
-    /// does; null if no record is held.
+    /// The record at which the next secret is tried: the record with the shortest wait. If no record can be tried, it is the chosen record.
+    /// Null if no record is held.
     /// </summary>
     internal HeldRecord? Next => ToTry.Where(r => r.Wait is not null).MinBy(r => r.Wait) ?? Choice.Chosen;
 
     /// <summary>The set's threshold.</summary>
     internal required int Threshold { get; init; }
 
-    /// <summary>The set's lowest threshold: fewer silent nodes than that hide no record.</summary>
+    /// <summary>
+    /// The lowest threshold that the set ever had. Fewer silent nodes than this cannot hold a recoverable record by themselves.
+    /// </summary>
     internal required int MinThreshold { get; init; }
 
-    /// <summary>How each node of the set fared.</summary>
+    /// <summary>The outcome of Describe at each node of the set.</summary>
     internal required ImmutableDictionary<NodeId, NodeOutcome> Outcomes { get; init; }
 
     /// <summary>
@@ -73,7 +78,8 @@ internal sealed record AccountView
             fared = fared.SetItem(report.Node, NodeOutcome.OutdatedSet(Lacked(report.Header).First()));
         }
 
-        // Liars gain nothing by inventing participants.
+        // A record that names nodes outside the set file can be chosen only if the set's threshold of nodes show it. So lying nodes gain
+        // nothing by inventing participants.
         RecordChoice choice = RecordChoice.Choose(answered, set.Threshold, r => r.IsCredible(set.Threshold) || !foreign.Any(r.IsSameAs));
         return new AccountView
         {
@@ -108,7 +114,9 @@ internal sealed record AccountView
         };
     }
 
-    /// <summary>The same with the records that it leaves out. A deletion that the user asks for must reach them.</summary>
+    /// <summary>
+    /// A copy of the view that includes the records of <see cref="Strays"/>, because a deletion that the user asks for must reach them too.
+    /// </summary>
     internal AccountView WithStrays() => this with { Nodes = [.. Nodes.Select(v => Strays.FirstOrDefault(s => s.Node == v.Node) ?? v)] };
 
     internal bool IsStray(NodeId node) => Strays.Any(v => v.Node == node);
@@ -125,7 +133,9 @@ internal sealed record AccountView
     /// <summary>The same record with the reports of this view; null if too few nodes show it here.</summary>
     internal HeldRecord? Find(HeldRecord record) => ToTry.FirstOrDefault(r => r.IsSameAs(record));
 
-    /// <summary>Whether enough nodes show a record that honest ones are among them.</summary>
+    /// <summary>
+    /// Whether the set's threshold of nodes show a record. At least one of them is then honest, so the record is not invented.
+    /// </summary>
     internal bool IsCredible(HeldRecord record) => record.IsCredible(Threshold);
 
     /// <summary>
@@ -137,8 +147,8 @@ internal sealed record AccountView
         < record.Header.Threshold;
 
     /// <summary>
-    /// Nodes that take new records and lack one: they answered, and show neither it nor a newer one in effect. They were set up again, were
-    /// down when it was made, or joined the set since.
+    /// The present nodes that answered, and show neither the record nor a newer activated record. Such a node was reinstalled, was down
+    /// when the record was made, or has joined the set since.
     /// </summary>
     internal ImmutableArray<NodeId> Lacking(CustodianSet set, Header record) =>
         [
@@ -174,10 +184,12 @@ internal sealed record AccountView
     /// <summary>How many of a record's participants gave no usable answer.</summary>
     internal int Silent(Header header) => header.Participants.Count(p => IsSilent(p.Node));
 
-    /// <summary>Whether a record would be held if every silent participant had it.</summary>
+    /// <summary>Whether a threshold of nodes would hold a record if every silent participant had it.</summary>
     internal bool CouldBeHeld(HeldRecord record) => MayHold(record) >= record.Header.Threshold;
 
-    /// <summary>The same if its gone participants came back. Calling a node gone may be a mistake.</summary>
+    /// <summary>
+    /// Like <see cref="CouldBeHeld"/>, but also counts the participants that the set file calls gone, because that entry may be a mistake.
+    /// </summary>
     internal bool CouldBeHeldWithGone(HeldRecord record) => MayHold(record) + GoneIn(record.Header).Count() >= record.Header.Threshold;
 
     /// <summary>

@@ -1,13 +1,16 @@
 namespace Custodian.Client.Accounts;
 
-/// <summary>Whether the nodes allow a new record by an account (protocol.md section 14). Pure.</summary>
+/// <summary>Decides whether the state of the nodes allows storing a new record (protocol.md section 14). Pure.</summary>
 internal static class ChangeRule
 {
-    /// <summary>Why no new record can go to so many present nodes now; null if it can.</summary>
+    /// <summary>
+    /// The error that prevents storing a new record at <paramref name="needed"/> nodes: an outdated set file, or too few answers. Null if
+    /// there is no such error.
+    /// </summary>
     internal static CustodyException? Hindrance(CustodianSet set, AccountView view, int needed) =>
         view.Unknown.IsEmpty ? Shortage(set, view.Outcomes, needed) : new OutdatedSetException(view.Unknown, view.Outcomes);
 
-    /// <summary>The same for an account whose records name no unknown node.</summary>
+    /// <summary>The error if too few nodes answer to store a new record, or to rule out an unseen record; else null.</summary>
     internal static CustodyException? Shortage(CustodianSet set, IReadOnlyDictionary<NodeId, NodeOutcome> nodes, int needed)
     {
         int takers = set.Participants.Count(node => nodes[node.Id].Condition == NodeCondition.Answered);
@@ -16,15 +19,16 @@ internal static class ChangeRule
             return Explain(needed, takers, nodes);
         }
 
-        // Silent retired nodes count too: together with the others, they could hold a newer record.
+        // The silent nodes, including retired nodes, must be fewer than the lowest threshold. Otherwise they could hold a newer record that
+        // the client has not seen.
         int answered = nodes.Values.Count(outcome => outcome.Condition == NodeCondition.Answered);
         int enoughToSeeAll = nodes.Count - set.MinThreshold + 1;
         return answered < enoughToSeeAll ? Explain(enoughToSeeAll, answered, nodes) : null;
     }
 
     /// <summary>
-    /// The nodes at which a record is in the way that only their operator can remove. A thief of the login can enrol one wherever the user
-    /// has no record.
+    /// The nodes that hold a foreign record which blocks changes, and which only their operator can remove. A thief of the login can enrol
+    /// such a record at any node where the user has no record.
     /// </summary>
     /// <param name="set">The device's set.</param>
     /// <param name="view">The account.</param>
@@ -38,11 +42,13 @@ internal static class ChangeRule
             ImmutableArray<ReportedRecord> live = view.At(node.Id)?.Live ?? [];
             if (view.IsStray(node.Id) || DescribeAnswerCheck.HasLowThreshold(view.Outcomes[node.Id]))
             {
-                // Beside the user's record, the unknown record is a change by a device with a newer set.
+                // The node shows a record that does not match this set file. If it also holds the user's record, it is not reported: the
+                // unknown record then comes from the user's own device with a newer set file.
                 return !live.Any(s => MayBeUsers(s.Header)) && (!node.Retired || view.CouldHideWholeRecord);
             }
 
-            // Without owner keys, a former record of the user looks the same.
+            // A node is reported only if the client has owner keys to compare. Without them, it cannot tell a foreign record from a former
+            // record of the user.
             bool hasSettledRecord = live.Any(s => s.State != Protocol.Wire.RecordState.Pending);
             return isOwned is not null && !node.Retired && hasSettledRecord && !live.Any(s => MayBeUsers(s.Header));
         }

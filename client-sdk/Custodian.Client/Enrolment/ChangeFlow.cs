@@ -10,9 +10,9 @@ namespace Custodian.Client.Enrolment;
 /// Replaces the record that a secret has opened (protocol.md section 14). It decides on what the nodes show now: the recovery may have
 /// missed nodes, and another device may have made a record since.
 /// </summary>
-/// <param name="operation">The calls, for one user.</param>
+/// <param name="operation">Sends the calls to the nodes, for one user.</param>
 /// <param name="recovered">The recovery. Its keys are not used, so the caller may dispose it meanwhile.</param>
-/// <param name="owners">The keys that let the new record replace others.</param>
+/// <param name="owners">The owner keys that authorise the new record to replace other records.</param>
 /// <param name="key">The key to store.</param>
 /// <param name="presentKey">The key that was recovered.</param>
 internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, OwnerKeyRing owners, KeyMaterial key, SecretBytes presentKey)
@@ -36,7 +36,8 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
     }
 
     /// <summary>
-    /// Returns a situation in which the rule lets the change begin. Throws if the new secret does not lead to one, either.
+    /// Checks that the change would destroy no record that may hold another key, and returns the facts for the change. If such records
+    /// exist, it may try the new secret at them to prove that they hold the same key. Throws if a doubt remains.
     /// </summary>
     private async Task<(RetirementFacts Now, NewSecretTrial Proof)> PermitAsync(SecretBytes utf8, CancellationToken cancellation)
     {
@@ -55,13 +56,14 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
             return (now, NewSecretTrial.None);
         }
 
-        // A change that cannot succeed anyway must not use up attempts.
+        // The number of nodes is checked before the new secret is tried, so that a change that cannot succeed uses up no attempts.
         Enrolment(now).ThrowIfTooFewNodes();
         NewSecretTrial proof = verdict.Kept.All(r => MayBeProven(now, r))
             ? await NewSecretTrial.RunAsync(operation, query, verdict.Kept, utf8, IsSameKey, cancellation).ConfigureAwait(false)
             : NewSecretTrial.None;
 
-        // A Confirm may have put a record into effect.
+        // If the new secret opened a record with the same key, the nodes are asked again, because its Confirm may have activated that
+        // record.
         AccountView view = proof.Tries.Any(t => t.Result == TryResult.SameKey)
             ? await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false)
             : now.View;
@@ -70,8 +72,8 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
     }
 
     /// <summary>
-    /// Activates the recovered record where its Confirm was lost. A Deposit would displace it there. If the change then failed, too few
-    /// nodes could be left with the record.
+    /// Activates the recovered record at nodes where it is still PENDING because a Confirm was lost. The new record's Deposit would destroy
+    /// it there. If the change then failed, too few nodes could be left with the recovered record.
     /// </summary>
     private async Task<AccountView> InEffectAsync(AccountView view, CancellationToken cancellation)
     {
@@ -103,7 +105,9 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
         return now with { GivenUp = [.. now.Others.Where(r => IsGivenUp(view, r)).Select(r => r.Header.RecordId)] };
     }
 
-    /// <summary>Nobody can give up a record that was made after the recovery.</summary>
+    /// <summary>
+    /// Whether the caller has agreed to destroy a record. That consent never covers a record that another device made after the recovery.
+    /// </summary>
     private bool IsGivenUp(AccountView view, HeldRecord record) =>
         key.Options.RemoveOtherRecords ? !HasTurnedUp(view, record) : key.GivenUp.Contains(record.Header.RecordId);
 
@@ -111,8 +115,8 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
         record.Header.Generation > recovered.Header.Generation && view.IsCredible(record) && !recovered.Held.Any(record.Header.IsSameAs);
 
     /// <summary>
-    /// Whether the new secret is tried at a record. Never at one that a few liars could have made up: they would learn whether a guess at
-    /// the secret was right.
+    /// Whether the new secret may be tried at a record, to prove that it holds the same key. It is never tried at a record that a few lying
+    /// nodes could have invented: they would learn whether their guess of the secret was right.
     /// </summary>
     private bool MayBeProven(RetirementFacts now, HeldRecord record) =>
         record.CanBeTried

@@ -43,10 +43,14 @@ internal sealed class Deposits(Operation operation, AccountView view, OwnerKeyRi
     }
 
     /// <summary>
-    /// Deletes what was stored, also where the answer was lost. Not cancelled: it ends by the timeouts of the calls. If another device's
-    /// record was displaced at so many nodes that the rest cannot recover it, the new one stays PENDING at the rest. Otherwise that
-    /// enrolment, if it is still going on, could take effect there, and nobody could recover or replace it.
+    /// Deletes the new record after a failed enrolment, also at nodes whose answer was lost. It cannot be cancelled; the calls' timeouts
+    /// end it.
     /// </summary>
+    /// <remarks>
+    /// There is one exception. If the new record has displaced another device's PENDING record, and fewer than a threshold of nodes had no
+    /// such record, it stays at those few nodes to block them. Otherwise the other enrolment could become ACTIVE there, at too few nodes to
+    /// be recovered or replaced.
+    /// </remarks>
     internal async Task UndoAsync(NewRecord record, ImmutableArray<PreparedNode> prepared)
     {
         NodeId[] nodes = [.. prepared.Select(p => p.Node)];
@@ -55,7 +59,8 @@ internal sealed class Deposits(Operation operation, AccountView view, OwnerKeyRi
         bool staysAtFree = hasDisplaced && free.Length < operation.Set.Threshold;
         await Task.WhenAll(nodes.Where(MayHold).Where(Goes).Select(DeleteAsync)).ConfigureAwait(false);
 
-        // A node with another PENDING record got a Deposit only if the displacing had begun.
+        // A node with another enrolment's PENDING record needs a Delete only if the second round of Deposits, which goes to such nodes, was
+        // sent.
         bool Goes(NodeId node) => free.Contains(node) ? !staysAtFree : _isDisplacing;
 
         Task DeleteAsync(NodeId node) =>
@@ -76,7 +81,7 @@ internal sealed class Deposits(Operation operation, AccountView view, OwnerKeyRi
                 or RefusalReason.TokenRejected
                 or RefusalReason.ScopeMissing;
 
-    /// <summary>The Deposit of a record that replaces none.</summary>
+    /// <summary>Builds a node's Deposit request, without the fields that replace an existing record.</summary>
     internal static DepositRequest RequestFor(Operation operation, NewRecord record, PreparedNode prepared)
     {
         NodeId node = prepared.Node;

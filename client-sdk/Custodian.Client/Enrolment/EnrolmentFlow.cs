@@ -26,11 +26,14 @@ internal sealed class EnrolmentFlow
     private readonly CustodianClientOptions _options;
     private readonly Deposits _deposits;
 
-    /// <param name="operation">The calls, for one user.</param>
+    /// <param name="operation">Sends the calls to the nodes, for one user.</param>
     /// <param name="view">The account as the nodes show it.</param>
-    /// <param name="owners">The keys that let the new record replace others.</param>
-    /// <param name="opened">The replaced record, if a secret has opened it: the new one keeps what is stricter than the options.</param>
-    /// <param name="change">The situation in which the rule lets a change begin; null for a first enrolment.</param>
+    /// <param name="owners">The owner keys that authorise the new record to replace other records.</param>
+    /// <param name="opened">
+    /// The replaced record, if a secret has opened it. With default options, the new record inherits a lower limit of attempts or a higher
+    /// Argon2id cost from it.
+    /// </param>
+    /// <param name="change">The facts on which <see cref="RetirementRule"/> has allowed the change; null for a first enrolment.</param>
     internal EnrolmentFlow(Operation operation, AccountView view, OwnerKeyRing owners, Header? opened, RetirementFacts? change)
     {
         (_operation, _view, _owners, _opened, _change) = (operation, view, owners, opened, change);
@@ -47,10 +50,13 @@ internal sealed class EnrolmentFlow
     internal static NodeOutcome OtherOwner { get; } =
         NodeOutcome.NotAsked("holds an earlier enrolment whose owner key is not known, so it takes no other");
 
-    /// <summary>Whether so many nodes answered, and can take the record, that the enrolment can go on.</summary>
+    /// <summary>Whether enough nodes have answered and can store the new record.</summary>
     internal bool HasEnoughNodes => _nodes.Count(IsUsable) >= Needed;
 
-    /// <summary>Whether records with unknown owner keys leave too few nodes, however many answer.</summary>
+    /// <summary>
+    /// Whether so many nodes hold records with unknown owner keys, and so refuse a new record, that the enrolment fails even if every node
+    /// answers.
+    /// </summary>
     internal bool IsKeptOut => _nodes.Count(node => !IsLockedIn(node)) < Needed;
 
     private int Needed => _options.NodesNeeded(_operation.Set);
@@ -70,7 +76,7 @@ internal sealed class EnrolmentFlow
     }
 
     /// <summary>Makes and stores the record, and puts it into effect.</summary>
-    /// <exception cref="CustodyException">It failed. The former record is still there.</exception>
+    /// <exception cref="CustodyException">The enrolment failed. The former record is still there.</exception>
     /// <exception cref="OperationCanceledException">Cancelled before the first Activate. The former record is still there.</exception>
     internal async Task<EnrollResult> RunAsync(KeyMaterial key, SecretBytes utf8, CancellationToken cancellation)
     {
@@ -80,7 +86,7 @@ internal sealed class EnrolmentFlow
         {
             using NewRecord record = MakeRecord(plan, key);
 
-            // Tracked: a client that is disposed in good order lets a change end that has begun to store its record.
+            // The task is tracked, so that the client's DisposeAsync waits for a change that has begun to store its record.
             return await _operation.Core.Track(StoreAsync(record, prepared, cancellation)).ConfigureAwait(false);
         }
         finally
@@ -193,7 +199,7 @@ internal sealed class EnrolmentFlow
         {
             ImmutableArray<NodeId> stored = await _deposits.StoreAsync(record, prepared, Needed, cancellation).ConfigureAwait(false);
 
-            // The last look at the cancellation. A later one changes nothing: the records stay, and the Activates follow.
+            // This is the last point at which the caller can cancel. After it, the new record is activated even if the caller cancels.
             cancellation.ThrowIfCancellationRequested();
             ThrowIfTooFew(stored.Length);
             await KeepOwnerKeyAsync(record).ConfigureAwait(false);
@@ -207,8 +213,8 @@ internal sealed class EnrolmentFlow
     }
 
     /// <summary>
-    /// A crash before this leaves PENDING records, and the old record in effect. A crash after it also leaves the new owner key. The key is
-    /// useful if the next recovery activates the new record, and useless if the next enrolment replaces it.
+    /// Hands the new owner key to the app before the record is activated. A crash before this step leaves the new record PENDING, and the
+    /// old record in effect. After a later crash, the app has the owner key that it needs if the next recovery activates the new record.
     /// </summary>
     private async ValueTask KeepOwnerKeyAsync(NewRecord record)
     {
@@ -220,8 +226,8 @@ internal sealed class EnrolmentFlow
     }
 
     /// <summary>
-    /// Asks also those nodes whose answer to the Deposit was lost: they may have stored it. A crash in here leaves a record that is ACTIVE
-    /// at some nodes and PENDING at others: both answer, and a Confirm finishes it.
+    /// Sends Activate, also to nodes whose answer to the Deposit was lost, because they may have stored the record. A crash here leaves the
+    /// record ACTIVE at some nodes and PENDING at others. It can be recovered in both states, and the next Confirm activates it.
     /// </summary>
     private async Task<ImmutableArray<NodeId>> ActivateAsync(NewRecord record, ImmutableArray<NodeId> asked)
     {
@@ -244,7 +250,10 @@ internal sealed class EnrolmentFlow
         return IsUsable(node);
     }
 
-    /// <summary>Whether a node holds a record that only an owner key can replace, and none is known that could.</summary>
+    /// <summary>
+    /// Whether a node would refuse the new record, because it holds ACTIVE or SUPERSEDED records and the client has none of their owner
+    /// keys.
+    /// </summary>
     private bool IsLockedIn(NodeId node) =>
         _view.At(node) is { } view && view.Live.Any(s => s.State != WireState.Pending) && _owners.For(view) is null;
 
@@ -268,8 +277,8 @@ internal sealed class EnrolmentFlow
     }
 
     /// <summary>
-    /// If a node refuses to activate the record that it stored, another device's record has replaced it there. If fewer nodes than the
-    /// threshold are left, the new record cannot recover. The records that it should replace are untouched.
+    /// Throws if fewer than a threshold of nodes still hold the new record, so that it cannot be recovered. That happens if another
+    /// device's record displaces it between Deposit and Activate. The former records are not destroyed.
     /// </summary>
     private void ThrowIfDisplaced(ImmutableArray<NodeId> left)
     {

@@ -24,7 +24,10 @@ internal sealed class KeyMaterial : IDisposable
     /// <summary>Records that hold this key already: see <see cref="EnvelopePayload.SameKey"/>.</summary>
     internal ImmutableArray<RecordId> KeptIn { get; set; } = [];
 
-    /// <summary>Records whose keys the caller has seen, and has passed over for this one.</summary>
+    /// <summary>
+    /// The records that the caller's recovery has opened. The caller has seen their keys and chosen the key to store, so the change may
+    /// destroy them.
+    /// </summary>
     internal ImmutableArray<RecordId> GivenUp { get; set; } = [];
 
     /// <summary>The kind of change that the options ask for.</summary>
@@ -33,8 +36,10 @@ internal sealed class KeyMaterial : IDisposable
     internal ReadOnlySpan<byte> Key => _key.Span;
 
     /// <summary>Copies the key and checks that a record can hold it.</summary>
-    /// <exception cref="ArgumentException">The key is empty, a text is not text, or a number is out of range.</exception>
-    /// <exception cref="KeyTooLargeException">It cannot.</exception>
+    /// <exception cref="ArgumentException">
+    /// The key is empty, the label or content type is not valid Unicode, or a number is out of range.
+    /// </exception>
+    /// <exception cref="KeyTooLargeException">The key is too large for a record.</exception>
     internal static KeyMaterial Copy(ReadOnlySpan<byte> key, EnrollOptions? options)
     {
         if (key.IsEmpty)
@@ -48,7 +53,7 @@ internal sealed class KeyMaterial : IDisposable
             ArgumentOutOfRangeException.ThrowIfGreaterThan(attempts, Limits.MaxAttempts, nameof(options.MaxAttempts));
         }
 
-        // Before the copy: nothing is gained by pinning a gigabyte first.
+        // A key that is far too large is refused before it is copied, so that no huge buffer is pinned.
         if (key.Length > Limits.MaxEnvelopeSize)
         {
             throw new KeyTooLargeException(key.Length - Limits.MaxPayloadSize + FormerOwnersReserve);
@@ -70,12 +75,13 @@ internal sealed class KeyMaterial : IDisposable
     /// <summary>The payload of an envelope, serialised and pinned, which the caller zeroes.</summary>
     internal byte[] Serialise(ImmutableArray<FormerOwnerKey> formerOwners)
     {
-        // The payload takes the former keys over, and zeroes them with itself.
+        // The payload owns the former owner keys from here on, and zeroes them when it is disposed.
         using EnvelopePayload payload = new(_key.Span, Options.ContentType, Options.Label, formerOwners) { SameKey = KeptIn };
         byte[] serialised = payload.Serialize();
         if (serialised.Length > Limits.MaxPayloadSize && !KeptIn.IsEmpty)
         {
-            // Without this list the key fits. The list only lets a recovery finish an interrupted change of the secret.
+            // The payload is too large, so the list of records with the same key is left out. That list is optional: it only lets a
+            // recovery finish an interrupted change of the secret.
             CryptographicOperations.ZeroMemory(serialised);
             payload.SameKey = [];
             serialised = payload.Serialize();

@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace Custodian.Client.Enrolment;
 
 /// <summary>
-/// A record as the client makes it (protocol.md sections 4, 7, 8 and 9): recovery key, shares, envelope, header. The recovery key is gone
-/// when this is made. Zeroed on dispose.
+/// A new record on the client (protocol.md sections 4, 7, 8 and 9): key shares, derived keys, envelope and header. It does not keep the
+/// recovery key. Dispose zeroes the shares and keys.
 /// </summary>
 internal sealed class NewRecord : IDisposable
 {
@@ -20,8 +20,8 @@ internal sealed class NewRecord : IDisposable
     internal RecordKeys Keys { get; }
 
     /// <summary>
-    /// Makes a record over all the set's participants, indexes 1, 2, ... in their order, and opens it once: it may replace the only other
-    /// copy of the key.
+    /// Makes a record under a new, random recovery key. It decrypts the envelope once as a test, because the record may replace the only
+    /// other copy of the user's key.
     /// </summary>
     /// <param name="plan">The content of the header, without what follows from the new keys and the envelope.</param>
     /// <param name="payload">The content of the envelope, serialised.</param>
@@ -33,7 +33,7 @@ internal sealed class NewRecord : IDisposable
         return Create(plan, payload, recoveryKey.Span);
     }
 
-    /// <summary>The same under a given recovery key, as a sheet has it.</summary>
+    /// <summary>Makes a record under a recovery key that the caller supplies, as a recovery sheet needs.</summary>
     internal static NewRecord Create(HeaderFields plan, ReadOnlySpan<byte> payload, ReadOnlySpan<byte> recoveryKey)
     {
         RecordKeys? keys = null;
@@ -64,7 +64,7 @@ internal sealed class NewRecord : IDisposable
         }
     }
 
-    /// <summary>A node's share under its mask: nothing without the node's key and the user's secret.</summary>
+    /// <summary>A node's key share, XORed with its mask. Unmasking it needs both the node's key and the user's secret.</summary>
     internal byte[] MaskedShare(PreparedNode node)
     {
         int place = Header.Participants.Select(p => p.Node).ToList().IndexOf(node.Node);

@@ -5,9 +5,9 @@ using WireState = Custodian.Protocol.Wire.RecordState;
 namespace Custodian.Client.Enrolment;
 
 /// <summary>
-/// The owner keys that can sign a change: the key of the replaced record, and the keys of earlier records for nodes that missed a
-/// generation (protocol.md section 8). A key signs for every record whose header has its public key. The record_id does not count, because
-/// a lying node can show the real header under another one. Zeroed on dispose.
+/// The owner keys that can sign a change: the key of the replaced record, and the keys of earlier records for nodes that missed a change
+/// (protocol.md section 8). Keys are matched to records by the public key in the header. The record_id is ignored, because a lying node can
+/// show the real header under another id. Zeroed on dispose.
 /// </summary>
 internal sealed class OwnerKeyRing : IDisposable
 {
@@ -22,13 +22,13 @@ internal sealed class OwnerKeyRing : IDisposable
     /// <summary>The record that the change replaces; null for a first enrolment.</summary>
     internal Header? Replaced { get; }
 
-    /// <summary>For a first enrolment: no keys.</summary>
+    /// <summary>An empty key ring, for a first enrolment.</summary>
     internal static OwnerKeyRing None() => new(null, []);
 
-    /// <summary>For a change of the record whose owner key is at hand.</summary>
+    /// <summary>Makes the key ring for replacing a record whose owner key the caller has.</summary>
     /// <param name="replaced">The record.</param>
-    /// <param name="ownerKey">Its owner key, 32 bytes.</param>
-    /// <param name="former">Those that the record's envelope carried; they are copied.</param>
+    /// <param name="ownerKey">The record's owner key, 32 bytes.</param>
+    /// <param name="former">The owner keys of earlier records, from the record's envelope. They are copied.</param>
     internal static OwnerKeyRing Of(Header replaced, SecretBytes ownerKey, IEnumerable<FormerOwnerKey> former) =>
         new(
             replaced,
@@ -36,10 +36,13 @@ internal sealed class OwnerKeyRing : IDisposable
         );
 
     /// <summary>
-    /// The record whose owner lets a new one take its place at a node, and that owner's key: the replaced record before older ones. Null if
-    /// the node holds ACTIVE or SUPERSEDED records, and none with a known key. If it holds none, the replaced record's owner signs anyway.
-    /// Otherwise, after a move to other nodes, no client could tell that the new record replaces the one at the former nodes.
+    /// Chooses the record at a node whose owner key signs the replacement, and returns both. It prefers the replaced record to older
+    /// records. Null if the node holds ACTIVE or SUPERSEDED records, and none of their keys is known.
     /// </summary>
+    /// <remarks>
+    /// If the node holds no such record, the replaced record's key signs anyway. After a move to other nodes, only that signature shows
+    /// that the new record replaces the record at the former nodes.
+    /// </remarks>
     internal (Header Replaced, SigningKey Key)? For(NodeView node)
     {
         Header[] settled = [.. node.Live.Where(s => s.State != WireState.Pending).Select(s => s.Header)];
@@ -60,7 +63,8 @@ internal sealed class OwnerKeyRing : IDisposable
     /// </summary>
     internal ImmutableArray<FormerOwnerKey> ToCarry(AccountView view, CustodianSet set)
     {
-        // A node that is called gone may come back with a former record.
+        // An owner key is dropped only if every node has shown that it lacks the record. If the set file calls a node gone, that is never
+        // certain: the node may come back with a former record.
         bool allSpoke = set.Gone.IsEmpty && set.Nodes.All(n => !view.IsSilent(n.Id) && !view.IsStray(n.Id));
         return
         [
@@ -71,17 +75,17 @@ internal sealed class OwnerKeyRing : IDisposable
         ];
     }
 
-    /// <summary>The key of one record, if it is known.</summary>
+    /// <summary>The owner key of a record; null if it is not known.</summary>
     internal SigningKey? Find(Header header) => _keys.FirstOrDefault(k => Owns(k.Signing, header)).Signing;
 
-    /// <summary>Whether the key of a record is known.</summary>
+    /// <summary>Whether the owner key of a record is known.</summary>
     internal bool Has(Header header) => Find(header) is not null;
 
     /// <summary>
-    /// Activates the replaced record at nodes where an interrupted change left it PENDING. Otherwise its owner key could not sign for the
-    /// next record there. A crash here leaves the state that the interrupted change should have made.
+    /// Activates the record to be replaced at nodes where an interrupted change left it PENDING. Otherwise its owner key could not sign for
+    /// the next record there. A crash here is harmless, because this step only completes the interrupted change.
     /// </summary>
-    /// <returns>Whether there was such a node, so that what the nodes show has changed.</returns>
+    /// <returns>Whether any node was sent an Activate. If so, the caller's view of the account is outdated.</returns>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     internal async Task<bool> ActivateAsync(Operation operation, AccountView view, CancellationToken cancellation)
     {

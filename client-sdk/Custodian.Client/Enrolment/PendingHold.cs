@@ -11,12 +11,13 @@ internal static class PendingHold
         NodeOutcome.NotAsked("has another enrolment, which was not replaced because other nodes refused the new one");
 
     /// <summary>
-    /// The user's record that a first enrolment must not replace; null if there is none. A record counts if enough nodes hold it. If the
-    /// enrolment would displace a PENDING record, silent nodes count as if they held that record, because it may be the only copy of a key.
+    /// Finds an existing record that a first enrolment must not replace; null if there is none. A record is protected if a threshold of
+    /// nodes hold it. For a PENDING record that the enrolment would displace, silent nodes are assumed to hold it, because it may be the
+    /// only copy of a key.
     /// </summary>
     /// <param name="view">The account as the nodes show it.</param>
-    /// <param name="isDisplacing">Whether enough nodes are there for the enrolment to go on, and to displace what is PENDING.</param>
-    /// <param name="givesUpPending">Whether the user gives up a record that is in effect nowhere.</param>
+    /// <param name="isDisplacing">Whether enough nodes answer for the enrolment to proceed, and so to displace PENDING records.</param>
+    /// <param name="givesUpPending">Whether the user agrees to destroy a record that is ACTIVE at no node.</param>
     internal static HeldRecord? Protected(AccountView view, bool isDisplacing, bool givesUpPending)
     {
         IEnumerable<HeldRecord> threatened = isDisplacing
@@ -27,7 +28,8 @@ internal static class PendingHold
     }
 
     /// <summary>
-    /// How long until enough nodes let a new record displace their PENDING one. Null if too few nodes have one: then waiting does not help.
+    /// How long until enough nodes let a new record displace their PENDING record. Null if waiting does not help, because too many nodes
+    /// failed for other reasons.
     /// </summary>
     internal static TimeSpan? WaitFor(int missing, IEnumerable<NodeOutcome> outcomes)
     {

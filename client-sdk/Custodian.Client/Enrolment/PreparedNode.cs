@@ -45,7 +45,8 @@ internal sealed class PreparedNode : IDisposable
     }
 
     /// <summary>
-    /// The same on the thread pool. Returns a failure when cancelled: an exception would leave the other nodes' masks in memory.
+    /// Runs <see cref="PrepareAsync"/> on the thread pool. If it is cancelled, it returns a failure: after an exception, the caller could
+    /// not zero the other nodes' masks.
     /// </summary>
     internal static async Task<Reply<PreparedNode>> TryPrepareAsync(
         Operation operation,

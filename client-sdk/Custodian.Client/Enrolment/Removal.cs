@@ -14,7 +14,9 @@ internal sealed class Removal(Operation operation, AccountView view, OwnerKeyRin
         new RetirementFacts(RetirementGoal.Deletion, view, owners.Replaced!) { Owns = owners.Has }
     );
 
-    /// <summary>Whether a real record would stay held, because the known owner keys do not reach it.</summary>
+    /// <summary>
+    /// Whether a record that a threshold of nodes show would survive the deletion, because none of the known owner keys can delete it.
+    /// </summary>
     internal bool LeavesARecord => _verdict.Kept.Any(view.IsCredible);
 
     internal async Task<DeleteResult> RunAsync(CancellationToken cancellation)

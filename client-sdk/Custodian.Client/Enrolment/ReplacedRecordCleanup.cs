@@ -11,11 +11,11 @@ namespace Custodian.Client.Enrolment;
 /// </summary>
 internal sealed class ReplacedRecordCleanup(Operation operation, AccountView view, OwnerKeyRing owners, OutcomeTable outcomes)
 {
-    /// <summary>Removes what was replaced, and returns the nodes that may still hold some of it.</summary>
+    /// <summary>Destroys the replaced records, and returns the nodes that may still hold any of them.</summary>
     /// <param name="record">The new record.</param>
-    /// <param name="change">The situation in which the change began; null for a first enrolment, which destroys nothing.</param>
-    /// <param name="stored">Where the new record is stored, or may be.</param>
-    /// <param name="active">Where it is in effect.</param>
+    /// <param name="change">The facts on which the change was allowed; null for a first enrolment, which destroys nothing.</param>
+    /// <param name="stored">The nodes that have stored the new record, or may have.</param>
+    /// <param name="active">The nodes at which the new record is ACTIVE.</param>
     internal async Task<ImmutableArray<NodeId>> RunAsync(
         NewRecord record,
         RetirementFacts? change,

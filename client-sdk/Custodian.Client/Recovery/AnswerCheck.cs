@@ -14,7 +14,7 @@ internal static class AnswerCheck
     private const int FirstReserved = 10;
     private const int LastReserved = 12;
 
-    /// <summary>Why the node is faulty, or null.</summary>
+    /// <summary>Says which check the node's answer fails; null if the answer is valid.</summary>
     internal static string? WhyFaulty(EvaluateResponse response, Header header, NodeId node, AccountId account) =>
         HasReservedFields(response) ? "its answer carries fields that version 1 does not know how to apply"
         : response.MaskedShare.Length != Limits.ShareSize ? "its masked share is not 32 bytes"
@@ -33,8 +33,8 @@ internal static class AnswerCheck
     }
 
     /// <summary>
-    /// Looks only at the top-level tags. Version 1 has no groups, so they count as reserved: a node could nest them so deep that skipping
-    /// them fails. A field that cannot be skipped counts as reserved, too.
+    /// Whether the answer has a top-level protobuf field that is reserved for later versions. Groups are treated as reserved: version 1 has
+    /// none, and a node could nest them so deep that skipping them fails. So is any field that cannot be skipped.
     /// </summary>
     [SuppressMessage("Design", "CA1031:Do not catch general exception types", Justification = "the scan fails closed")]
     private static bool HasReservedFields(EvaluateResponse response)

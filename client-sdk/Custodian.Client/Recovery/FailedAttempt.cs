@@ -9,34 +9,41 @@ internal sealed record FailedAttempt
 
     internal HeldRecord Record { get; }
 
-    /// <summary>How many answers were good.</summary>
+    /// <summary>How many nodes gave an answer that passed <see cref="AnswerCheck"/>.</summary>
     internal required int Good { get; init; }
 
     /// <summary>Whether a node has answered, and so has charged the attempt.</summary>
     internal required bool IsCharged { get; init; }
 
-    /// <summary>How many participants may hold the record, of those that have answered anything.</summary>
+    /// <summary>How many of the participants that responded may hold the record.</summary>
     internal required int NodesWithRecord { get; init; }
 
-    /// <summary>How each participant fared.</summary>
+    /// <summary>The outcome of the attempt at each participant.</summary>
     internal required ImmutableDictionary<NodeId, NodeOutcome> Outcomes { get; init; }
 
     /// <summary>How many attempts each participant has left, by its newest answer.</summary>
     internal required ImmutableDictionary<NodeId, int> Remaining { get; init; }
 
-    /// <summary>Whether enough answers were good, so that the right secret would have opened the record unless a node lied.</summary>
+    /// <summary>
+    /// Whether a threshold of nodes gave valid answers. The right secret would then have opened the record, unless a node lied.
+    /// </summary>
     internal bool IsComplete => Good >= Header.Threshold;
 
-    /// <summary>Whether answers were lost that could have made the secret fit, if a node lied.</summary>
+    /// <summary>
+    /// Whether the secret may be right although a threshold of nodes answered: a node may have lied, and the answers that could have made
+    /// up for it were lost.
+    /// </summary>
     internal bool IsInDoubt => IsComplete && Good < Math.Min(Majority.ToBlameTheSecret(Header.Threshold), NodesWithRecord);
 
-    /// <summary>The t-th highest count over the participants.</summary>
+    /// <summary>The highest number of attempts that a threshold of participants still allow.</summary>
     internal int AttemptsLeft => Ranking.Highest(Remaining.Values, Header.Threshold);
 
     /// <summary>Whether too few participants have an attempt left to open the record.</summary>
     internal bool IsExhausted => Header.Participants.Count(p => !IsExhaustedAt(p.Node)) < Header.Threshold;
 
-    /// <summary>How long until enough participants take an attempt, if enough of them refused because a delay runs; else null.</summary>
+    /// <summary>
+    /// If the attempt failed because nodes impose a delay: the time until a threshold of them accept an attempt. Otherwise null.
+    /// </summary>
     internal TimeSpan? Delay
     {
         get
@@ -68,8 +75,8 @@ internal sealed record FailedAttempt
         };
 
     /// <summary>
-    /// A node that is slow to show its records counts if it has answered the attempt, and has not denied the record. Otherwise the speed of
-    /// the nodes would decide whether a lost answer matters.
+    /// Whether a node may hold the record. If its answer to Describe is still missing, it is enough that it responded to the attempt
+    /// without denying the record. Otherwise <see cref="IsInDoubt"/> would depend on the speed of the nodes.
     /// </summary>
     private static bool MayHold(RecoveryAttempt attempt, AccountView now, NodeId node) =>
         now.Outcomes.GetValueOrDefault(node)?.Condition == NodeCondition.Unanswered

@@ -6,7 +6,10 @@ namespace Custodian.Client.Recovery;
 /// <summary>Attempts at a record that this client did not make, by node (protocol.md section 14).</summary>
 internal static class ForeignAttemptCount
 {
-    /// <summary>Reads them from each node's newest answer during a try, before a Confirm erases them. Logs each such node.</summary>
+    /// <summary>
+    /// Counts other devices' attempts from each node's newest answer, before a Confirm resets the counters. Logs each node that has such
+    /// attempts.
+    /// </summary>
     internal static Dictionary<NodeId, int> Of(ClientCore core, RecoveryAttempt attempt)
     {
         Dictionary<NodeId, int> foreign = attempt
@@ -22,7 +25,7 @@ internal static class ForeignAttemptCount
     }
 
     /// <summary>
-    /// Brings the counts of a try up to date with a node's answer that came late, before the Confirm that follows it erases them.
+    /// Updates the count of other devices' attempts from a node's late answer. Call it before the Confirm to that node resets its counter.
     /// </summary>
     internal static void Update(Dictionary<NodeId, int> foreign, ClientCore core, RecoveryAttempt attempt, NodeId late)
     {

@@ -6,19 +6,22 @@ using Custodian.Client.Retirement;
 namespace Custodian.Client.Recovery;
 
 /// <summary>
-/// The tries of a change's new secret at the records that are in its way (protocol.md section 14). If the same change was interrupted
-/// before, its record opens, and holds the same key.
+/// Tries a change's new secret at the other records that block the change (protocol.md section 14). A record that an interrupted run of the
+/// same change has left opens with that secret. That proves that it holds the same key, so it may be replaced.
 /// </summary>
-/// <param name="Tries">The results.</param>
-/// <param name="ForeignAttempts">The attempts of others at the records that opened. The Confirms have erased them.</param>
+/// <param name="Tries">The result at each record that was tried.</param>
+/// <param name="ForeignAttempts">
+/// Other devices' attempts at the records that opened. The nodes no longer show them, because the Confirms have reset the counters.
+/// </param>
 internal sealed record NewSecretTrial(ImmutableArray<RecordTry> Tries, IReadOnlyDictionary<NodeId, int> ForeignAttempts)
 {
     /// <summary>Nothing was tried.</summary>
     internal static NewSecretTrial None { get; } = new([], ReadOnlyDictionary<NodeId, int>.Empty);
 
     /// <summary>
-    /// Tries the secret, and gives the attempts back where it was right. A record with the same key gets its Confirm also where it is
-    /// PENDING, as in any recovery with that secret. Otherwise each repeated change would use up two of its attempts.
+    /// Tries the new secret, and resets the attempt counters of the records that it opens. A record with the same key gets its Confirm even
+    /// where it is PENDING, as in any recovery with that secret. Otherwise each repeat of the change would use up two of that record's
+    /// attempts.
     /// </summary>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     internal static async Task<NewSecretTrial> RunAsync(

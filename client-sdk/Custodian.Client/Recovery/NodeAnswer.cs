@@ -14,19 +14,22 @@ internal sealed class NodeAnswer : IDisposable
 
     internal required NodeOutcome Outcome { get; init; }
 
-    /// <summary>The unmasked share, if the answer is good, else null.</summary>
+    /// <summary>The node's unmasked key share; null unless its answer passed <see cref="AnswerCheck"/>.</summary>
     internal SecretBytes? Share { get; init; }
 
-    /// <summary>The envelope, whose digest is the header's, if the answer is good; else empty.</summary>
+    /// <summary>The encrypted key, checked against the digest in the header; empty unless the node's answer is valid.</summary>
     internal ReadOnlyMemory<byte> Envelope { get; init; }
 
-    /// <summary>The sequence of the charge; null when the node gave no answer, so that whether it was charged is unknown.</summary>
+    /// <summary>
+    /// The sequence number under which the node counted the attempt, for the Confirm. Null without an answer: the node may or may not have
+    /// counted the attempt.
+    /// </summary>
     internal ulong? Sequence { get; init; }
 
     /// <summary>How many attempts the node says are left; null when it gave no answer.</summary>
     internal int? Remaining { get; init; }
 
-    /// <summary>How many attempts others have made there by that; null when it gave no answer.</summary>
+    /// <summary>How many attempts other devices have made at this node; null if the node gave no answer.</summary>
     internal int? Foreign { get; init; }
 
     internal bool IsGood => Share is not null;

@@ -8,8 +8,8 @@ using Google.Protobuf;
 namespace Custodian.Client.Recovery;
 
 /// <summary>
-/// One node's part of a try: blind, ask, check, unmask. The attempt_id is new for every try and the same for its resends, which repeat the
-/// blinded point byte for byte.
+/// Tries a secret at one node: blinds the secret, sends Evaluate, checks the answer, and unmasks the key share. Every try has a new
+/// attempt_id. A resend repeats the id and the blinded point byte for byte, so it costs no further attempt.
 /// </summary>
 [SuppressMessage("Design", "CA1031:Do not catch general exception types", Justification = "one failed attempt must not end the others")]
 internal sealed class NodeAttempt : IDisposable
@@ -24,7 +24,7 @@ internal sealed class NodeAttempt : IDisposable
     private int _own;
     private int? _listedForeign;
 
-    /// <param name="operation">The calls, for one user.</param>
+    /// <param name="operation">Sends the calls to the nodes, for one user.</param>
     /// <param name="record">The record, as the nodes have shown it.</param>
     /// <param name="participant">The node.</param>
     /// <param name="stretched">The stretched secret.</param>
@@ -43,7 +43,7 @@ internal sealed class NodeAttempt : IDisposable
 
     private int ForeignBefore => _before?.Foreign ?? 0;
 
-    /// <summary>Makes the attempt. Never throws: an attempt that was cancelled is an answer that did not come.</summary>
+    /// <summary>Sends the attempt to the node. It never throws: a cancelled attempt is returned as unanswered.</summary>
     internal async Task<NodeAnswer> RunAsync(CancellationToken cancellation)
     {
         try
@@ -56,7 +56,7 @@ internal sealed class NodeAttempt : IDisposable
             };
             cancellation.ThrowIfCancellationRequested();
 
-            // A sheet has no attempts to count.
+            // Nodes do not limit the attempts at a recovery sheet, so the device does not track them.
             Reply<EvaluateResponse> reply = await (
                 _header.Sheet is null ? CountedAsync(request, cancellation) : _operation.EvaluateAsync(Node, request, cancellation)
             ).ConfigureAwait(false);
@@ -65,7 +65,8 @@ internal sealed class NodeAttempt : IDisposable
                 return Answer(reply.Outcome);
             }
 
-            // A node that has not shown its list may be stuck at that call, so it is not asked again.
+            // If the answer shows more unexplained attempts than before, Describe is sent again to learn who made them. A node that did not
+            // show the record in the first Describe is skipped, because it may hang in that call.
             if (_header.Sheet is null && _before is not null && Foreign(Remaining(reply.Value)) > ForeignBefore)
             {
                 _listedForeign = await ListForeignAsync(cancellation).ConfigureAwait(false);
@@ -106,15 +107,17 @@ internal sealed class NodeAttempt : IDisposable
     }
 
     /// <summary>
-    /// The node has counted further attempts since it showed its list. Another process on this device may have made them, and only a new
-    /// list shows that. If that process has erased the list with a Confirm, it has reported the attempts of others itself.
+    /// Asks the node again for its list of attempts, because its count has risen since Describe. Only the list shows whether another
+    /// process on this device made the new attempts. If that process has already cleared the list with a Confirm, it has also reported
+    /// other devices' attempts.
     /// </summary>
     /// <returns>How many attempts other devices made; null if the node does not show the record.</returns>
     private async Task<int?> ListForeignAsync(CancellationToken cancellation)
     {
         using var query = AccountQuery.StartAt(_operation, Node);
 
-        // The node has charged the attempt, so a cancellation must not lose its answer.
+        // A cancellation is ignored here. The node has already counted the attempt, and the Confirm that resets the counter needs the
+        // node's answer to Evaluate.
         await query.CompleteAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return query.View().At(Node)?.Find(_header.RecordId) is { } now ? Math.Max(ForeignBefore, now.Foreign) : null;
     }
@@ -173,7 +176,8 @@ internal sealed class NodeAttempt : IDisposable
         };
 
     /// <summary>
-    /// How many attempts others made. If this node does not list its attempts, assumes that this device made as many here as elsewhere.
+    /// How many attempts other devices made at this node. If the node has not listed its attempts, assumes that this device made as many
+    /// there as at the other nodes.
     /// </summary>
     private int Foreign(int remaining) =>
         _before?.ForeignLater(remaining, _own) ?? AttemptLedger.Foreign(_header, remaining, _own + _explainedElsewhere);

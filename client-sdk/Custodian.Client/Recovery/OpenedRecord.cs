@@ -23,10 +23,10 @@ internal sealed class OpenedRecord : IDisposable
     /// <summary>The envelope's content; null if it cannot be read, because the record was made wrongly or by a later version.</summary>
     internal EnvelopePayload? Payload { get; }
 
-    /// <summary>Whether both hold the same private key. False if one cannot be read.</summary>
+    /// <summary>Whether this record and the other record hold the same private key. False if either envelope cannot be read.</summary>
     internal bool HasKeyOf(OpenedRecord other) => other.Payload is not null && HoldsKeyOf(other.Payload);
 
-    /// <summary>Whether it holds the private key of that envelope.</summary>
+    /// <summary>Whether this record holds the same private key as the given envelope.</summary>
     internal bool HoldsKeyOf(EnvelopePayload other) =>
         Payload is not null && CryptographicOperations.FixedTimeEquals(Payload.Secret, other.Secret);
 

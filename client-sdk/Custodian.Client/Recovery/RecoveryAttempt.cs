@@ -6,8 +6,9 @@ using Custodian.Client.Transport;
 namespace Custodian.Client.Recovery;
 
 /// <summary>
-/// One try of a secret at one record. Asks all participants at once, and tries after each answer whether enough of them fit together. After
-/// a fit, the late answers can still be read. Dispose cancels the calls that still run, and zeroes the answers.
+/// One try of a secret at one record. It asks all participants in parallel, and checks after each answer whether the key shares so far
+/// combine to the recovery key. Answers that arrive after that can still be read. Dispose cancels the running calls, and zeroes the
+/// answers.
 /// </summary>
 internal sealed class RecoveryAttempt : IDisposable
 {
@@ -36,22 +37,22 @@ internal sealed class RecoveryAttempt : IDisposable
 
     internal Header Header => Record.Header;
 
-    /// <summary>Attempts that others made, by what the nodes showed before this try.</summary>
+    /// <summary>The attempts of other devices at each node, as the nodes showed them before this try.</summary>
     internal Dictionary<NodeId, int> ForeignBefore { get; }
 
     /// <summary>The stretched secret that is tried.</summary>
     internal SecretBytes Stretched { get; }
 
-    /// <summary>How each participant fared so far.</summary>
+    /// <summary>The outcome at each participant so far.</summary>
     internal OutcomeTable Outcomes { get; } = new();
 
     /// <summary>The answers so far, in the order they came.</summary>
     internal IReadOnlyList<NodeAnswer> Answers => _answers;
 
-    /// <summary>How many of them are good.</summary>
+    /// <summary>How many answers so far have passed <see cref="AnswerCheck"/>.</summary>
     internal int Good => _search.Count;
 
-    /// <summary>The keys that follow from the recovery key; null until a fit was found.</summary>
+    /// <summary>The keys that are derived from the recovery key; null until the key shares have combined to that key.</summary>
     internal RecordKeys? Keys => _keys;
 
     /// <summary>Sends the attempts. The stretched secret may be disposed when this returns.</summary>
@@ -67,12 +68,13 @@ internal sealed class RecoveryAttempt : IDisposable
         return attempt;
     }
 
-    /// <summary>The same at these participants alone.</summary>
+    /// <summary>Like <see cref="Start"/>, but sends the attempt only to the given participants.</summary>
     internal static RecoveryAttempt StartAt(Operation operation, HeldRecord record, SecretBytes stretched, ImmutableArray<NodeId> nodes) =>
         new(operation, record, stretched, [.. record.Header.Participants.Where(p => nodes.Contains(p.Node))]);
 
     /// <summary>
-    /// Takes answers until some fit together. Returns false if all answers have come, or if the wait after the t-th good answer is over.
+    /// Reads answers until their key shares combine to the recovery key. Returns false if they do not after all answers, or after a timeout
+    /// that begins once a threshold of valid answers has arrived.
     /// </summary>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     internal async Task<bool> FindAsync(CancellationToken cancellation)
@@ -98,13 +100,13 @@ internal sealed class RecoveryAttempt : IDisposable
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested && patience.IsCancellationRequested)
         {
-            // The others may be right, but nobody waits for them any longer.
+            // The wait for slow nodes has timed out. The try fails, although their answers might still have opened the record.
         }
 
         return false;
     }
 
-    /// <summary>After a fit: the answers that were still to come, as they arrive.</summary>
+    /// <summary>Yields the answers that arrive after <see cref="FindAsync"/> has found the recovery key.</summary>
     internal async IAsyncEnumerable<NodeAnswer> LateAsync()
     {
         await foreach (NodeAnswer answer in _channel.Reader.ReadAllAsync().ConfigureAwait(false))
@@ -139,7 +141,7 @@ internal sealed class RecoveryAttempt : IDisposable
             answer.Dispose();
         }
 
-        // No call looks at it any more: the channel ends after the last of them.
+        // The token source can be disposed now, because the channel completes only after the last call that uses it has ended.
         _ending.Dispose();
     }
 
@@ -152,7 +154,7 @@ internal sealed class RecoveryAttempt : IDisposable
         }
         finally
         {
-            // Ends the channel in any case. Else somebody could wait for answers that never come.
+            // The channel is completed even after a failure. Otherwise its reader would wait for answers that never come.
             _channel.Writer.Complete();
         }
     }
@@ -166,7 +168,7 @@ internal sealed class RecoveryAttempt : IDisposable
         }
     }
 
-    /// <summary>Notes an answer; true when it completes the first fit.</summary>
+    /// <summary>Records a node's answer. Returns true if its key share is the share with which the recovery key is first found.</summary>
     private bool Take(NodeAnswer answer)
     {
         _answers.Add(answer);
@@ -183,7 +185,10 @@ internal sealed class RecoveryAttempt : IDisposable
         }
     }
 
-    /// <summary>A good answer whose share is not on the polynomial: its node evaluated falsely.</summary>
+    /// <summary>
+    /// Reports a node as faulty if its key share does not match the recovered key's Shamir polynomial. The node has then evaluated the
+    /// secret falsely.
+    /// </summary>
     private void Blame(NodeAnswer answer)
     {
         if (answer.Share is { } share && !_search.Agrees(answer.Index, share.Span))

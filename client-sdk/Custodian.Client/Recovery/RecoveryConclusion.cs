@@ -5,21 +5,21 @@ using Custodian.Client.Retirement;
 namespace Custodian.Client.Recovery;
 
 /// <summary>
-/// Makes the caller's result from the records that a secret opened, and starts their settlements. The newest record that can be read
-/// counts: only its settlement puts a record into effect or retires others. Every record gets its attempts back.
+/// Builds the caller's result from the records that a secret opened, and starts their settlements, which reset the attempt counters. The
+/// newest readable record is the main record: only its settlement activates a record or retires others.
 /// </summary>
-/// <param name="operation">The calls, for one user.</param>
-/// <param name="query">The nodes' accounts. Slow nodes may still answer.</param>
-/// <param name="flow">The tries, which are over.</param>
+/// <param name="operation">Sends the calls to the nodes, for one user.</param>
+/// <param name="query">The nodes' answers to Describe. Slow nodes may still add theirs.</param>
+/// <param name="flow">The recovery, which has finished trying the secret.</param>
 internal sealed class RecoveryConclusion(Operation operation, AccountQuery query, RecoveryFlow flow)
 {
     /// <summary>The account as the nodes have shown it by now. A newer record may have turned up since the tries.</summary>
     private readonly AccountView _view = query.View();
 
-    /// <summary>Takes over the records that the secret opened.</summary>
-    /// <param name="opened">At least one, newest first.</param>
+    /// <summary>Builds the result from the records that the secret opened, and disposes them.</summary>
+    /// <param name="opened">The records that the secret opened, newest first. There must be at least one.</param>
     /// <param name="isAwaited">Whether the caller's call waits for the settlement.</param>
-    /// <exception cref="DamagedRecordException">None of them can be read.</exception>
+    /// <exception cref="DamagedRecordException">No opened record has a readable envelope.</exception>
     internal async Task<RecoverResult> ConcludeAsync(ImmutableArray<OpenedRecord> opened, bool isAwaited)
     {
         try
@@ -44,7 +44,7 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
         RetirementFacts now = new(RetirementGoal.Recovery, _view, main.Header) { Tries = flow.Tries(main.HoldsKeyOf) };
         ImmutableArray<LeftoverRecord> leftovers = Leftovers.Kept(now.ActiveAsShown());
 
-        // The settlements dispose the attempts, so they start last.
+        // Settlement must be the last member of this initializer. It disposes the attempts, which the other members still read.
         return new RecoverResult(main, others)
         {
             IsOlderRecord = _view.Choice.Chosen?.Header.Generation > main.Header.Generation,
@@ -74,7 +74,10 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
         };
     }
 
-    /// <summary>Gives the attempts back first: after the exception, a program may end at once.</summary>
+    /// <summary>
+    /// Makes the error for records that opened but cannot be read. It first waits until the nodes have reset the attempt counters, because
+    /// the program may exit as soon as it gets the error.
+    /// </summary>
     private async Task<DamagedRecordException> DamagedAsync(ImmutableArray<OpenedRecord> opened)
     {
         DamagedRecordException damaged = new(Outcomes(opened[0].Attempt));
@@ -92,7 +95,9 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
     private ImmutableDictionary<NodeId, NodeOutcome> Outcomes(RecoveryAttempt attempt) =>
         _view.Outcomes.SetItems(attempt.Header.Participants.Select(p => KeyValuePair.Create(p.Node, attempt.Outcomes[p.Node])));
 
-    /// <summary>The report of the record that counts, with the foreign attempts at all of them.</summary>
+    /// <summary>
+    /// Awaits all settlements. Returns the main record's report, with other devices' attempts summed over all opened records.
+    /// </summary>
     private static async Task<SettlementReport> SettleAsync(Task<SettlementReport> main, ImmutableArray<Task<SettlementReport>> others)
     {
         SettlementReport report = await main.ConfigureAwait(false);

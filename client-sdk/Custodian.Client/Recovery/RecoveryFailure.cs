@@ -4,13 +4,13 @@ using Custodian.Client.Operations;
 namespace Custodian.Client.Recovery;
 
 /// <summary>
-/// Says why a secret opened no record, or not the newest (protocol.md section 14). After an interrupted change the nodes hold several
-/// records, and the secret may be right for one that takes no attempt now.
+/// Chooses the error for a secret that opened no record, or not the newest record (protocol.md section 14). After an interrupted change the
+/// nodes hold several records, and the secret may be right for a record that cannot be tried now.
 /// </summary>
-/// <param name="operation">The calls, for one user.</param>
+/// <param name="operation">Sends the calls to the nodes, for one user.</param>
 /// <param name="seen">The account as the nodes showed it when the secret was tried.</param>
-/// <param name="now">The account after that. A secret that was counted changes attempts and delays.</param>
-/// <param name="tries">The tries, in the order they were made; empty if no record took an attempt.</param>
+/// <param name="now">The account after the tries. A wrong secret changes the attempts left and the delays.</param>
+/// <param name="tries">The failed tries, in the order they were made; empty if no record could be tried.</param>
 /// <param name="tooLarge">The records that were not tried because the device has too little memory.</param>
 internal sealed class RecoveryFailure(
     Operation operation,
@@ -34,10 +34,11 @@ internal sealed class RecoveryFailure(
     }
 
     /// <summary>
-    /// Why the secret, which opened a record, could not be tried at certain others; null if there are none, or they are exhausted.
+    /// After the secret has opened one record, says why it could not be tried at other records. Null if no such record exists, or if they
+    /// have no attempts left.
     /// </summary>
-    /// <param name="left">Records that take an attempt and were not tried, because the recovery was cut off.</param>
-    /// <param name="isMeant">Tells which.</param>
+    /// <param name="left">Records that could have been tried, but were not because the recovery was interrupted.</param>
+    /// <param name="isMeant">Selects the records that the caller asks about.</param>
     internal CustodyException? ExplainUntried(IEnumerable<HeldRecord> left, Func<HeldRecord, bool> isMeant)
     {
         CustodyException? why = Obstacles()
@@ -52,14 +53,14 @@ internal sealed class RecoveryFailure(
         [.. tries.Where(t => !t.IsComplete).Select(Incomplete), .. tooLarge.Select(TooLarge), .. Untried().Select(Blocked)];
 
     /// <summary>
-    /// Whether the user is told why this record was not tried, and not that the secret is wrong for another one. That goes for the chosen
-    /// record and for newer ones, unless too few nodes show them: these could have made them up to lock the user out.
+    /// Whether the reason why this record was not tried is reported instead of "wrong secret" at another record. That applies to the chosen
+    /// record and to newer records, if a threshold of nodes show them. Fewer nodes could have invented a record to lock the user out.
     /// </summary>
     private bool Decides(HeldRecord record) =>
         seen.IsCredible(record)
         && (record.IsSameAs(seen.Choice.Chosen!) || record.Header.Generation > seen.Choice.Chosen!.Header.Generation);
 
-    /// <summary>Records that took no attempt, as they are now; the one that takes an attempt first comes first.</summary>
+    /// <summary>The records that could not be tried, in their newest state, with the shortest wait first.</summary>
     private IEnumerable<HeldRecord> Untried() =>
         seen
             .ToTry.Where(r => !r.CanBeTried && !tries.Any(t => t.Record.IsSameAs(r)))
@@ -78,7 +79,9 @@ internal sealed class RecoveryFailure(
         && seen.Choice.All.All(r => tries.Any(t => t.Record.IsSameAs(r)))
         && tries.All(t => t.Good >= Majority.ToBlameTheSecret(t.Record.Header.Threshold));
 
-    /// <summary>Fewer than t participants have an attempt free, so nothing was sent.</summary>
+    /// <summary>
+    /// The error for a record that was not tried, because fewer than a threshold of its participants accept an attempt now.
+    /// </summary>
     private Obstacle Blocked(HeldRecord record) =>
         new(
             record,
@@ -87,7 +90,9 @@ internal sealed class RecoveryFailure(
                 : Locked(record.Wait, record.AttemptsLeft, seen.Outcomes)
         );
 
-    /// <summary>Too few answers were good: nodes failed, or attempts ran out or a delay began after Describe.</summary>
+    /// <summary>
+    /// The error for a try with too few valid answers: nodes failed, or attempts ran out or a delay began after Describe.
+    /// </summary>
     private Obstacle Incomplete(FailedAttempt failed)
     {
         int threshold = failed.Record.Header.Threshold;
@@ -122,7 +127,7 @@ internal sealed class RecoveryFailure(
     /// <summary>Why the secret could not be tried at a record, or not at enough nodes.</summary>
     private sealed record Obstacle(HeldRecord Record, CustodyException Why)
     {
-        /// <summary>Whether waiting does not help.</summary>
+        /// <summary>Whether the record has no attempts left, so that waiting does not help.</summary>
         internal bool IsForGood => Why is LockedException { IsExhausted: true };
     }
 }

@@ -9,14 +9,14 @@ namespace Custodian.Client.Recovery;
 /// Recover (protocol.md section 14): tries the secret at every record that is held, the chosen one first. There are several only after a
 /// change that was interrupted. A change of the key can keep the secret, which then opens records with different keys.
 /// </summary>
-/// <param name="operation">The calls, for one user.</param>
-/// <param name="query">The nodes' accounts. Slow nodes may still answer.</param>
+/// <param name="operation">Sends the calls to the nodes, for one user.</param>
+/// <param name="query">The nodes' answers to Describe. Slow nodes may still add theirs.</param>
 /// <param name="triesOlder">Whether an older record is tried after a newer one has opened, however few attempts it has left.</param>
 internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool triesOlder)
 {
     /// <summary>
-    /// The most records a secret is tried at: each costs a stretching and attempts. An interrupted change leaves two, liars could show
-    /// more.
+    /// The most records at which one recovery tries the secret. Each try costs an Argon2id run and an attempt. An interrupted change leaves
+    /// two records, but lying nodes could show more.
     /// </summary>
     private const int MostAttempts = 4;
 
@@ -28,7 +28,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
     /// <summary>Whether no older record is tried after a newer one has opened, however many attempts it has left.</summary>
     internal bool SkipsOlder { get; init; }
 
-    /// <summary>Whether enough nodes evaluated the secret at some record: they have counted it as wrong.</summary>
+    /// <summary>Whether a threshold of nodes has counted the secret as a wrong attempt at some record.</summary>
     internal bool IsCounted => _failed.Exists(t => t.IsComplete);
 
     private bool HasKey => _opened.Exists(o => o.Payload is not null);
@@ -42,8 +42,8 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
         {
             await TryAllAsync(utf8, _seen.IsCredible, cancellation).ConfigureAwait(false);
 
-            // Before the secret is called wrong, or tried at a record that a few liars could have made up, nodes that could hold another
-            // record get to speak.
+            // If no key was found and slow nodes could hold another record, the recovery waits for them. Only then does it call the secret
+            // wrong, or try it at a record that a few lying nodes could have invented.
             if (!HasKey && query.View().CouldHideARecord())
             {
                 await query.CompleteAsync(cancellation).ConfigureAwait(false);
@@ -53,7 +53,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
             await TryAllAsync(utf8, r => !HasKey || _seen.IsCredible(r), cancellation).ConfigureAwait(false);
         });
 
-    /// <summary>As <see cref="RunAsync"/>, at these records alone.</summary>
+    /// <summary>Like <see cref="RunAsync"/>, but tries the secret only at the given records.</summary>
     internal Task<ImmutableArray<OpenedRecord>> RunAtAsync(
         ImmutableArray<HeldRecord> records,
         SecretBytes utf8,
@@ -81,11 +81,12 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
     /// none, or waiting does not help.
     /// </summary>
     /// <param name="now">The account as the nodes show it after the tries.</param>
-    /// <param name="opened">The record that it opened.</param>
-    /// <param name="isNewer">Whether the newer ones are meant.</param>
+    /// <param name="opened">The record that the secret opened.</param>
+    /// <param name="isNewer">True to ask about the records that are newer than the opened record; false for the older records.</param>
     internal CustodyException? ExplainUntried(AccountView now, Header opened, bool isNewer)
     {
-        // After the most tries, the next recovery would leave the same records out. So they must not stop changes for ever.
+        // Records that were skipped because of the limit on tries are not reported. Every recovery would skip them again, so their error
+        // would block changes for ever.
         IEnumerable<HeldRecord> left = HasTriesLeft ? now.ToTry.Where(IsLeft) : [];
         return Failure(now).ExplainUntried(left, r => IsWanted(r) && (r.Header.Generation > opened.Generation) == isNewer);
     }
@@ -105,7 +106,8 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
         }
         catch (Exception cut) when (HasKey)
         {
-            // The key is there. ExplainUntried names the records that were not tried.
+            // A key is already recovered, so a failure at a further record is only logged. ExplainUntried reports the records that were not
+            // tried.
             ClientLog.TriesCutOff(operation.Core.Log, cut.GetType().Name);
         }
         catch
@@ -123,8 +125,8 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
     }
 
     /// <summary>
-    /// Whether a record is still to be tried, given those that have opened. Not if one of them says that it holds the same key, nor if it
-    /// is older and is to be spared.
+    /// Whether the secret should still be tried at a record. It is skipped if an opened record lists it as holding the same key, or if it
+    /// is older than an opened record and its attempts should be saved.
     /// </summary>
     private bool IsWanted(HeldRecord record)
     {
@@ -138,7 +140,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
 
     private RecoveryFailure Failure(AccountView now) => new(operation, _seen, now, [.. _failed], [.. _tooLarge]);
 
-    /// <summary>Tries those records that were not tried yet, and are still wanted.</summary>
+    /// <summary>Tries the secret at each selected record that was not tried yet, up to the limit on tries.</summary>
     private async Task TryAllAsync(SecretBytes utf8, Func<HeldRecord, bool> isWorthIt, CancellationToken cancellation)
     {
         foreach (HeldRecord record in _seen.ToTry.Where(IsLeft))
@@ -150,7 +152,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
         }
     }
 
-    /// <summary>Whether the record takes an attempt and was not looked at yet.</summary>
+    /// <summary>Whether the record accepts an attempt now, and this recovery has not tried it yet.</summary>
     private bool IsLeft(HeldRecord record) =>
         record.CanBeTried
         && !_failed.Exists(t => t.Record.IsSameAs(record))
@@ -166,7 +168,8 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
         }
         catch (OutOfMemoryException)
         {
-            // A larger device may have made the record, or a thief. The secret may open another one.
+            // The record's Argon2id parameters need more memory than this device has. A larger device or a thief may have made it. It is
+            // skipped, because the secret may open another record.
             _tooLarge.Add(record);
             return;
         }
@@ -194,7 +197,10 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
         }
     }
 
-    /// <summary>Nodes may have answered while the secret was stretched: what others tried there counts before this try does.</summary>
+    /// <summary>
+    /// Stretches the secret, and sends the attempt. It uses the newest answers to Describe, so that other devices' attempts are also known
+    /// for nodes that answered during the stretching.
+    /// </summary>
     private async Task<RecoveryAttempt> StartAsync(HeldRecord record, SecretBytes utf8, CancellationToken cancellation)
     {
         _ = new StageProgress(operation.Progress, CustodyStage.Stretching);

@@ -6,12 +6,14 @@ namespace Custodian.Client.Recovery;
 /// </summary>
 internal static class SecretWithByteOrderMark
 {
-    // The nodes' clocks and this one do not tick together.
+    // Extra time to wait after a node's delay, because the clocks of node and device run at slightly different speeds.
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(1);
 
     private static ReadOnlySpan<byte> Mark => "\uFEFF"u8;
 
-    /// <summary>The secret without marks at its start, for the caller to dispose; null if it has none, or nothing else.</summary>
+    /// <summary>
+    /// The secret without leading byte-order marks, for the caller to dispose. Null if it has no such prefix, or consists of nothing else.
+    /// </summary>
     internal static SecretBytes? WithoutMark(SecretBytes utf8)
     {
         ReadOnlySpan<byte> rest = utf8.Span;
@@ -23,14 +25,17 @@ internal static class SecretWithByteOrderMark
         return rest.Length == utf8.Length || rest.IsEmpty ? null : new SecretBytes(rest);
     }
 
-    /// <summary>Whether a secret that is wrong without its mark is tried with it: the app decides, or the attempts that are left.</summary>
+    /// <summary>
+    /// Whether a secret that was wrong without its byte-order mark is tried again with it. The app's callback decides, or else
+    /// <see cref="ByteOrderMarkPolicy"/>.
+    /// </summary>
     internal static ValueTask<bool> MayBeTriedAsync(
         CustodianClientOptions options,
         WrongSecretException wrong,
         CancellationToken cancellation
     ) => options.TryByteOrderMark?.Invoke(wrong, cancellation) ?? ValueTask.FromResult(wrong.AllowsSecondReading);
 
-    /// <summary>Waits until the nodes take another attempt.</summary>
+    /// <summary>Waits until the delay after a wrong secret is over, so that the nodes accept another attempt.</summary>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     internal static Task DelayAsync(CustodianClientOptions options, WrongSecretException wrong, CancellationToken cancellation) =>
         wrong.Delay is { } delay && delay > TimeSpan.Zero

@@ -9,9 +9,10 @@ using WireState = Custodian.Protocol.Wire.RecordState;
 namespace Custodian.Client.Recovery;
 
 /// <summary>
-/// Follows a recovery (protocol.md section 14). Sends Confirm to every node that charged an attempt, also to faulty and late ones. This
-/// also puts a PENDING record into effect. Then retires what <see cref="RetirementRule"/> allows. The caller cannot cancel it, because
-/// attempts that are not given back stay used up; the timeouts of the calls end it. Owns the attempt.
+/// Finishes a recovery after the key is found (protocol.md section 14). It sends Confirm to every node that counted the attempt, also to
+/// faulty and late nodes. Confirm resets the attempt counter, and activates a PENDING record. It then retires the records that
+/// <see cref="RetirementRule"/> allows. The caller cannot cancel it, because an unconfirmed attempt stays used up; the calls' timeouts end
+/// it. It disposes the attempt.
 /// </summary>
 internal sealed class SettlementFlow
 {
@@ -29,14 +30,14 @@ internal sealed class SettlementFlow
     private CancellationToken Closing => _operation.Core.Closing;
 
     /// <summary>Settles an attempt that opened its record, and disposes the attempt in the end. Never throws.</summary>
-    /// <param name="operation">The calls, for one user.</param>
-    /// <param name="query">The nodes' accounts. Slow nodes may still answer.</param>
+    /// <param name="operation">Sends the calls to the nodes, for one user.</param>
+    /// <param name="query">The nodes' answers to Describe. Slow nodes may still add theirs.</param>
     /// <param name="attempt">The attempt.</param>
     /// <param name="foreign">Attempts that others made, as far as is known.</param>
     /// <param name="tries">The tries of the recovery, at all records.</param>
     /// <param name="isAwaited">
-    /// Whether the caller's call waits for it. Then it can report its steps, and waits for slow nodes to show their records, so that older
-    /// ones are retired there, too.
+    /// Whether the caller waits for the settlement. The settlement then reports progress, and waits for slow nodes' answers to Describe, so
+    /// that it retires older records there too.
     /// </param>
     internal static Task<SettlementReport> RunAsync(
         Operation operation,
@@ -60,7 +61,7 @@ internal sealed class SettlementFlow
             await settlement.ConfirmAllAsync(settlement.ConfirmAsync).ConfigureAwait(false);
             if (isAwaited)
             {
-                // Ends soon if the session is disposed.
+                // This wait needs no cancellation token, because disposing the recovery session cancels the calls.
                 await query.CompleteAsync(CancellationToken.None).ConfigureAwait(false);
             }
 
@@ -69,8 +70,8 @@ internal sealed class SettlementFlow
     }
 
     /// <summary>
-    /// Gives the attempts back at a record that is not the one to use, and retires nothing. Where the record is PENDING, it gets a Confirm
-    /// only if <paramref name="activates"/> is set, since that puts it into effect.
+    /// Resets the attempt counters of a record that opened but is not the recovery's main record, and retires nothing. A Confirm activates
+    /// a PENDING record, so nodes where it is PENDING get a Confirm only if <paramref name="activates"/> is set.
     /// </summary>
     internal static Task<SettlementReport> GiveBackAsync(
         Operation operation,
@@ -92,7 +93,7 @@ internal sealed class SettlementFlow
 
     private async Task<SettlementReport> RunAsync(Func<Task<SettlementReport>> steps)
     {
-        // The caller has the key by now and goes on while this runs.
+        // Yielding lets the caller return the key at once, while the settlement continues in the background.
         await Task.Yield();
         using (_attempt)
         {
@@ -101,8 +102,8 @@ internal sealed class SettlementFlow
     }
 
     /// <summary>
-    /// Confirms if the node shows the record in effect, or replaced. Then a Confirm leaves its state as it is. A node that is slow to show
-    /// its records delays only its own Confirm.
+    /// Sends Confirm only if the node shows the record as ACTIVE or SUPERSEDED, where a Confirm does not change its state. A node that is
+    /// slow to answer Describe delays only its own Confirm.
     /// </summary>
     private async Task ConfirmIfSettledAsync(AccountQuery query, NodeAnswer answer)
     {
@@ -164,7 +165,10 @@ internal sealed class SettlementFlow
         return NodeOutcome.Faulty(why);
     }
 
-    /// <summary>A crash before this leaves what was replaced; the next recovery or change removes it.</summary>
+    /// <summary>
+    /// Retires the replaced records, and builds the report. A crash before this step leaves those records, and the next recovery or change
+    /// removes them.
+    /// </summary>
     private async Task<SettlementReport> RetireAsync(AccountView view, ImmutableArray<RecordTry> tries)
     {
         RetirementFacts now = new(RetirementGoal.Recovery, view, Header)

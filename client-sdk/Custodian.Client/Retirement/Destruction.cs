@@ -2,13 +2,15 @@ using Custodian.Client.Operations;
 
 namespace Custodian.Client.Retirement;
 
-/// <summary>The destructive calls that one node has carried out.</summary>
-/// <param name="Done">The calls that it answered.</param>
-/// <param name="Outcome">Its last failure, unless it has no record any more.</param>
+/// <summary>The result of sending Retire and Delete calls to one node.</summary>
+/// <param name="Done">The calls that the node has carried out.</param>
+/// <param name="Outcome">
+/// The node's last failure. It is a success if no call failed, or if a later Delete removed all of the user's records there.
+/// </param>
 internal sealed record Destruction(ImmutableArray<DestructiveCall> Done, NodeOutcome Outcome)
 {
     /// <summary>Sends a node its calls, one after the other. A crash in here leaves records that the next operation finds again.</summary>
-    /// <param name="operation">The calls, for one user.</param>
+    /// <param name="operation">Sends the calls to the nodes, for one user.</param>
     /// <param name="calls">The node's part of a <see cref="Verdict"/>.</param>
     /// <param name="signer">Gives the owner key for a call: that of the ACTIVE record for a Retire, the record's own for a Delete.</param>
     /// <param name="cancellation">Cancels.</param>

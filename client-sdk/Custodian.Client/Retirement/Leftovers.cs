@@ -6,7 +6,10 @@ namespace Custodian.Client.Retirement;
 /// <summary>Tells the caller which records stay beside the present one, and why.</summary>
 internal static class Leftovers
 {
-    /// <summary>The account with the records beside the chosen one. A recovery, if there is one, tells which are the user's.</summary>
+    /// <summary>
+    /// Describes the account, with its leftover records and whether a renewal is due. A recovery, if given, shows which records hold the
+    /// same key, and which owner keys the client has.
+    /// </summary>
     internal static AccountDescription Describe(Operation operation, AccountView view, RecoverResult? recovered = null)
     {
         AccountDescription account = AccountReading.Describe(operation, view);
@@ -17,7 +20,7 @@ internal static class Leftovers
 
         RetirementFacts now = new RetirementFacts(RetirementGoal.Recovery, view, chosen.Header).ActiveAsShown();
 
-        // Another device may have replaced the recovered record since.
+        // The recovery is ignored if the nodes no longer hold its record, because another device may have replaced it.
         RecoverResult? valid = recovered is not null && view.ToTry.Any(r => r.Header.IsSameAs(recovered.Header)) ? recovered : null;
         RetirementFacts known = valid is null ? now : new(RetirementGoal.Recovery, view, valid.Header) { Tries = valid.Tries };
         Renewal renewal = RenewalRule.Decide(operation.Set, known, operation.Core.Options.TimeProvider.GetUtcNow());
@@ -31,10 +34,10 @@ internal static class Leftovers
         };
     }
 
-    /// <summary>The records that the rule keeps, newest first.</summary>
+    /// <summary>The records that <see cref="RetirementRule"/> does not allow to destroy, newest first.</summary>
     internal static ImmutableArray<LeftoverRecord> Kept(RetirementFacts now) => List(now, RetirementRule.Decide(now).Kept, []);
 
-    /// <summary>The records that could still be held after these calls, newest first.</summary>
+    /// <summary>The other records that may still be recoverable after the given Retire and Delete calls, newest first.</summary>
     internal static ImmutableArray<LeftoverRecord> After(RetirementFacts now, ImmutableArray<DestructiveCall> done) =>
         List(now, now.Others.Where(r => Outlives(now, r, done)), done);
 

@@ -6,24 +6,33 @@ internal enum RenewalTime
 {
     Never,
 
-    /// <summary>It is due, and cannot be made now.</summary>
+    /// <summary>A renewal is due, but is not possible now.</summary>
     Later,
 
-    /// <summary>It has a price, so the user must ask for it.</summary>
+    /// <summary>A renewal is due, but has a risk, such as leaving a node out. It runs only if the user asks for it.</summary>
     OnRequest,
     Now,
 }
 
-/// <summary>When a record is renewed, and the nodes that are the reason.</summary>
+/// <summary>Whether and when a record is renewed, and the nodes because of which the renewal is due.</summary>
 internal sealed record Renewal(RenewalTime When, ImmutableArray<NodeId> Nodes);
 
-/// <summary>When a record needs a renewal, and whether a client makes it unasked (protocol.md section 14, "Renew"). Pure.</summary>
+/// <summary>
+/// Decides whether a record needs a renewal, and whether the client may renew it without asking the user (protocol.md section 14, "Renew").
+/// Pure.
+/// </summary>
 internal static class RenewalRule
 {
-    /// <summary>A liar can keep each renewal from retiring the former record, and each record gives a thief more guesses.</summary>
+    /// <summary>
+    /// Once the nodes hold this many records, their reports alone cause no more automatic renewals. A lying node can keep each renewal from
+    /// retiring the former record, and each extra record gives a thief more guesses.
+    /// </summary>
     internal const int MostRecordsForWords = 3;
 
-    /// <summary>A liar must not cause a renewal, and its mails, at each unlock.</summary>
+    /// <summary>
+    /// How old a record must be before a single node's report makes a renewal due. Otherwise one lying node could cause a renewal, and its
+    /// mails, at each unlock.
+    /// </summary>
     private static readonly TimeSpan s_ageForOneWord = TimeSpan.FromDays(30);
 
     /// <param name="set">The device's set.</param>
@@ -48,7 +57,7 @@ internal static class RenewalRule
         ];
         ImmutableArray<NodeId> nodes = [.. changes.Union(words).Order()];
 
-        // The device that made the record may have had a wrong clock.
+        // A creation time far in the future is treated as old too, because the device that made the record may have had a wrong clock.
         bool isOld = Math.Abs((double)time.ToUnixTimeMilliseconds() - present.CreatedUnixMs) > s_ageForOneWord.TotalMilliseconds;
         bool hasSetChanged = changes.Length > 0;
         bool hasEnoughWords = words.Count >= (isOld || sawDepositFail ? 1 : 2);
@@ -57,7 +66,8 @@ internal static class RenewalRule
             return new(RenewalTime.Never, []);
         }
 
-        // Without every present node, the new record could have fewer shares than the present one.
+        // The renewal waits until every present node answers. Otherwise the new record could have fewer key shares than the record that it
+        // replaces.
         int quorum = Majority.ToRetire(presentNodes.Length, set.Threshold);
         bool lacksAnswers = !presentNodes.All(node => view.Outcomes[node].HasAnswered);
         if (lacksAnswers || ChangeRule.Hindrance(set, view, quorum) is not null)
@@ -70,7 +80,9 @@ internal static class RenewalRule
             return new(RenewalTime.Later, nodes);
         }
 
-        // The remains of an interrupted renewal are PENDING. They must not stop the next one.
+        // A renewal destroys the other records. It needs the user's consent if such a record could be recovered with nodes that the set
+        // file calls gone. Records that are only PENDING are exempt: an interrupted renewal leaves them, and they must not block the next
+        // renewal.
         bool destroysWhatGoneNodesComplete = others.Any(r => view.CouldBeHeldWithGone(r) && !r.IsOnlyPending);
         bool leavesNodeOut = ChangeRule.Hindrance(set, view, presentNodes.Length) is not null;
         bool isCrowded = !hasSetChanged && view.Nodes.Count(node => node.Live.Length >= MostRecordsForWords) >= set.Threshold;
@@ -78,7 +90,10 @@ internal static class RenewalRule
         return new(needsRequest ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
     }
 
-    /// <summary>Whether fewer nodes than before, or the new nodes alone, could guess the secret. The set file may be wrong.</summary>
+    /// <summary>
+    /// Whether the set lowers the threshold, or has so many new nodes that they alone could guess the secret offline. The user must agree
+    /// to such a renewal, because the set file may be wrong.
+    /// </summary>
     private static bool IsLargeChange(CustodianSet set, Header present) =>
         set.Threshold < present.Threshold || set.Participants.Count(node => !present.TryGetIndex(node.Id, out _)) >= set.Threshold;
 }

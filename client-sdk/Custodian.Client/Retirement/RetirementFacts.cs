@@ -8,7 +8,7 @@ internal enum RetirementGoal
     /// <summary>A recovery or a check, which tidies up after an interrupted change.</summary>
     Recovery,
 
-    /// <summary>The user has asked to remove the records that are given up.</summary>
+    /// <summary>The user has asked to remove certain leftover records.</summary>
     Removal,
 
     /// <summary>A change or a renewal: a new record takes the place of all others.</summary>
@@ -40,7 +40,9 @@ internal enum TryResult
 /// <summary>A try of a secret at a record. Holds no secret.</summary>
 /// <param name="Record">The record.</param>
 /// <param name="Result">How the try ended.</param>
-/// <param name="Names">The records that its envelope names in <c>same_key</c>; empty if it was not read.</param>
+/// <param name="Names">
+/// The earlier records that hold the same key, from <c>same_key</c> in the record's envelope; empty if the envelope was not read.
+/// </param>
 internal sealed record RecordTry(Header Record, TryResult Result, ImmutableArray<RecordId> Names);
 
 /// <summary>Everything on which <see cref="RetirementRule"/> decides. Holds no secret.</summary>
@@ -49,10 +51,10 @@ internal sealed record RecordTry(Header Record, TryResult Result, ImmutableArray
 /// <param name="Present">The record that the secret opened, or whose owner key was given.</param>
 internal sealed record RetirementFacts(RetirementGoal Goal, AccountView View, Header Present)
 {
-    /// <summary>The tries so far, with any secret.</summary>
+    /// <summary>The results of trying secrets at the user's records so far.</summary>
     internal ImmutableArray<RecordTry> Tries { get; init; } = [];
 
-    /// <summary>The records that the user gives up, whichever keys they hold.</summary>
+    /// <summary>The records that the user has agreed to destroy, whichever keys they hold.</summary>
     internal ImmutableArray<RecordId> GivenUp { get; init; } = [];
 
     /// <summary>Tells whether the client has a record's owner key.</summary>
@@ -63,33 +65,46 @@ internal sealed record RetirementFacts(RetirementGoal Goal, AccountView View, He
     /// </summary>
     internal (int Nodes, int Threshold) Size { get; init; } = (Present.Participants.Length, Present.Threshold);
 
-    /// <summary>The nodes that have said that this record is ACTIVE. Empty before the Confirms or Activates.</summary>
+    /// <summary>
+    /// The nodes that report the surviving record as ACTIVE: the new record of a change, else the present record. Empty before the Confirm
+    /// or Activate calls.
+    /// </summary>
     internal ImmutableArray<NodeId> Active { get; init; } = [];
 
     /// <summary>The nodes that have stored the new record of a change, or may have.</summary>
     internal ImmutableArray<NodeId> Stored { get; init; } = [];
 
-    /// <summary>Every record that a node shows, but the present one. A client makes one header for a record_id.</summary>
+    /// <summary>
+    /// Every record that any node shows, except the present record. Comparing ids is enough, because a client never makes two headers with
+    /// the same record_id.
+    /// </summary>
     internal IEnumerable<HeldRecord> Others => RecordChoice.Shown(View.Nodes).Where(r => r.Header.RecordId != Present.RecordId);
 
-    /// <summary>Whether a record opened with this result, or one that did so names it.</summary>
+    /// <summary>
+    /// Whether trying a secret had this result at the record, or at another record whose envelope lists it as holding the same key.
+    /// </summary>
     internal bool IsKnownAs(TryResult result, Header record) =>
         Tries.Any(t => t.Result == result && (t.Record.IsSameAs(record) || t.Names.Contains(record.RecordId)));
 
-    /// <summary>The same after the user has named the key to keep: every other record is given up.</summary>
+    /// <summary>A copy of these facts in which the user has chosen the key to keep, so that every other record may be destroyed.</summary>
     internal RetirementFacts NamingTheKey() => this with { GivenUp = [.. Others.Select(r => r.Header.RecordId)] };
 
-    /// <summary>Whether so many nodes have the record that is to stay ACTIVE that no enrolment can withdraw or displace it.</summary>
+    /// <summary>
+    /// Whether a quorum of nodes has the surviving record ACTIVE. From then on, no enrolment can withdraw or displace it.
+    /// </summary>
     internal bool IsInEffect => Active.Length >= Majority.ToRetire(Size.Nodes, Size.Threshold);
 
-    /// <summary>The same without the records that these calls have destroyed.</summary>
+    /// <summary>A copy of these facts without the records that the given calls have destroyed.</summary>
     internal RetirementFacts After(ImmutableArray<DestructiveCall> done) =>
         this with
         {
             View = View with { Nodes = [.. View.Nodes.Select(v => v with { Live = v.Live.RemoveAll(s => done.Any(c => c.Destroys(s))) })] },
         };
 
-    /// <summary>The same without any Confirm: the present record is in effect where the nodes show it so.</summary>
+    /// <summary>
+    /// A copy of these facts in which <see cref="Active"/> comes from the nodes' answers to Describe, for callers that have no answers to
+    /// Confirm.
+    /// </summary>
     internal RetirementFacts ActiveAsShown() =>
         this with
         {

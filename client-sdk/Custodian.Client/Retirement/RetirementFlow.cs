@@ -2,10 +2,13 @@ using Custodian.Client.Operations;
 
 namespace Custodian.Client.Retirement;
 
-/// <summary>Retires the records that the user gives up, under the owner key of the present one (protocol.md section 14).</summary>
+/// <summary>
+/// Destroys the leftover records that the user has agreed to remove. The present record's owner key signs the Retire calls (protocol.md
+/// section 14).
+/// </summary>
 internal static class RetirementFlow
 {
-    /// <exception cref="OperationCanceledException">Cancelled; what was retired stays so.</exception>
+    /// <exception cref="OperationCanceledException">Cancelled. Records that were already retired stay destroyed.</exception>
     internal static async Task<RetireResult> RunAsync(
         Operation operation,
         RetirementFacts now,

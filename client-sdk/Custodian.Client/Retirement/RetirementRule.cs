@@ -4,14 +4,15 @@ using WireState = Custodian.Protocol.Wire.RecordState;
 namespace Custodian.Client.Retirement;
 
 /// <summary>
-/// When a client may destroy a record (protocol.md section 14). Pure. Every Retire comes from here, and so does every Delete, except the
-/// one with which a failed enrolment takes its own record back. A lost key is worse than an old secret that lives on: in doubt, a record
-/// stays.
+/// Decides when a client may destroy a record (protocol.md section 14). Pure. It plans every Retire and every Delete, except the Delete
+/// with which a failed enrolment removes its own record. In doubt, a record stays, because a lost key is worse than an old secret that
+/// still works.
 /// </summary>
 internal static class RetirementRule
 {
     /// <summary>
-    /// Decides. A change asks twice: before its first Deposit whether it may begin, and after its Activates what to send.
+    /// Decides which records stay, and which calls destroy the others. A change calls this twice: before its first Deposit to learn whether
+    /// it may begin, and after its Activates to get the calls.
     /// </summary>
     internal static Verdict Decide(RetirementFacts now)
     {
@@ -33,13 +34,14 @@ internal static class RetirementRule
             return new Verdict(kept, IsRefused: false, [.. CallsOfRecovery(now)]);
         }
 
-        // Nothing goes while another enrolment could still displace the record that is to stay.
+        // No record is destroyed until a quorum has the surviving record ACTIVE. Before that, another enrolment could still displace it.
         return new Verdict(kept, IsRefused: false, now.IsInEffect ? [.. Calls(now)] : []);
     }
 
     /// <summary>
-    /// Whether a secret may be tried at a record although the client has a key already. If the record has another secret, each such try
-    /// uses up an attempt for good. So it needs more than half of the attempts left, and never takes the last one.
+    /// Whether a record has enough attempts left for an optional try, after the client has recovered a key from another record. If the
+    /// record has another secret, each such try uses up an attempt permanently. So more than half of its attempts must be left, and more
+    /// than one.
     /// </summary>
     internal static bool HasAttemptsToSpare(HeldRecord record) => record.AttemptsLeft > Math.Max(1, record.Header.MaxAttempts / 2);
 
@@ -53,7 +55,11 @@ internal static class RetirementRule
     private static bool IsDispensable(RetirementFacts now, HeldRecord record) =>
         now.IsKnownAs(TryResult.SameKey, record.Header) || now.GivenUp.Contains(record.Header.RecordId);
 
-    /// <summary>The records that no recovery retires. The set file may be out of date, or may call a node gone by mistake.</summary>
+    /// <summary>
+    /// The records that a recovery must not retire. A record that names an unknown node stays, because the set file may be out of date. A
+    /// record that may hold another key stays if it could be recovered, even with nodes that the set file calls gone, because that entry
+    /// may be a mistake.
+    /// </summary>
     private static IEnumerable<HeldRecord> Spared(RetirementFacts now) =>
         from record in now.Others
         let namesUnknownNode = now.View.UnknownIn(record.Header).Any()
@@ -69,12 +75,13 @@ internal static class RetirementRule
     }
 
     /// <summary>
-    /// The former records that may go although some participants have not confirmed the present record. Otherwise one liar could keep the
-    /// honest nodes full for ever.
+    /// The former records of the same key that may be retired although some participants have not confirmed the present record. Without
+    /// this exception, one lying node could block all retiring, until the honest nodes reach their limit of records and refuse every
+    /// change.
     /// </summary>
     private static HeldRecord[] Redundant(RetirementFacts now)
     {
-        // Where the present record is only PENDING, its enrolment can still withdraw it.
+        // A threshold of nodes must have the present record ACTIVE. Where it is only PENDING, its enrolment can still delete it.
         if (now.Active.Length < now.Present.Threshold)
         {
             return [];
@@ -84,12 +91,15 @@ internal static class RetirementRule
         HeldRecord[] former = [.. now.Others.Where(r => sameKey.Contains(r.Header.RecordId))];
         HeldRecord[] redundant = [.. former.Where(r => IsRedundant(now, r))];
 
-        // If a liar could choose which records stay, it could cause a renewal at every unlock. So all go or none, unless a node needs room.
+        // The former records are retired all together or not at all. A lying node that could choose which of them stay could cause a
+        // renewal at every unlock. The exception is a node at its limit of records, which would refuse every change.
         bool isFull = now.Active.Any(node => now.View.At(node)?.Live.Length >= Limits.MaxLiveRecords);
         return redundant.Length == former.Length || isFull ? redundant : [];
     }
 
-    /// <summary>Whether every group of honest nodes that gives a former record back also gives the present record back.</summary>
+    /// <summary>
+    /// Whether a former record is not needed, because any group of honest nodes that can recover it can also recover the present record.
+    /// </summary>
     private static bool IsRedundant(RetirementFacts now, HeldRecord former)
     {
         IEnumerable<NodeId> unconfirmed = former.Header.Participants.Select(p => p.Node).Except(now.Active);
@@ -105,15 +115,16 @@ internal static class RetirementRule
         };
 
     /// <summary>
-    /// Whether a record must stay for the sake of a kept one: it is that one, or newer. Its signature may be the only link between the two
-    /// ends of a chain of changes. Without it, clients would choose the kept record, and use up its attempts with the present secret.
+    /// Whether <paramref name="record"/> must stay because <paramref name="kept"/> stays: it is the same record, or a newer record. Its
+    /// signature may be the only proof that the present record descends from the kept record. Without that proof, clients would choose the
+    /// kept record, and use up its attempts with the present secret.
     /// </summary>
     private static bool Needs(RetirementFacts now, HeldRecord kept, Header record) =>
         kept.Header.IsSameAs(record) || (now.View.IsCredible(kept) && kept.Header.Generation < record.Generation);
 
     /// <summary>
-    /// Whether a node may have only an older record. A change that dies among its Deposits leaves such nodes. The older record then
-    /// recovers with any t nodes, and the present one does not.
+    /// Whether a node may hold an older record and lack the present record, as after a change that crashed between its Deposits. The older
+    /// record must then stay, because it survives the loss of more nodes than the present record does.
     /// </summary>
     private static bool MayLackPresentRecord(RetirementFacts now, NodeId node)
     {
@@ -132,7 +143,10 @@ internal static class RetirementRule
         return hasSettledRecord && !hasPresentRecord;
     }
 
-    /// <summary>Records that were ACTIVE or SUPERSEDED are SUPERSEDED now, where the record that stays is ACTIVE.</summary>
+    /// <summary>
+    /// Plans a Retire for each selected record, at the nodes where the surviving record is ACTIVE. At those nodes, every other record that
+    /// was not PENDING is SUPERSEDED by now, as Retire requires.
+    /// </summary>
     private static IEnumerable<DestructiveCall> Retires(RetirementFacts now, Func<Header, bool> goes) =>
         from node in now.View.Nodes
         where now.Active.Contains(node.Node)
@@ -140,7 +154,10 @@ internal static class RetirementRule
         where report.State != WireState.Pending && goes(report.Header)
         select new DestructiveCall(node.Node, report.Header);
 
-    /// <summary>The nodes that cannot have the new record. Anywhere else, a Delete of the ACTIVE record could take it along.</summary>
+    /// <summary>
+    /// The nodes that certainly lack the new record. A change sends Delete only to them, because deleting a node's ACTIVE record destroys
+    /// all of the user's records there, and could include the new record.
+    /// </summary>
     private static IEnumerable<NodeId> LeftOut(RetirementFacts now) =>
         now.View.Outcomes.Keys.Except(now.Active).Except(now.Stored).Where(node => !now.View.IsStray(node)).Order();
 
@@ -154,12 +171,16 @@ internal static class RetirementRule
             return BlindDelete(now, node).Where(call => !IsFormerToKeep(now, call.Record));
         }
 
-        // A Delete of the node's ACTIVE record would take the kept one along.
+        // A node that holds the record to keep gets no Delete, because deleting its ACTIVE record would destroy all of the user's records
+        // there.
         bool hasRecordToKeep = shown.Live.Any(s => IsFormerToKeep(now, s.Header));
         return hasRecordToKeep ? [] : Deletes(now, shown);
     }
 
-    /// <summary>The ACTIVE record comes first: one call is then enough.</summary>
+    /// <summary>
+    /// Plans a Delete for each record at a node whose owner key is known. The ACTIVE record comes first, because deleting it destroys the
+    /// others too.
+    /// </summary>
     private static IEnumerable<DestructiveCall> Deletes(RetirementFacts now, NodeView node) =>
         from report in node.Live
         where now.Owns(report.Header)
@@ -167,7 +188,8 @@ internal static class RetirementRule
         select new DestructiveCall(report.Node, report.Header, report.State);
 
     /// <summary>
-    /// For a node that did not show its records. Not if the silent nodes are enough to hold a record that nobody has seen.
+    /// Plans a Delete of the replaced record at a participant that did not answer Describe. Plans nothing if the silent nodes are enough to
+    /// hold an unseen record, which the Delete could destroy too.
     /// </summary>
     private static IEnumerable<DestructiveCall> BlindDelete(RetirementFacts now, NodeId node) =>
         now.Present.TryGetIndex(node, out _) && !now.View.CouldHideWholeRecord

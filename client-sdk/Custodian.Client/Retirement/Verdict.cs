@@ -5,10 +5,11 @@ namespace Custodian.Client.Retirement;
 
 /// <summary>The decision of <see cref="RetirementRule"/>.</summary>
 /// <param name="Kept">
-/// The records that could be held and may have the only copy of a key. After a deletion: those that stay held, for lack of an owner key.
+/// The other records that must stay, because they may be recoverable and may have the only copy of a key. For a deletion: the records that
+/// stay recoverable, because the client lacks their owner keys.
 /// </param>
-/// <param name="IsRefused">Whether a change must not begin, because it would destroy these.</param>
-/// <param name="Calls">The calls to send, for each node in this order.</param>
+/// <param name="IsRefused">Whether a change must not begin, because it would destroy the records in <paramref name="Kept"/>.</param>
+/// <param name="Calls">The Retire and Delete calls to send. Each node must get its calls in this order.</param>
 internal sealed record Verdict(ImmutableArray<HeldRecord> Kept, bool IsRefused, ImmutableArray<DestructiveCall> Calls)
 {
     internal ImmutableArray<DestructiveCall> At(NodeId node) => [.. Calls.Where(c => c.Node == node)];
