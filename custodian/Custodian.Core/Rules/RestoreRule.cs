@@ -1,16 +1,18 @@
 namespace Custodian.Core.Rules;
 
 /// <summary>
-/// The changes to each account after a restore from a copy (protocol.md section 11). The copy has forgotten the attempts that were charged
-/// since. Therefore each record has at most one attempt until its next Confirm. A sheet has no attempts. Its claim ends, because the copy
-/// may have forgotten a Stop.
+/// Restricts an account after the node's database was restored from a backup (protocol.md section 11). The backup lacks the attempts that
+/// were made since, so each record gets at most one attempt until its next Confirm. A recovery sheet has no attempts. Its running claim is
+/// cancelled, because the backup may lack the owner's Stop.
 /// </summary>
 internal static class RestoreRule
 {
-    /// <summary>Sequences continue above all that were used since the copy was made, so that none is used twice.</summary>
+    /// <summary>
+    /// A restore raises each record's sequence number for attempts by this amount, so that no number from after the backup is used again.
+    /// </summary>
     internal const ulong SequenceLeap = 1UL << 32;
 
-    /// <summary>Limits every record to at most one attempt. Applying this again gives no record more.</summary>
+    /// <summary>Limits every record to at most one attempt. Applying the rule twice gives no record more attempts.</summary>
     internal static Decision<StateAnswer> Decide(Account account)
     {
         if (account.Records.IsEmpty)
@@ -49,7 +51,10 @@ internal static class RestoreRule
             : Decision<StateAnswer>.Write(answer, next, new AuditEvent(AuditKind.Restored, default, next.HighestGeneration, null, 0));
     }
 
-    /// <summary>If the tombstone was dropped, the generation shows that the record was destroyed.</summary>
+    /// <summary>
+    /// Whether the former database knows the record as destroyed. Old tombstones are dropped, so a missing record is also destroyed if its
+    /// generation is not above that of the newest dropped tombstone.
+    /// </summary>
     private static bool IsDestroyed(StoredRecord record, Account former) =>
         former.FindTombstone(record.Id) is not null
         || (record.Header.Generation <= former.ForgottenGeneration && former.Find(record.Id) is null);
@@ -69,8 +74,8 @@ internal static class RestoreRule
     }
 
     /// <summary>
-    /// Makes a charge that stands for a forgotten one. It is never answered, because no client was told its id and no point has its digest.
-    /// It counts as sent twice, so it is never refunded. It is too old to delay the remaining attempt.
+    /// Makes a placeholder for an attempt that the backup may lack. Nobody can resend it, because no client knows its id and no point has
+    /// its digest. It is stored as sent twice, so it is never refunded. Its time is 0, so it does not delay the remaining attempt.
     /// </summary>
     private static Charge ForgottenCharge(RecordId record, ulong sequence)
     {

@@ -3,10 +3,12 @@ using Custodian.Server.Files;
 
 namespace Custodian.Node.Backup;
 
-/// <summary>Copies a node's database while the node serves. The copy shows one moment.</summary>
-/// <remarks>The copy needs the node's HSM. It is marked as a copy: a store that is opened on it limits each record to one attempt, because
-/// it has forgotten the attempts charged since (see <see cref="NodeRestore"/>). Records that users destroy later stay in the copy, until
-/// the wrap key that they are under is destroyed.</remarks>
+/// <summary>Writes a consistent snapshot of a node's database while the node serves.</summary>
+/// <remarks>
+/// The backup works only with the node's HSM. It is flagged as a copy: a node that opens it limits each record to one attempt, because the
+/// backup lacks later attempts (see <see cref="NodeRestore"/>). Records that users destroy later stay usable in the backup, until the HSM's
+/// wrap key that protects them is destroyed.
+/// </remarks>
 internal static class DatabaseBackup
 {
     /// <summary>Writes the copy as one file. The file appears complete or not at all.</summary>
@@ -15,7 +17,7 @@ internal static class DatabaseBackup
     /// <exception cref="StorageException">The database cannot be read.</exception>
     internal static void Write(DatabaseOptions options, string path, TimeProvider time)
     {
-        // The time is read before the copy begins. So the copy has everything that happened before it.
+        // The backup's time is taken before the copying begins, so the backup has every change from before that time.
         DateTimeOffset started = time.GetUtcNow();
         using var source = SqliteFile.OpenReader(options);
         MoveMark.Refuse(source);

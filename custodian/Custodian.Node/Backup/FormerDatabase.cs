@@ -14,17 +14,19 @@ internal sealed class FormerDatabase : IDisposable
 
     private readonly string _path;
 
-    /// <summary>Null if there is no database, or it cannot be opened.</summary>
+    /// <summary>The connection to the database; null if there is no database, or it cannot be opened.</summary>
     private readonly SqliteFile? _sql;
     private readonly bool _isHeld;
 
-    /// <summary>Whether the database had a write-ahead log and was not moved yet.</summary>
+    /// <summary>
+    /// Whether locking the database has switched its write-ahead log off, and <see cref="Dispose"/> must switch it on again.
+    /// </summary>
     private bool _lacksLog;
 
     private FormerDatabase(string path, SqliteFile? sql, string? unread) =>
         (_path, _sql, _isHeld, Unread) = (path, sql, unread is null, unread);
 
-    /// <summary>Why a part of it could not be read, for the operator. Null if all was read.</summary>
+    /// <summary>Why a part of the database could not be read, for the operator. Null if everything was read.</summary>
     internal string? Unread { get; private set; }
 
     /// <summary>
@@ -32,7 +34,7 @@ internal sealed class FormerDatabase : IDisposable
     /// unchanged with its log.
     /// </summary>
     /// <param name="path">The database's path. There may be no file.</param>
-    /// <returns>Null if another process uses it.</returns>
+    /// <returns>The locked database; null if another process uses it.</returns>
     internal static FormerDatabase? TryHold(string path)
     {
         SqliteFile? sql = null;
@@ -60,7 +62,7 @@ internal sealed class FormerDatabase : IDisposable
             ? throw new StorageException(StorageFault.Unavailable, Unread ?? $"there is no database {_path}")
             : NodeDatabase.ReadIdentity(_sql);
 
-    /// <summary>Reads the accounts with destroyed records, with their row names.</summary>
+    /// <summary>Reads the accounts that have destroyed records, each with the key of its row.</summary>
     /// <param name="secrets">The secrets of the database's node. The caller disposes them.</param>
     internal IEnumerable<(byte[] Row, Account Known)> ReadTombstones(NodeSecrets secrets)
     {
@@ -80,19 +82,20 @@ internal sealed class FormerDatabase : IDisposable
     }
 
     /// <summary>
-    /// Gives the database a second name, and removes its log, which SQLite would otherwise apply to the new database. There is a log only
-    /// if SQLite could not read the database. A crash after this leaves that damaged database without its log, and both under their second
-    /// names.
+    /// Keeps the database under a second name, as a hard link. It also moves the write-ahead log to that name, because SQLite would apply
+    /// the log to the restored database. Such a log exists only if SQLite could not read the database. A crash after this step leaves that
+    /// damaged database in place without its log, and both files under the second name.
     /// </summary>
     /// <returns>The second name. Null if there was no database.</returns>
     /// <exception cref="IOException">A file could not be linked, or the folder not synced. The database is still in place.</exception>
     internal string? SetAside(TimeProvider time)
     {
-        // From here on, a log with this name belongs to the new database.
+        // Dispose must not switch the write-ahead log on again, because from now on the log's file name belongs to the restored database.
         _lacksLog = false;
         if (!_isHeld)
         {
-            // When SQLite closes the database, it removes the log by its name. After the renaming, that would be the new database's log.
+            // The connection is closed now, because SQLite deletes the write-ahead log by name when it closes. Later, that would delete the
+            // restored database's log.
             _sql?.Dispose();
         }
 
@@ -132,7 +135,8 @@ internal sealed class FormerDatabase : IDisposable
         }
         catch (StorageException)
         {
-            // Another process has opened the database, or the disk is full. The node does the same when it starts.
+            // Another process has opened the database, or the disk is full. The failure is harmless, because the node switches the
+            // write-ahead log on when it starts.
         }
     }
 

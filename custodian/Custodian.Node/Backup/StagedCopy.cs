@@ -53,7 +53,7 @@ internal sealed class StagedCopy : IDisposable
         }
     }
 
-    /// <summary>Upgrades the copy's schema, and marks it as a copy, even if it says otherwise.</summary>
+    /// <summary>Upgrades the copy's schema, and flags it as restored, whichever flag it had before.</summary>
     /// <param name="secrets">The secrets of the copy's node. The caller disposes them.</param>
     /// <param name="first">The list of keys for a copy of an older schema without such a list.</param>
     /// <exception cref="StorageException">The copy has a newer schema, or cannot be written.</exception>
@@ -62,11 +62,11 @@ internal sealed class StagedCopy : IDisposable
         using Sql sql = Options.OpenWriter();
         NodeSchema.Upgrade(sql, secrets, first, TimeProvider.System);
 
-        // A copy that a store has opened before must be marked too, because its newer records are not limited yet.
+        // The flag is always set. A database that was restored and used before has newer records, whose attempts are not limited yet.
         NodeRestore.MarkCopy(sql, copiedMs: 0);
     }
 
-    /// <summary>Lets the copy's audit log go on although entries are damaged or missing.</summary>
+    /// <summary>Accepts the copy's audit log with its damaged or missing entries, so that the node can append to it again.</summary>
     /// <param name="secrets">The secrets of the copy's node. The caller disposes them.</param>
     /// <exception cref="StorageException">Too many entries are missing, or the copy cannot be read or written.</exception>
     internal void TakeLogAsItStands(NodeSecrets secrets)
@@ -80,7 +80,7 @@ internal sealed class StagedCopy : IDisposable
     }
 
     /// <summary>Replaces the database by the copy.</summary>
-    /// <param name="former">The locked former database, or its locked place.</param>
+    /// <param name="former">The former database, which is locked if it exists.</param>
     /// <param name="time">The time for the former database's new name.</param>
     /// <returns>The new path of the former database. Null if there was none.</returns>
     /// <exception cref="StorageException">The copy could not be made a single file. The former database is still in place.</exception>
@@ -92,7 +92,8 @@ internal sealed class StagedCopy : IDisposable
         DurableFile.Sync(Options.Path);
         string? aside = former.SetAside(time);
 
-        // This is the decisive step. A start before it finds the former database; a start after it finds the restored one.
+        // This rename commits the restore. After a crash before it, the node starts with the former database. After it, the node starts
+        // with the restored database.
         File.Move(Options.Path, _target, overwrite: true);
         DurableFile.SyncFolderOf(_target);
         return aside;
@@ -110,7 +111,7 @@ internal sealed class StagedCopy : IDisposable
         }
         catch (StorageException)
         {
-            // The checks of the copy say what is wrong with it.
+            // An unreadable copy is ignored here. The later checks of the copy tell the operator what is wrong with it.
         }
     }
 

@@ -3,16 +3,15 @@ using Custodian.Server.Restore;
 namespace Custodian.Node.Store;
 
 /// <summary>
-/// A node's part of a restore (protocol.md section 11). A copy has forgotten the attempts that were charged since it was made, and nobody
-/// may gain attempts from that. Therefore the first opening limits every record to one attempt. The node refuses Evaluate until the
-/// operator has accepted the loss in words. Thread-safe.
+/// A node's part of a restore (protocol.md section 11). A backup lacks the attempts that were made since, and a restore must not give a
+/// guesser those attempts back. So the node limits every record to one attempt when it first opens the copy. It refuses Evaluate until the
+/// operator has accepted the loss. Thread-safe.
 /// </summary>
 /// <remarks>
-/// <para><c>node.is_copy</c> is 1 for a marked copy, 2 after its first opening has limited the records, and 0 after the operator's
-/// acceptance. A backup of the database has 1 again. Each step is one transaction. After a crash the step is repeated, and no record gets
-/// more attempts by that.</para>
-/// <para>A copy from <c>custodian backup</c> is marked, and so is a file that <c>custodian restore</c> put in place. A database file that
-/// was put back by other means has no mark. Only a node whose log is witnessed notices that, by what its peers hold.</para>
+/// The flag <c>node.is_copy</c> is 1 in a backup or a newly restored database, 2 once all records are limited, and 0 after the operator's
+/// acceptance. Each step is one transaction. After a crash the step is repeated, which gives no record more attempts. <c>custodian
+/// backup</c> and <c>custodian restore</c> set the flag. A database file that was copied and restored by other means lacks it. A node
+/// notices such a file only if witnesses hold newer checkpoints of its log.
 /// </remarks>
 internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider time) : RestoreSteps(Words, time)
 {
@@ -25,7 +24,10 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
     private readonly AuditTable _log = new(secrets);
     private readonly Lock _lock = new();
 
-    /// <summary>The newest epoch that was seen to await an acceptance. Somebody could remove its entry while the node serves.</summary>
+    /// <summary>
+    /// The newest log epoch that this process has seen awaiting the operator's acceptance. It is kept in memory, because an attacker could
+    /// delete that epoch's log entry while the node serves.
+    /// </summary>
     private long _awaited = -1;
 
     internal static RestorationWords Words { get; } =
@@ -38,24 +40,26 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
             "custodian restore"
         );
 
-    /// <summary>Marks a file as a copy, in a transaction of its own.</summary>
-    /// <param name="copiedMs">When it was made; 0 if unknown.</param>
+    /// <summary>Flags a database file as a copy, in a transaction of its own.</summary>
+    /// <param name="copiedMs">When the copy was made; 0 if unknown.</param>
     internal static void MarkCopy(Sql copy, long copiedMs) => copy.InTransaction(() => WriteMark(copy, copiedMs));
 
     /// <summary>How many records are still limited to one attempt, because they had no Confirm since the restore.</summary>
-    /// <remarks>A charge that RestoreRule added has a digest of zeros and time zero: forty zeros in a row. No user's charge has such a
-    /// digest.</remarks>
+    /// <remarks>
+    /// The query looks for the placeholder attempts that RestoreRule adds. Their digest and time are forty zero bytes in a row, which no
+    /// real attempt has.
+    /// </remarks>
     internal static long CountLimited(Sql sql) =>
         sql.Number($"SELECT count(*) FROM records WHERE {sql.Contains("charges", "?1")}", new byte[40]);
 
     /// <summary>
-    /// Limits every account while the database is marked, and records that. From then on the node waits for the operator. A crash before
-    /// the end leaves the mark, and the next opening limits all records. Another process may do the same, and get there first.
+    /// If the database is flagged as newly restored, limits every record to one attempt, and then advances the flag. A crash before the end
+    /// leaves the flag unchanged, so the next opening repeats the work. Another process may run this at the same time, and finish first.
     /// </summary>
-    /// <param name="pageSize">How many accounts wait for the writer at once.</param>
-    /// <param name="limit">Applies the rule to the account with this row name.</param>
-    /// <returns>How many accounts there were, and how many of them do not authenticate.</returns>
-    /// <exception cref="StorageException">An account could not be written. The mark stays.</exception>
+    /// <param name="pageSize">How many accounts are queued for writing at once.</param>
+    /// <param name="limit">Limits the attempts of the account with the given row key.</param>
+    /// <returns>How many accounts there were, and how many of them were skipped because their rows fail the integrity check.</returns>
+    /// <exception cref="StorageException">An account could not be written. The database stays flagged as newly restored.</exception>
     internal static async Task<(int Accounts, int Refused)> LimitAsync(
         Database database,
         long pageSize,
@@ -80,8 +84,11 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
         return (accounts, refused);
     }
 
-    /// <summary>If the database is marked, begins an epoch: the original may have signed other entries in this place.</summary>
-    /// <returns>Whether it is marked. Then <see cref="LimitAsync"/> must follow.</returns>
+    /// <summary>
+    /// If the database is flagged as newly restored, begins a new epoch of the audit log. The node may already have signed different
+    /// entries at the next positions of the old epoch.
+    /// </summary>
+    /// <returns>Whether the database is flagged as newly restored. If so, the caller must run <see cref="LimitAsync"/> next.</returns>
     internal bool Resume(Sql sql)
     {
         if (!IsMarked(sql))
@@ -89,15 +96,18 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
             return false;
         }
 
-        // With other tables, every write would be refused, as for a damaged account, and no record would be limited.
+        // The schema is checked first. If somebody had altered the tables, LimitAsync would skip every account as damaged, and the restore
+        // would finish without limiting any record.
         NodeSchema.Current.RefuseChanged(sql);
         sql.InTransaction(() => Continue(sql, lastEpoch: 0));
         return true;
     }
 
     /// <inheritdoc/>
-    /// <remarks>No MAC covers the row, so whoever can write the file could accept the loss there. Therefore the log's entry that began the
-    /// epoch says too that an acceptance is awaited, and only a later epoch ends that.</remarks>
+    /// <remarks>
+    /// No MAC protects the table <c>restoration</c>, so anybody who can write the file could forge the acceptance there. Therefore the log
+    /// entry that begins the epoch also says that an acceptance is required. The node waits until a later epoch begins.
+    /// </remarks>
     internal override Restoration? Read(Sql sql)
     {
         Restoration? row = base.Read(sql);
@@ -118,7 +128,9 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
     protected override void Mark(Sql sql, long copiedMs) => WriteMark(sql, copiedMs);
 
     /// <inheritdoc/>
-    /// <remarks>Nor must an epoch that the upgrade of the copy began.</remarks>
+    /// <remarks>
+    /// Entries that only begin an epoch are ignored too, because upgrading the copy's schema may just have written such an entry.
+    /// </remarks>
     protected override long ReadNewestMs(Sql sql)
     {
         long nowMs = NowMs;
@@ -151,7 +163,7 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
         }
         catch (StorageException failure) when (failure.Fault == StorageFault.Tampered)
         {
-            // The node refuses every call for this account, now as before.
+            // An account whose rows were tampered with needs no limit, because the node refuses every call for it anyway.
             return true;
         }
     }

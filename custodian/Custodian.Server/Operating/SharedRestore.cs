@@ -6,8 +6,8 @@ using Custodian.Server.Restore;
 namespace Custodian.Server.Operating;
 
 /// <summary>
-/// What <c>backup</c> and <c>restore</c> of both programs say about PostgreSQL. Its own tools make its backups, and those carry no mark. So
-/// the operator marks the database after putting one back.
+/// The PostgreSQL part of the commands <c>backup</c> and <c>restore</c>, for node and vault. PostgreSQL's own tools make the backups, and
+/// do not flag them as copies. So after restoring a backup, the operator flags the database with <c>restore --mark</c>.
 /// </summary>
 internal static class SharedRestore
 {
@@ -30,11 +30,11 @@ internal static class SharedRestore
         return mark;
     }
 
-    /// <exception cref="OperatorException">The database is shared.</exception>
+    /// <exception cref="OperatorException">The database is PostgreSQL, whose own tools make its backups.</exception>
     internal static void RefuseBackup(ServerSettings settings) =>
         Refuse(settings, "back it up with PostgreSQL's own tools, such as pg_dump or pg_basebackup");
 
-    /// <exception cref="OperatorException">The database is shared.</exception>
+    /// <exception cref="OperatorException">The database is PostgreSQL, whose own tools restore its backups.</exception>
     internal static void RefusePlacing(ServerSettings settings) =>
         Refuse(
             settings,
@@ -43,10 +43,10 @@ internal static class SharedRestore
         );
 
     /// <summary>
-    /// Enables a database whose data has moved to an SQLite file that is lost. It may be all that is left of a service. Call this in the
-    /// transaction that marks it as a restored copy.
+    /// Enables a PostgreSQL database again that was disabled when its data moved to an SQLite file. If that file is lost, this database may
+    /// be the only copy left. Call it in the transaction that flags the database as restored.
     /// </summary>
-    /// <exception cref="OperatorException">The database is an unfinished copy, or the file is still there.</exception>
+    /// <exception cref="OperatorException">The database is the target of an unfinished move, or the SQLite file still exists.</exception>
     internal static void Revive(DatabaseOptions database, Sql sql)
     {
         if (MoveMark.Read(sql) is not { } mark)
@@ -69,7 +69,7 @@ internal static class SharedRestore
         mark.Remove(sql);
     }
 
-    /// <summary>Prints that the database is marked, and the command that accepts the loss.</summary>
+    /// <summary>Prints that the database is flagged as restored, and the command that accepts the loss.</summary>
     internal static void PrintMarked(ServerSettings settings, Restoration restoration, bool json)
     {
         var marked = new

@@ -5,8 +5,8 @@ namespace Custodian.Server.Restore;
 
 /// <summary>
 /// If the server's database is a restored copy, this class keeps the server unready until an operator has accepted the loss of newer
-/// changes. Another process writes the acceptance into the database, so the server needs no restart. The database can also turn out to be a
-/// copy while the server runs, when peers show newer checkpoints, or when another replica has marked it.
+/// changes. Another process writes the acceptance into the database, so the server needs no restart. A running server can also find that
+/// its database was restored: when peers show newer checkpoints of its log, or when another replica has flagged the database as restored.
 /// </summary>
 internal sealed partial class AcceptanceWatch(RestoreSequence restore, Readiness readiness, ILogger<AcceptanceWatch> logger)
     : BackgroundLoop(logger)
@@ -15,7 +15,7 @@ internal sealed partial class AcceptanceWatch(RestoreSequence restore, Readiness
 
     private bool _isHeld;
 
-    /// <summary>Looks for the first time before the server listens.</summary>
+    /// <summary>Checks for an unaccepted restore before the server listens, so that such a server never reports itself ready.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
         Follow(await restore.ReadAsync(cancellationToken));
@@ -36,7 +36,8 @@ internal sealed partial class AcceptanceWatch(RestoreSequence restore, Readiness
         }
         catch (StorageException)
         {
-            // Keep waiting: without the database, nobody can have accepted the loss. The calls report that the database fails.
+            // The database cannot be read, so the readiness stays as it is until the next poll. The server's calls already report the
+            // database's failure.
         }
     }
 
@@ -44,7 +45,8 @@ internal sealed partial class AcceptanceWatch(RestoreSequence restore, Readiness
     {
         if (!_isHeld && restoration is { AwaitsAcceptance: true })
         {
-            // Anyone may read this text. Only the log and the command 'status' tell the operator the time of the loss, and what to do.
+            // The readiness message is public, so it has no details. Only the log and the command 'status' tell the operator the time of
+            // the loss, and what to do.
             readiness.Fails(ReadinessPart.Restoration, "the database is a copy that lacks changes, which is not accepted yet");
             LogAwaited(Logger, restoration.Advice);
             _isHeld = true;

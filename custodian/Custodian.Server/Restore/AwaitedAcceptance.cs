@@ -1,10 +1,10 @@
 namespace Custodian.Server.Restore;
 
 /// <summary>
-/// Whether an operator must still accept what a restored database has forgotten. The database is read for this again and again.
-/// Thread-safe.
+/// Caches whether the database is a restored copy whose lost changes an operator must still accept. Callers refresh the cache by polling
+/// the database. Thread-safe.
 /// </summary>
-/// <param name="isAwaited">Whether the database awaited the acceptance when it was opened.</param>
+/// <param name="isAwaited">Whether the operator's acceptance was still missing when the database was opened.</param>
 internal sealed class AwaitedAcceptance(bool isAwaited)
 {
     private readonly Lock _lock = new();
@@ -12,10 +12,15 @@ internal sealed class AwaitedAcceptance(bool isAwaited)
     private volatile bool _isMarking;
     private int _markings;
 
-    /// <summary>Whether the acceptance is missing, or the database is being marked as a copy.</summary>
+    /// <summary>
+    /// Whether the operator's acceptance is missing. Also true while the server is still flagging the database as restored.
+    /// </summary>
     internal bool IsAwaited => _isNoted || _isMarking;
 
-    /// <summary>Reads what the database says. A reading from before a marking does not undo that.</summary>
+    /// <summary>
+    /// Reads the restore's state from the database, and updates <see cref="IsAwaited"/>. If the database is flagged as restored while the
+    /// query runs, the result may be stale, and so cannot set <see cref="IsAwaited"/> back to false.
+    /// </summary>
     internal async Task<Restoration?> ReadAsync(Func<Task<Restoration?>> read)
     {
         int markings = Volatile.Read(ref _markings);
@@ -29,7 +34,10 @@ internal sealed class AwaitedAcceptance(bool isAwaited)
         return restoration;
     }
 
-    /// <summary>Notes that a write transaction has found the mark. A reading from before that does not undo this.</summary>
+    /// <summary>
+    /// Sets <see cref="IsAwaited"/>, because a write transaction has found the database flagged as restored. A query that began earlier
+    /// cannot clear it.
+    /// </summary>
     internal void NoteMark()
     {
         lock (_lock)
@@ -38,10 +46,16 @@ internal sealed class AwaitedAcceptance(bool isAwaited)
         }
     }
 
-    /// <summary>Begins to mark the database. If that fails, the acceptance is awaited until another attempt ends.</summary>
+    /// <summary>
+    /// Sets <see cref="IsAwaited"/> before the server flags the database as restored. If that write fails, the value stays true until a
+    /// retry succeeds.
+    /// </summary>
     internal void BeginMarking() => _isMarking = true;
 
-    /// <summary>Takes in what the database says once the mark is committed.</summary>
+    /// <summary>
+    /// Call it once the transaction that flags the database as restored has committed. It reads the database again, and
+    /// <see cref="IsAwaited"/> follows the database from then on.
+    /// </summary>
     /// <param name="read">Calls <see cref="ReadAsync"/>.</param>
     internal async Task EndMarkingAsync(Func<Task> read)
     {

@@ -4,16 +4,17 @@ namespace Custodian.Server.Restore;
 
 /// <summary>Describes the restore that a database comes from. Times are Unix milliseconds; 0 if unknown.</summary>
 /// <param name="CopiedMs">When the command <c>backup</c> made the copy. 0 if it was copied by other means.</param>
-/// <param name="BehindMs">The time of the copy's newest log entry. The server has forgotten what happened after it.</param>
-/// <param name="AcceptedMs">When the operator accepted that. While it is 0, the server refuses the calls that rely on what was
-/// forgotten.</param>
-/// <param name="Texts">How this is said for the server that the database belongs to.</param>
+/// <param name="BehindMs">The time of the copy's newest log entry. All later changes are lost.</param>
+/// <param name="AcceptedMs">
+/// When the operator accepted the loss. While it is 0, the server refuses the calls that the lost changes could affect.
+/// </param>
+/// <param name="Texts">The wording of the messages, which differs between node and vault.</param>
 internal sealed record Restoration(long CopiedMs, long BehindMs, long AcceptedMs, RestorationWords Texts)
 {
-    /// <summary>Whether the operator has not yet accepted what was forgotten.</summary>
+    /// <summary>Whether the operator has not yet accepted the loss of the changes since the backup.</summary>
     internal bool AwaitsAcceptance => AcceptedMs == 0;
 
-    /// <summary>The words that the operator must type to accept it.</summary>
+    /// <summary>The sentence that the operator must type to accept the loss.</summary>
     internal string Words => $"{Texts.Forgotten} since {FormatTime(BehindMs)} are forgotten";
 
     /// <summary>The message for the operator while the server waits for the acceptance.</summary>

@@ -2,10 +2,16 @@ using Custodian.Server.Data;
 
 namespace Custodian.Server.Restore;
 
-/// <summary>Takes the <see cref="RestoreSteps"/> in an open database, and knows whether the server waits for its operator. Thread-safe.</summary>
-/// <param name="isAwaited">Whether the database awaited the acceptance when it was opened.</param>
-/// <param name="forget">Makes the writer forget what it wrote to the database that was there before. Runs on the writer's thread.</param>
-/// <param name="limit">Runs after the mark: limits the accounts that the mark itself did not, and logs the loss.</param>
+/// <summary>
+/// Runs the <see cref="RestoreSteps"/> on an open database, and tracks whether the operator must still accept the restore. Thread-safe.
+/// </summary>
+/// <param name="isAwaited">Whether the operator's acceptance was still missing when the database was opened.</param>
+/// <param name="forget">
+/// Clears the writer's cached state, which describes the database before the restore. Runs on the writer's thread.
+/// </param>
+/// <param name="limit">
+/// Runs after the database is flagged as restored. It restricts the accounts, unless that transaction has done so, and logs the loss.
+/// </param>
 internal sealed class RestoreSequence(
     Database database,
     RestoreSteps steps,
@@ -16,15 +22,15 @@ internal sealed class RestoreSequence(
 {
     private readonly AwaitedAcceptance _acceptance = new(isAwaited);
 
-    /// <summary>The epoch in which a batch last found no mark.</summary>
+    /// <summary>The epoch of the audit log in which a write batch last found no unaccepted restore.</summary>
     private long? _unmarkedEpoch;
 
-    /// <summary>Whether other replicas can mark the database.</summary>
+    /// <summary>Whether other replicas share the database, and so can flag it as restored.</summary>
     internal bool IsShared => database.Options.IsShared;
 
     /// <summary>
-    /// Whether the database is older than it was, and the operator has not yet accepted what it has forgotten. Then the server refuses the
-    /// calls that rely on that.
+    /// Whether the database was restored to an older state, and the operator has not yet accepted the loss. The server then refuses the
+    /// calls that the lost changes could affect.
     /// </summary>
     internal bool AwaitsAcceptance => _acceptance.IsAwaited;
 
@@ -34,8 +40,8 @@ internal sealed class RestoreSequence(
         _acceptance.ReadAsync(() => database.ReadAsync(steps.Read, cancellation));
 
     /// <summary>
-    /// Looks in a batch of the writer whether another replica has marked the database. Each mark begins an epoch, so this reads nothing
-    /// while the epoch stays the same.
+    /// Checks, inside a write batch, whether another replica has flagged the database as restored. Flagging always begins a new epoch of
+    /// the audit log, so the check needs no query while the epoch is unchanged.
     /// </summary>
     /// <param name="epoch">The epoch that the log is in.</param>
     internal void Follow(Sql sql, long epoch)
@@ -53,8 +59,8 @@ internal sealed class RestoreSequence(
     }
 
     /// <summary>
-    /// Treats the database as a restored copy, because it is older than it was. <see cref="AwaitsAcceptance"/> is true from the first
-    /// moment.
+    /// Flags the database as restored, because the running server has found that it lacks earlier changes. <see cref="AwaitsAcceptance"/>
+    /// becomes true at once, before anything is written.
     /// </summary>
     /// <param name="lostEpoch">The newest epoch in which the server has signed entries that this database lacks.</param>
     /// <param name="cancellation">Stops between two steps. The next opening of the database completes them, as after a crash.</param>

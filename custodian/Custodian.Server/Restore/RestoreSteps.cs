@@ -3,9 +3,10 @@ using Custodian.Server.Data;
 namespace Custodian.Server.Restore;
 
 /// <summary>
-/// What a restore writes, for node and vault. A database that is older than it was gets a mark and a new epoch of its log, so that the
-/// server never signs two histories under one name. Then the server limits what could rely on the forgotten changes. Last, the operator
-/// accepts the loss, which begins another epoch. <see cref="RestoreSequence"/> takes these steps while the database is open.
+/// The database writes of a restore, for node and vault. First the database is flagged as restored, and its audit log begins a new epoch,
+/// so that the server never signs two different histories under one name. Then the server restricts the accounts, so that nobody gains from
+/// the lost changes. Last, the operator accepts the loss, which begins another epoch. <see cref="RestoreSequence"/> runs these steps while
+/// the database is open.
 /// </summary>
 /// <remarks>The single row of the table <c>restoration</c> says since when the database lacks changes, and when that was accepted.</remarks>
 /// <param name="words">How the server tells its operator of the loss.</param>
@@ -15,7 +16,10 @@ internal abstract class RestoreSteps(RestorationWords words, TimeProvider time)
 
     protected long NowMs => time.GetUtcNow().ToUnixTimeMilliseconds();
 
-    /// <summary>Notes in the row that the database is a copy. If the loss of an earlier copy was never accepted, its times stay.</summary>
+    /// <summary>
+    /// Records in the table <c>restoration</c> that the database is a copy. If an earlier restore was never accepted, the times of that
+    /// restore are kept.
+    /// </summary>
     /// <param name="copiedMs">When the copy was made; 0 if unknown.</param>
     internal static void NoteCopy(Sql sql, long copiedMs) =>
         sql.Run(
@@ -26,7 +30,10 @@ internal abstract class RestoreSteps(RestorationWords words, TimeProvider time)
             copiedMs
         );
 
-    /// <summary>The row as it stands. Null for a database that was never restored. A copy that nobody has opened may have no time yet.</summary>
+    /// <summary>
+    /// Reads the row of the table <c>restoration</c>; null if the database was never restored. The time of the loss can still be 0 in a
+    /// copy that no server has opened.
+    /// </summary>
     internal static Restoration? ReadRow(Sql sql, RestorationWords words) =>
         sql.ReadFirst("SELECT copied_ms, behind_ms, accepted_ms FROM restoration WHERE id = 1", found => new Restoration(
             found.Number(0),
@@ -38,7 +45,7 @@ internal abstract class RestoreSteps(RestorationWords words, TimeProvider time)
     /// <summary>The restore that the database comes from; null if there was none.</summary>
     internal virtual Restoration? Read(Sql sql) => ReadRow(sql, words);
 
-    /// <summary>Marks the database, and begins an epoch. Needs an open transaction.</summary>
+    /// <summary>Flags the database as restored, and begins a new epoch of the audit log. Needs an open transaction.</summary>
     /// <param name="copiedMs">When the copy was made; 0 if unknown.</param>
     /// <param name="lastEpoch">The newest epoch that the server has signed in, whether the database has it or not.</param>
     internal void Begin(Sql sql, long copiedMs, long lastEpoch)
@@ -48,8 +55,8 @@ internal abstract class RestoreSteps(RestorationWords words, TimeProvider time)
     }
 
     /// <summary>
-    /// The same for the database of a serving process, which was put back to an older state. Does nothing if an earlier call or another
-    /// replica has begun this already: the operator may have accepted the loss since.
+    /// Calls <see cref="Begin"/> for a database that was rolled back under a running server. Does nothing if an earlier call or another
+    /// replica has already begun a newer epoch, because the operator may have accepted the loss since.
     /// </summary>
     /// <param name="lostEpoch">The newest epoch in which the server has signed entries that the database lacks.</param>
     internal void BeginWhileServing(Sql sql, long lostEpoch)
@@ -85,12 +92,15 @@ internal abstract class RestoreSteps(RestorationWords words, TimeProvider time)
     /// <summary>The epoch that the log is in; 0 if none was begun.</summary>
     internal abstract long ReadEpoch(Sql sql);
 
-    /// <summary>Appends the entry that begins an epoch above <paramref name="lastEpoch"/>, and returns its key.</summary>
+    /// <summary>
+    /// Appends the log entry that begins an epoch above <paramref name="lastEpoch"/>, and returns that entry's database key.
+    /// </summary>
     internal abstract long BeginEpoch(Sql sql, long lastEpoch, bool awaitsAcceptance);
 
     /// <summary>
-    /// Begins an epoch in a marked database. First stores the time of its newest entry, before the restore itself appends entries. After a
-    /// crash the stored time is used, and one more epoch begins.
+    /// Begins a new epoch of the audit log in a database that is flagged as restored. It first saves the time of the newest log entry as
+    /// the time of the loss, because the restore appends entries of its own. A repeat after a crash keeps the saved time, and begins one
+    /// more epoch.
     /// </summary>
     protected void Continue(Sql sql, long lastEpoch)
     {
@@ -104,15 +114,21 @@ internal abstract class RestoreSteps(RestorationWords words, TimeProvider time)
         BeginEpoch(sql, lastEpoch, awaitsAcceptance: true);
     }
 
-    /// <summary>Calls <see cref="NoteCopy"/>, and limits the accounts or notes that this is still to do.</summary>
+    /// <summary>
+    /// Flags the database as restored, with <see cref="NoteCopy"/>. It also restricts the accounts, or records that they must still be
+    /// restricted.
+    /// </summary>
     protected abstract void Mark(Sql sql, long copiedMs);
 
-    /// <summary>The time after which the database has forgotten everything. A clock that was ahead must not change it.</summary>
+    /// <summary>
+    /// The time of the newest log entry, after which all changes are lost. Entries with a time in the future, from a wrong clock, are
+    /// ignored.
+    /// </summary>
     protected abstract long ReadNewestMs(Sql sql);
 
-    /// <summary>Whether all accounts are limited. Until then the loss cannot be accepted.</summary>
+    /// <summary>Whether the restore has restricted all accounts. Until then, the operator cannot accept the loss.</summary>
     protected virtual bool IsLimited(Sql sql) => true;
 
-    /// <summary>Removes what is left of the mark at the acceptance.</summary>
+    /// <summary>Clears the server's own flag for a restored database, when the operator accepts the loss.</summary>
     protected virtual void Unmark(Sql sql) { }
 }

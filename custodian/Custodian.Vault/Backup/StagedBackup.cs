@@ -2,12 +2,15 @@ using Custodian.Server.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Backup;
 
-/// <summary>Restores the copy of a backup's database before it is put in place.</summary>
+/// <summary>Runs the steps of a restore on a copy of the backup's database, before that copy becomes the vault's database.</summary>
 internal static class StagedBackup
 {
-    /// <summary>Begins and accepts the restore.</summary>
-    /// <param name="isLogDamaged">Whether entries of its log are damaged or missing. The log then goes on with what is there.</param>
-    /// <returns>Why the log stays damaged; null if it goes on.</returns>
+    /// <summary>Upgrades the copy, flags it as restored, and records the acceptance at once, so that the vault can serve from it.</summary>
+    /// <param name="isLogDamaged">
+    /// Whether entries of the audit log are damaged or missing. The log is then repaired, so that it continues after the entries that are
+    /// left.
+    /// </param>
+    /// <returns>Why the audit log could not be repaired; null if it is usable.</returns>
     internal static string? Accept(SqliteFile sql, bool isLogDamaged, TimeProvider time)
     {
         MoveMark.RemoveFromCopy(sql);
@@ -31,8 +34,11 @@ internal static class StagedBackup
         long BeginEpoch() => restore.BeginEpoch(sql, restore.ReadEpoch(sql), awaitsAcceptance: false);
     }
 
-    /// <summary>Repairs the log. People's data must be restored also if that fails.</summary>
-    /// <returns>Why it failed; null if it did not.</returns>
+    /// <summary>
+    /// Runs a repair of the audit log, and returns a failure instead of throwing it. Users' data must be restored even if the log stays
+    /// damaged.
+    /// </summary>
+    /// <returns>Why the repair failed; null if it succeeded.</returns>
     private static string? Try(Action repair)
     {
         try
@@ -47,10 +53,13 @@ internal static class StagedBackup
     }
 
     /// <summary>
-    /// The newest epoch; 0 if the disk has lost the entry that began it. The next epoch then has the present time. If the clock was set
-    /// back meanwhile, the witnesses say so, and the vault begins a later one.
+    /// Reads the audit log's newest epoch; 0 if the entry that began it is damaged. The next epoch is then numbered by the present time. If
+    /// that number is too low because the clock was set back, the witnesses report it, and the vault begins a later epoch.
     /// </summary>
-    /// <remarks>Needs its own transaction: after a damaged page, SQLite refuses writes to the same table in the same one.</remarks>
+    /// <remarks>
+    /// Call it outside the restore's transaction. Once SQLite has read a damaged page, it refuses writes to that table in the same
+    /// transaction.
+    /// </remarks>
     private static long ReadEpoch(Sql sql)
     {
         try

@@ -4,7 +4,7 @@ using Custodian.Vault.Service.Contents;
 
 namespace Custodian.Vault.Service.Backup;
 
-/// <summary>Copies a vault into a folder, and back.</summary>
+/// <summary>Backs a vault up into a folder, and restores it from there.</summary>
 /// <remarks>
 /// <para>A backup folder has the database and its contents. Contents never change, so a later backup into the same folder copies only new
 /// ones. The backup first copies these, then replaces the folder's database, and last deletes contents that no row names any more. After a
@@ -55,11 +55,11 @@ internal static class VaultBackup
     }
 
     /// <summary>
-    /// Puts a backup's database into a data folder that has none. It comes after the contents, so a crash leaves no database without them.
-    /// The operator chose the backup, and thereby accepts that it lacks all later changes.
+    /// Restores a backup's database into a data folder that has no database. Call it after <see cref="RestoreContents"/>, so that a crash
+    /// leaves no database without its contents. By choosing the backup, the operator has accepted the loss of all later changes.
     /// </summary>
     /// <param name="isLogDamaged">Whether entries of the backup's log are damaged or missing.</param>
-    /// <returns>Why the log stays damaged; null if it goes on.</returns>
+    /// <returns>Why the audit log could not be repaired; null if it is usable.</returns>
     /// <exception cref="IOException">There is a database already, or a file cannot be read or written.</exception>
     /// <exception cref="StorageException">The backup's database is damaged in other places than old entries of the
     /// log.</exception>
@@ -83,11 +83,11 @@ internal static class VaultBackup
         );
 
     /// <summary>
-    /// Refuses to replace a database that is no backup of this vault. A mistyped folder can be a data folder, and its vault would go on in
-    /// the deleted file. If somebody made the vault again, the folder can have the only copy of the former one. And if an older state of
-    /// the vault was put in place, the backup has the changes that this vault forgot.
+    /// Refuses to overwrite a database in the target folder, unless it is an earlier backup of this vault. A mistyped path could be a
+    /// running vault's data folder. If the vault was set up again, the folder could have the only copy of the former vault. And if the
+    /// vault was rolled back, the backup has changes that the vault lacks.
     /// </summary>
-    /// <returns>The time of that backup in Unix milliseconds; 0 if there is none.</returns>
+    /// <returns>The time of the earlier backup in Unix milliseconds; 0 if there is none.</returns>
     internal static long RequireEarlierBackup(DatabaseOptions database, DatabaseOptions there)
     {
         if (!File.Exists(there.Path))
@@ -128,7 +128,10 @@ internal static class VaultBackup
         }
     }
 
-    /// <summary>Finds damage in the new copy of the database. A damaged copy must not replace what may be the last sound one.</summary>
+    /// <summary>
+    /// Checks the new copy of the database for damage. Throws if a damaged copy would overwrite an intact backup, which may be the last
+    /// intact copy.
+    /// </summary>
     private static string? CheckStaged(string staged, DatabaseOptions there)
     {
         string? damage = FindDamage(there with { Path = staged });

@@ -3,11 +3,14 @@ using Custodian.Server.Log;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Refuses Change, Read, Received, GetGrant, PutIndex, KeepHalf and the calls for slots while the database is older than it was, or may be. An older database
-/// can lack the withdrawal of a grant, the removal of a slot, or the newest Changes of an account.
+/// Refuses Change, Read, Received, GetGrant, PutIndex, KeepHalf and the calls for slots while the database may have been rolled back, and
+/// no operator has accepted that. An older database can lack the withdrawal of a grant, the removal of a slot, or the newest Changes of an
+/// account.
 /// </summary>
-/// <remarks>A transaction may be the first to use a new connection, or to find another replica's restore mark. So a call asks again inside
-/// its write, or after its read.</remarks>
+/// <remarks>
+/// A call's own transaction may be the first to notice a rollback: it may use a new connection, or find that another replica has flagged
+/// the database as restored. So each call checks this gate again inside its write, or after its read.
+/// </remarks>
 internal sealed class RollbackGate(OwnLog log, WitnessedLog witnessed)
 {
     /// <exception cref="RefusedException">The operator has not accepted the loss yet, or the witnesses have not answered yet.</exception>
@@ -23,7 +26,8 @@ internal sealed class RollbackGate(OwnLog log, WitnessedLog witnessed)
     }
 
     /// <summary>
-    /// Lets nobody read others' data while the log cannot be signed. Owners go on: their devices check their data themselves.
+    /// Refuses reads of other people's data while the audit log cannot be signed, because the owner could not check who has read. Owners
+    /// can still use their own data, which their devices verify without the log.
     /// </summary>
     /// <exception cref="RefusedException">The log cannot be signed.</exception>
     internal void RequireLog()

@@ -12,7 +12,8 @@ using Custodian.Vault.Service.Verify;
 namespace Custodian.Vault.Service.Commands;
 
 /// <summary>
-/// <c>custodian-vault restore</c>: replaces a lost database by a backup, or accepts that the database in place is older than it was.
+/// <c>custodian-vault restore</c>: replaces a lost database by a backup, or accepts the loss of changes in a database that was restored by
+/// other means.
 /// </summary>
 internal static class RestoreCommand
 {
@@ -62,7 +63,7 @@ internal static class RestoreCommand
         );
     }
 
-    /// <summary>Marks the database, pauses all grants and begins an epoch, in one transaction.</summary>
+    /// <summary>Flags the database as restored, pauses all grants, and begins a new epoch of the audit log, in one transaction.</summary>
     private static async Task<int> MarkAsync(VaultConfiguration configuration, bool json, CancellationToken cancellation)
     {
         configuration.RequireDatabase();
@@ -90,7 +91,9 @@ internal static class RestoreCommand
         return ExitCode.Done;
     }
 
-    /// <summary>The vault may be serving meanwhile. It then answers all calls again without a restart.</summary>
+    /// <summary>
+    /// Records that the operator accepts the loss of changes. A vault that is running then answers all calls again, without a restart.
+    /// </summary>
     private static int Accept(VaultConfiguration configuration, string? words, bool json)
     {
         configuration.RequireDatabase();
@@ -149,7 +152,8 @@ internal static class RestoreCommand
 
         DurableFile.RefuseExisting(database);
 
-        // The key comes before the database: a crash between them leaves a folder that the next restore can use.
+        // A missing signing key for the log is created before the database is restored. A crash in between leaves a folder without a
+        // database, so the restore can be repeated.
         if (LogKey.Make(configuration.LogKeyFile))
         {
             Terminal.Note(
@@ -186,10 +190,11 @@ internal static class RestoreCommand
     }
 
     /// <summary>Checks that a backup is of this vault.</summary>
-    /// <returns>What is wrong with its log.</returns>
+    /// <returns>The damage found in the backup's audit log; empty if there is none.</returns>
     private static List<string> Check(string from, VaultId expected)
     {
-        // The source of a move can be restored like a backup.
+        // AdmitsMark also opens an SQLite file that was disabled when its data moved to PostgreSQL. Such a file can be restored like a
+        // backup.
         using Sql sql = (VaultDatabase.Options(from) with { AdmitsMark = true }).OpenReader();
         VaultId vault = VaultDatabase.ReadIdentity(sql).Vault;
         if (vault != expected)

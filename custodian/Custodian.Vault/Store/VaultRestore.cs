@@ -3,8 +3,8 @@ using Custodian.Server.Restore;
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>
-/// A vault's part of a restore. The vault refuses Change and Read until the operator has accepted the loss in words. Grants do not count
-/// until their owner's next Change, because the database may lack their withdrawal.
+/// A vault's part of a restore. The vault refuses Change and Read until the operator has accepted the loss. Each owner's grants are paused
+/// until that owner's next Change, because the backup may lack their withdrawal.
 /// </summary>
 internal sealed class VaultRestore(VaultIdentity identity, TimeProvider time) : RestoreSteps(Words, time)
 {
@@ -32,7 +32,10 @@ internal sealed class VaultRestore(VaultIdentity identity, TimeProvider time) : 
         return restore;
     }
 
-    /// <summary>Marks a backup as a copy, and overwrites the halves of tabs in it.</summary>
+    /// <summary>
+    /// Flags a backup as a copy. It also erases the vault's halves of the keys with which browser tabs stay unlocked, so that no backup
+    /// holds them.
+    /// </summary>
     /// <param name="copiedMs">The time before the copy began.</param>
     internal static void MarkBackup(Sql copy, long copiedMs)
     {
