@@ -1,12 +1,12 @@
 namespace Custodian.Cli.Files;
 
 /// <summary>
-/// Decides whether a new file may take a name. A result is written beside its place and then renamed. That would put a file in the place of
-/// a pipe, a device or a link, and leave the content where nobody expects it.
+/// Decides whether a file may be written at a path. Output goes to a temporary file, which is then renamed. The rename would replace a
+/// pipe, a device or a link by a regular file, and leave the content where nobody expects it.
 /// </summary>
 internal static class OverwriteRule
 {
-    /// <param name="path">The full name of the file to be.</param>
+    /// <param name="path">The full path of the file to write.</param>
     /// <param name="overwrite">Whether a file or a link of that name may be replaced. A pipe or a device never is.</param>
     /// <exception cref="CommandFailedException">Something is there that may not be replaced.</exception>
     internal static void Require(string path, bool overwrite)
@@ -24,7 +24,7 @@ internal static class OverwriteRule
             );
         }
 
-        // No link is followed: somebody else may have made it, to a place that the person does not mean.
+        // A symbolic link is never followed, because somebody else may have pointed it to a place that the person does not intend.
         if (!overwrite && new FileInfo(path).LinkTarget is { } target)
         {
             throw Refusal($"{path} exists already, as a link to {Wording.Line(target)}", "name the file that it leads to, or another one");

@@ -6,8 +6,8 @@ using Custodian.Cli.State.Keys;
 namespace Custodian.Cli.Commands.Enrolment;
 
 /// <summary>
-/// <c>custody change-secret</c> with an owner key in place of the old secret. Nobody can read the present key then, so a wrong file would
-/// destroy it without a copy.
+/// <c>custody change-secret</c> with an owner key in place of the old secret. The stored key cannot be read without that secret. So if the
+/// person names the wrong key file, the change destroys the stored key without a copy.
 /// </summary>
 /// <param name="mayReplace">Whether the person means to give the custodians another key.</param>
 internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions options, bool mayReplace)
@@ -16,7 +16,7 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
 
     private string File => options.NameOf(call.Parsed);
 
-    /// <summary>For <c>--forgotten</c>.</summary>
+    /// <summary>Changes the secret with the owner key that this device or the vault has stored (<c>--forgotten</c>).</summary>
     internal async Task<EnrollResult> WithStoredOwnerKeyAsync(CancellationToken cancellation)
     {
         (SecretBytes? found, AccountDescription held) = await StoredOwnerKey.FindAsync(call, cancellation);
@@ -25,18 +25,19 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
         using SecretBytes? ofVault = stored is null ? await VaultForKeyCommand.FindOwnerKeyAsync(call, key, cancellation) : null;
         SecretBytes ownerKey = stored ?? ofVault ?? throw Failures.NoOwnerKeyHere();
 
-        // Only the record's own key opens its owner key in the vault, and only if there is no other record. So nothing is destroyed.
+        // An owner key from the vault needs no check of the key file. It is found only if the file holds the record's own key, and there is
+        // no other record. So the change destroys no key.
         await RequireWordAsync(ofVault is not null ? Tristate.Yes : await CheckAsync(key, held, cancellation), cancellation);
         return await ReplaceAsync(ownerKey, key, cancellation);
     }
 
-    /// <summary>For <c>--owner-key</c>.</summary>
+    /// <summary>Changes the secret with the owner key from a file (<c>--owner-key</c>).</summary>
     internal async Task<EnrollResult> WithOwnerKeyFileAsync(string path, CancellationToken cancellation)
     {
         using SecretBytes ownerKey = OwnerKeyFile.Read(path);
         using SecretBytes key = options.ReadKey(call);
 
-        // A script with --set has no key MACs, and is asked nothing.
+        // A script that uses --set skips this query. It has no saved state to compare the key with, and cannot be asked to confirm.
         AccountDescription? held =
             call.State is null && call.Caller.IsScript ? null : await call.Client.DescribeAsync(call.Progress, cancellation);
         if (await CheckAsync(key, held, cancellation) == Tristate.Unknown && !mayReplace && !call.Caller.IsScript)
@@ -50,7 +51,9 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
     private string CannotBeChecked =>
         $"this device cannot check whether {File} is the key that your custodians keep: if it is another one, they destroy theirs";
 
-    /// <summary>Returns whether the present record holds this very key.</summary>
+    /// <summary>
+    /// Checks that the change loses no key and no vault by mistake. Returns whether the custodians already keep the given key.
+    /// </summary>
     /// <exception cref="CommandFailedException">A key or a vault would be lost by mistake.</exception>
     private async Task<Tristate> CheckAsync(SecretBytes key, AccountDescription? held, CancellationToken cancellation)
     {

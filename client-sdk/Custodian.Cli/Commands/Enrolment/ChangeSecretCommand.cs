@@ -152,8 +152,10 @@ internal static class ChangeSecretCommand
         }
     }
 
-    /// <summary>Makes sure that nothing is lost with the keys that the custodians are about to destroy.</summary>
-    /// <returns>The files with these keys. See <see cref="KeyCommandContext.KeepsCopies"/>.</returns>
+    /// <summary>
+    /// Before a change to another key: checks that no vault needs the keys that the custodians will destroy, and saves those keys as files.
+    /// </summary>
+    /// <returns>The files that were written; empty unless <see cref="KeyCommandContext.KeepsCopies"/> is true.</returns>
     private static async Task<string[]> KeepFormerAsync(
         KeyCommandContext call,
         KeyOptions options,

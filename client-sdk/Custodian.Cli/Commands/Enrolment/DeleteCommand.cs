@@ -81,7 +81,7 @@ internal static class DeleteCommand
         return await call.Client.DeleteAsync(ownerKey, call.Progress, cancellation);
     }
 
-    /// <param name="vaults">Null if no vault can need the key.</param>
+    /// <param name="vaults">The guard that asks the vault before the deletion; null if no vault can need the key.</param>
     private static async Task<DeleteResult> WithSecretAsync(
         KeyCommandContext call,
         VaultGuard? vaults,
@@ -103,7 +103,7 @@ internal static class DeleteCommand
         return await call.Client.DeleteAsync(secret.Span, call.Progress, cancellation);
     }
 
-    /// <summary>Null if an interrupted deletion has left too little of the key.</summary>
+    /// <summary>Recovers the key. Returns null if too few nodes hold its record, as after an interrupted deletion.</summary>
     private static async Task<RecoverResult?> TryRecoverAsync(KeyCommandContext call, SecretText secret, CancellationToken cancellation)
     {
         try
@@ -116,7 +116,8 @@ internal static class DeleteCommand
         }
     }
 
-    // The lowest threshold ever used decides: with as many nodes left, a record of that time could still be recovered.
+    // The deletion has failed if the remaining nodes reach the lowest threshold that the set ever had, because they could still recover a
+    // record from that time.
     private static void Report(KeyCommandContext call, DeleteResult deleted, int[] sheets)
     {
         string remaining = NodeReport.Join(deleted.Remaining);

@@ -80,7 +80,7 @@ internal static class EnrollCommand
             HelpName = "FILE",
         };
 
-    /// <summary>Reads the key, asks for a secret, and enrols. From then on, the commands on this device mean this key.</summary>
+    /// <summary>Reads the key, asks for a secret, and enrols the key. Later commands on this device use this key by default.</summary>
     /// <param name="freshStart">The number of the fresh start; null for the first key.</param>
     internal static async Task<EnrollResult> EnrolAsync(
         KeyCommandContext call,
@@ -104,8 +104,11 @@ internal static class EnrollCommand
         return enrolled;
     }
 
-    /// <summary>Makes a key and enrols it. Its file comes last, so a failure or a crash leaves no key that nobody keeps.</summary>
-    /// <param name="path">The file to be; null to ask.</param>
+    /// <summary>
+    /// Generates a key and enrols it. The key file is written last, so a failure or a crash leaves no file with a key that the custodians
+    /// lack.
+    /// </summary>
+    /// <param name="path">Where to write the new key; null to ask the person.</param>
     private static async Task<EnrollResult> EnrolNewKeyAsync(
         KeyCommandContext call,
         string? path,
@@ -149,7 +152,7 @@ internal static class EnrollCommand
         }
     }
 
-    /// <summary>Whether a command line without a file can get one by a question.</summary>
+    /// <summary>Whether the command can ask at a terminal to generate a key, if the command line names no key file.</summary>
     private static bool CanBeAsked(CommandResult parsed, CommandEnvironment environment) =>
         Terminal.IsThere(environment.TerminalPath)
         && parsed.GetResult(Caller.SecretStdinName) is not OptionResult { Implicit: false }
@@ -179,22 +182,26 @@ internal static class EnrollCommand
         return enrolled;
     }
 
-    /// <summary>Ends the command before a person thinks of a secret, if the custodians have a key already.</summary>
+    /// <summary>Stops the command if the custodians already keep a key, before the person has to think of a secret.</summary>
     private static async Task RefuseSecondAsync(KeyCommandContext call, CustodianClient client, CancellationToken cancellation)
     {
         AccountDescription held = await client.DescribeAsync(call.Progress, cancellation);
 
-        // One custodian alone could make up another record.
+        // Only the record that a threshold of custodians show is considered, because a single custodian could invent any other record.
         if (held.AtNodes.Values.Any(records => records.Any(r => r.Record.Id == held.Record?.Id && r.State == RecordState.Active)))
         {
             throw Failures.AlreadyEnrolled(NodeReport.Lines(held.Nodes));
         }
     }
 
-    /// <summary>Offers the recovery kit and the reminder. The key is kept already, so an interruption here only means no.</summary>
+    /// <summary>
+    /// Offers to write the recovery kit and the reminder. The key is already enrolled, so Ctrl-C only declines the offer, and the command
+    /// still succeeds.
+    /// </summary>
     internal static async Task OfferFilesAsync(KeyCommandContext call, EnrollResult enrolled, CancellationToken cancellation)
     {
-        // The person may think for minutes, and a core image of this process would hold the owner key.
+        // The owner key is zeroed before the question. The person may take minutes to answer, and a core dump in that time would contain
+        // the key.
         enrolled.Dispose();
         call.Progress.Pause();
         if (call.State is not null && IsPersonThere(call) && SavedSetup.Find(call.Environment) is { } setup)

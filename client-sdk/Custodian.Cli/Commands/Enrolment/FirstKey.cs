@@ -14,7 +14,7 @@ internal static class FirstKey
     private const string UsualName = "private.pem";
 
     /// <summary>Offers to make a key. Returns the name of its file.</summary>
-    /// <exception cref="CommandFailedException">The person does not want one.</exception>
+    /// <exception cref="CommandFailedException">The person does not want a new key.</exception>
     internal static async Task<string> AskAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         string question = $"you named no key file\nshall custody make a new key, in {UsualName}? type yes or no: ";
@@ -26,8 +26,8 @@ internal static class FirstKey
             );
     }
 
-    /// <summary>Claims the key's file. A file that is there is never replaced.</summary>
-    /// <exception cref="CommandFailedException">The place is taken, or cannot be written.</exception>
+    /// <summary>Reserves the path for the new key's file. An existing file is never replaced.</summary>
+    /// <exception cref="CommandFailedException">The path exists already, or cannot be written.</exception>
     internal static PrivateFile Claim(string path) =>
         path == KeyOutput.StandardOutput ? throw CommandFailedException.Usage($"{OptionName} names a file, not standard output")
         : Path.Exists(path)
@@ -40,7 +40,8 @@ internal static class FirstKey
         : PrivateFile.Claim(path, overwrite: false);
 
     /// <summary>
-    /// A new key would not open the vault, and the person would believe that it does. A vault that does not answer may hold an account.
+    /// Refuses to generate a key for a person who has a vault: the new key would not open it, and they would believe that it does. Also
+    /// refuses if the vault does not answer.
     /// </summary>
     /// <exception cref="CommandFailedException">The person has a vault, or may have one.</exception>
     internal static async Task RefuseVaultAsync(KeyCommandContext call, CancellationToken cancellation)
@@ -63,8 +64,10 @@ internal static class FirstKey
         }
     }
 
-    /// <summary>Call it after the enrolment. A crash before it leaves no file, and the custodians give the key back.</summary>
-    /// <exception cref="CommandFailedException">It cannot be written.</exception>
+    /// <summary>
+    /// Writes the new key's file, after the enrolment. If the command crashes before this step, <c>custody recover</c> still gets the key.
+    /// </summary>
+    /// <exception cref="CommandFailedException">The key file cannot be written.</exception>
     internal static void Write(KeyCommandContext call, PrivateFile file, SecretBytes key)
     {
         try

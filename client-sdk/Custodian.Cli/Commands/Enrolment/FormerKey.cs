@@ -1,17 +1,18 @@
 namespace Custodian.Cli.Commands.Enrolment;
 
-/// <summary>When the custodians get another key, they destroy the former one. This keeps a copy of it.</summary>
+/// <summary>Saves the former key as a file before a change to another key, in which the custodians destroy the former key.</summary>
 internal static class FormerKey
 {
     /// <summary>
-    /// Writes the keys that the custodians are about to destroy beside the new one, because no device may have them any more.
+    /// Writes the keys that the custodians are about to destroy to files beside the new key's file, because the custodians may have the
+    /// only copies.
     /// </summary>
     /// <returns>The names of the files.</returns>
-    /// <exception cref="CommandFailedException">One cannot be written.</exception>
+    /// <exception cref="CommandFailedException">A file cannot be written.</exception>
     internal static string[] Write(KeyCommandContext call, string path, IEnumerable<SecretBytes> former) =>
         [.. former.Select(key => Write(call, path, key))];
 
-    /// <summary>Names these files after the change, or after its failure.</summary>
+    /// <summary>Tells the person which files hold the former keys, after the change has succeeded or failed.</summary>
     internal static void Tell(KeyCommandContext call, string[] files, bool isChanged)
     {
         string names = string.Join(", ", files);

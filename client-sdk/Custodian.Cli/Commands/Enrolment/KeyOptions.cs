@@ -3,7 +3,10 @@ using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
-/// <summary>The key to be kept and what is kept beside it; <c>enroll</c> and <c>change-secret</c> have these.</summary>
+/// <summary>
+/// The command-line options for the key to store, and for its record, such as the label. <c>enroll</c>, <c>start-over</c>,
+/// <c>change-secret</c> and <c>stolen</c> share them.
+/// </summary>
 internal sealed class KeyOptions
 {
     /// <summary>The name for a key on standard input.</summary>
@@ -42,7 +45,9 @@ internal sealed class KeyOptions
 
     private readonly bool _isFirst;
 
-    /// <param name="isFirst">Whether it is a first enrolment: then the key is required, and nothing can stay as it was.</param>
+    /// <param name="isFirst">
+    /// Whether the command makes a first enrolment. It then needs a key, and has no former record to take defaults from.
+    /// </param>
     internal KeyOptions(bool isFirst)
     {
         _isFirst = isFirst;
@@ -50,10 +55,10 @@ internal sealed class KeyOptions
         _maxAttempts.CustomParser = OptionRules.Number(1, 100, "--max-attempts must be 1 to 100");
     }
 
-    /// <summary>Refuses a key that would cut a vault off.</summary>
+    /// <summary>The checks that refuse a change after which the custodians would keep no key to the person's vault.</summary>
     internal VaultGuard Vaults { get; } = new();
 
-    /// <param name="mayLackKey">Whether a first enrolment can do without a file; null if it never can.</param>
+    /// <param name="mayLackKey">Tells whether a first enrolment may run without a key file; null if the file is always required.</param>
     internal void AddTo(Command command, Func<CommandResult, bool>? mayLackKey = null)
     {
         command.Add(_key);
@@ -69,14 +74,16 @@ internal sealed class KeyOptions
         }
     }
 
-    /// <summary>Sets up the client.</summary>
+    /// <summary>Applies <c>--allow-missing</c> to the client's options.</summary>
     internal void Apply(ParseResult parsed, CustodianClientOptions options) =>
         options.AllowPartialEnrolment = parsed.GetValue(_allowMissing);
 
     /// <summary>The option that names the key's file.</summary>
     internal Option<string> File => _key;
 
-    /// <summary>The name of the key's file, for files beside it. A key from standard input gets a usual one.</summary>
+    /// <summary>
+    /// The path beside which copies of former keys are written: the key's file, or <c>private.pem</c> for a key from standard input.
+    /// </summary>
     internal string PathBeside(ParseResult parsed) => parsed.GetValue(_key) is { } path and not StandardInput ? path : "private.pem";
 
     /// <summary>The key's file as messages name it.</summary>
@@ -86,7 +93,7 @@ internal sealed class KeyOptions
     /// <summary>Whether a key was given.</summary>
     internal bool IsGiven(SymbolResult parsed) => parsed.GetResult(_key) is not null;
 
-    /// <summary>Whether a weak new secret is taken; null if the command line does not say.</summary>
+    /// <summary>Whether a weak new secret is accepted; null if the command line does not say.</summary>
     internal bool? AllowsWeakSecret(ParseResult parsed) => parsed.GetValue(_allowWeakSecret);
 
     /// <summary>
@@ -99,8 +106,8 @@ internal sealed class KeyOptions
     }
 
     /// <summary>
-    /// As above, with label and content type of the recovered key where the command line gives none. If there are several keys, they stay
-    /// unset: the client takes those of the key that is kept.
+    /// The record's settings from the command line, with the recovered key's label and content type as defaults. If the secret opened
+    /// several keys, no defaults are set, and the SDK uses those of the key that is kept.
     /// </summary>
     internal EnrollOptions Beside(ParseResult parsed, RecoverResult former) =>
         former.OtherKeys.IsEmpty
@@ -135,7 +142,7 @@ internal sealed class KeyOptions
 
     /// <summary>Reads the key, for the caller to dispose.</summary>
     /// <exception cref="CommandFailedException">
-    /// It cannot be read, or is empty, too large or no private key, or standard input is taken by the secret.
+    /// The file cannot be read, is empty or too large, or is not a private key. Or both key and secret are to come from standard input.
     /// </exception>
     internal SecretBytes ReadKey(KeyCommandContext call)
     {
@@ -158,8 +165,9 @@ internal sealed class KeyOptions
     }
 
     /// <summary>
-    /// Warns if the secret alone will not be enough. A person can still stop before they type it. A script chose the passphrase or the other
-    /// key itself, but nobody can copy a key out of hardware.
+    /// Warns if the recovered file would be useless by itself, or does not look like a key. A person can then stop before they type a
+    /// secret. A script is warned only if the file points to a key in hardware: a passphrase or an encryption is assumed to be its own
+    /// choice.
     /// </summary>
     private static void Warn(KeyCommandContext call, KeyKind kind, SecretBytes key)
     {
@@ -195,8 +203,11 @@ internal sealed class KeyOptions
         }
     }
 
-    /// <summary>Refuses a file that is no private key, for scripts too. Call it when it is certain that the file would destroy a key.</summary>
-    /// <exception cref="CommandFailedException">It is such a file.</exception>
+    /// <summary>
+    /// Refuses a file that is recognisably not a private key, even in a script. Call it when storing the file would certainly destroy
+    /// another key.
+    /// </summary>
+    /// <exception cref="CommandFailedException">The file is not a private key.</exception>
     internal void RequirePrivate(KeyCommandContext call, SecretBytes key)
     {
         string name = call.Parsed.GetRequiredValue(_key);
@@ -207,8 +218,8 @@ internal sealed class KeyOptions
     }
 
     /// <summary>
-    /// Copies the key. Refuses a file that people mix up with their private key: it would be kept in its place. A script is refused only
-    /// what every released version refuses.
+    /// Copies the key from the file's content. Refuses files that people confuse with their private key, such as the public key. Existing
+    /// scripts must keep working, so they get only a warning, unless every released version refuses the file too.
     /// </summary>
     private (SecretBytes Key, KeyKind Kind) Copy(KeyCommandContext call, string name, ReadOnlySpan<byte> content)
     {

@@ -3,20 +3,23 @@ using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
-/// <summary>The recovery sheets while <c>custody delete</c> runs. A sheet gives the key back too, and only the key can delete it.</summary>
+/// <summary>
+/// Handles the recovery sheets during <c>custody delete</c>. A sheet can still recover the key afterwards, and deleting a sheet needs that
+/// key.
+/// </summary>
 internal sealed class SheetsAtDeletion
 {
     private readonly KeyCommandContext _call;
 
     private SheetsAtDeletion(KeyCommandContext call, int[] numbers, bool deletes) => (_call, Left, AreDeleted) = (call, numbers, deletes);
 
-    /// <summary>Whether the command deletes those that hold the key.</summary>
+    /// <summary>Whether the command also deletes the recovery sheets that hold the key.</summary>
     internal bool AreDeleted { get; }
 
     /// <summary>The numbers of the sheets that may still give the key back.</summary>
     internal int[] Left { get; private set; }
 
-    /// <summary>What will happen to the sheets; no line if there are none.</summary>
+    /// <summary>The lines that tell the person what will happen to their recovery sheets; empty if they have no sheets.</summary>
     internal string[] Plan =>
         Left.Length == 0 ? []
         : AreDeleted ? [$"you have {SheetReport.Names(Left)}: each one that holds this key is deleted too"]
@@ -33,7 +36,8 @@ internal sealed class SheetsAtDeletion
     }
 
     /// <summary>
-    /// Call it before the key is deleted. After a crash between the two, the secret still works, and the command goes on.
+    /// Deletes the key's recovery sheets. Call it before the key is deleted: after a crash in between, the secret still works, so the
+    /// command can be repeated.
     /// </summary>
     internal async Task DeleteAsync(SecretBytes key, CancellationToken cancellation)
     {
@@ -49,7 +53,10 @@ internal sealed class SheetsAtDeletion
         Left = [.. removal.Left];
     }
 
-    /// <summary>After a fresh start, a person deletes the former copy, and goes on using the key and its sheets.</summary>
+    /// <summary>
+    /// Whether the command deletes the copy of the key that the person uses. After a fresh start, they may delete only the former copy.
+    /// They still use the key then, so its recovery sheets must stay.
+    /// </summary>
     private static async Task<bool> IsLastCopyAsync(KeyCommandContext call, CancellationToken cancellation) =>
         call.Set.Id.Value.Contains(".again-", StringComparison.Ordinal)
             ? call.State?.IsKeyInUse == true

@@ -56,7 +56,7 @@ internal static class StartOverCommand
         return command;
     }
 
-    /// <summary>Finds the first number that nobody has used, and says what is about to happen.</summary>
+    /// <summary>Finds the lowest unused number for a fresh start, and tells the person what is about to happen.</summary>
     private static async Task<int> FindPlaceAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         AccountDescription first = await call.Client.DescribeAsync(call.Progress, cancellation);
@@ -78,7 +78,7 @@ internal static class StartOverCommand
             return free;
         }
 
-        // If too few nodes answer, their reasons matter more than the numbers.
+        // A number also looks taken if too few nodes answer for it. That failure is then reported instead of "no number is free".
         throw taken.Values.FirstOrDefault(account => account.Record is null)?.Absence
             ?? (Exception)
                 new CommandFailedException(
@@ -89,7 +89,10 @@ internal static class StartOverCommand
                 );
     }
 
-    /// <summary>Says how many copies there are, and whether this device can do without another one.</summary>
+    /// <summary>
+    /// Tells the person how many copies of the key the custodians keep. Warns that no fresh start is needed if this device has the owner
+    /// key.
+    /// </summary>
     private static void Explain(KeyCommandContext call, AccountDescription first, IReadOnlyDictionary<int, AccountDescription> later)
     {
         AccountDescription present = later.GetValueOrDefault(call.State?.FreshStart ?? 0, first);

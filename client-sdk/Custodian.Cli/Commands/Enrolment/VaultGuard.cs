@@ -6,8 +6,9 @@ using Custodian.Vault.Protocol;
 namespace Custodian.Cli.Commands.Enrolment;
 
 /// <summary>
-/// Keeps the commands for the key from cutting a vault off. Call it before anything is sent. It reads the device's notes, and before a
-/// key is destroyed it also asks the vault. <see cref="NewRoot"/> does the same for the commands of the vault.
+/// Stops a command that would leave the custodians without a key to the person's vault. Call it before the command changes anything. It
+/// checks this device's saved state, and also asks the vault before a key is destroyed. <see cref="NewRoot"/> guards the vault's own
+/// commands.
 /// </summary>
 internal sealed class VaultGuard
 {
@@ -29,14 +30,16 @@ internal sealed class VaultGuard
 
     internal void AddTo(Command command) => command.Add(_withoutVault);
 
-    /// <summary>Whether the person has said that no vault matters.</summary>
+    /// <summary>Whether the person has switched these checks off with <c>--without-vault</c>.</summary>
     internal bool IsWaived(ParseResult parsed) => parsed.GetValue(_withoutVault);
 
-    /// <summary>Before an enrolment, which destroys no key.</summary>
+    /// <summary>
+    /// Checks that the key to enrol opens the person's vaults. A script gets only a warning, because an enrolment destroys no key.
+    /// </summary>
     /// <exception cref="CommandFailedException">A person's vault does not open with the key.</exception>
     internal void BeforeEnrolment(KeyCommandContext call, SecretBytes key)
     {
-        // With --set, the key may be for another app.
+        // With --set, the command has no saved state and skips the check, because the key may belong to another app.
         foreach (KnownVault vault in call.State is null ? [] : Vaults(call).Where(v => !v.HasOwnRoot && v.OpensWith(key) == Tristate.No))
         {
             call.Caller.Object(
@@ -47,13 +50,14 @@ internal sealed class VaultGuard
         }
     }
 
-    /// <summary>Before a change that destroys these keys.</summary>
-    /// <exception cref="CommandFailedException">A vault may need one of them.</exception>
+    /// <summary>Checks that no vault depends on the <paramref name="former"/> keys, which a change is about to destroy.</summary>
+    /// <exception cref="CommandFailedException">A vault may need a former key, and is not known to open with the new key.</exception>
     internal void BeforeChange(KeyCommandContext call, SecretBytes next, SecretBytes[] former)
     {
         BeforeChange(call, next, vault => former.Any(key => MayNeed(vault, key)), isAnotherKey: true);
 
-        // Until this device has opened a vault, the file that was set up is only a claim. The vault may well be under the former key.
+        // If this device has never opened a vault, nothing proves that the configured key file opens it. The vault may still need the
+        // former key, so the change is refused.
         IEnumerable<KnownVault> neverOpened = Vaults(call).Where(vault => vault is { Stores.IsEmpty: true, HasOwnRoot: false });
         foreach (KnownVault vault in neverOpened.Where(vault => former.Length > 0 && vault.OpensWith(next) == Tristate.Yes))
         {
@@ -66,12 +70,12 @@ internal sealed class VaultGuard
         }
     }
 
-    /// <summary>Before a change without the old secret. Nobody can read the former key then.</summary>
-    /// <param name="isSame">Whether the custodians keep this very key.</param>
+    /// <summary>Checks the vaults before a change without the old secret, in which the former key cannot be read and tested.</summary>
+    /// <param name="isSame">Whether the custodians already keep the key that the change stores.</param>
     /// <exception cref="CommandFailedException">A vault may need the former key.</exception>
     internal void BeforeBlindChange(KeyCommandContext call, SecretBytes next, Tristate isSame)
     {
-        // The same key stays, so no vault is cut off.
+        // The custodians keep the same key as before, so no vault can lose its key.
         if (isSame == Tristate.Yes)
         {
             return;
@@ -81,16 +85,17 @@ internal sealed class VaultGuard
     }
 
     /// <summary>
-    /// Before a change that also destroys records whose key nobody has seen. One of them may be the last with a vault's root.
+    /// Checks the vaults before a change that also destroys records that no secret has opened. Such a record may hold the only copy of a
+    /// vault's root.
     /// </summary>
-    /// <exception cref="CommandFailedException">A vault may need one of them.</exception>
+    /// <exception cref="CommandFailedException">A vault may need the key in an unopened record.</exception>
     internal void BeforeRemoval(KeyCommandContext call, SecretBytes next, LeftoverRecord[] unread)
     {
         bool wasKept = call.Roots.Ties.Vaults.Values.Any(tie => tie.State != RootMatch.Apart);
         BeforeChange(call, next, vault => unread.Length > 0 && !vault.HasOwnRoot, isAnotherKey: wasKept);
     }
 
-    /// <summary>Before a deletion.</summary>
+    /// <summary>Checks from this device's saved state that no vault needs the key that is about to be deleted.</summary>
     /// <returns>The vaults that may need the key, although this device cannot tell.</returns>
     /// <exception cref="CommandFailedException">A vault needs the key.</exception>
     internal List<KnownVault> BeforeDeletion(KeyCommandContext call)
@@ -113,22 +118,30 @@ internal sealed class VaultGuard
         return doubts;
     }
 
-    /// <summary>A line for each of these vaults, except for one that has answered: it decides by itself.</summary>
+    /// <summary>
+    /// A warning for each vault that may need the key. A vault that has answered gets no warning, because its answer decides whether the
+    /// deletion is refused.
+    /// </summary>
     internal IEnumerable<string> Doubts(List<KnownVault> unsure) =>
         unsure
             .Where(vault => vault.Id != _answering)
             .Select(vault => $"if this key opens your vault {vault.Id}, {Copy}: else you may lose the vault");
 
-    /// <summary>Whether the vault has any account of this login. If not, a deletion need not read the key.</summary>
+    /// <summary>
+    /// Whether the vault has an account of this login that may need the key. If not, a deletion need not recover the key to test it.
+    /// </summary>
     /// <inheritdoc cref="AskVaultAsync" path="/exception"/>
     internal Task<bool> HasVaultAsync(KeyCommandContext call, CancellationToken cancellation) =>
         IsOfAnotherCopy(call) ? Task.FromResult(false) : NeedsAsync(call, key: null, staying: null, cancellation);
 
-    /// <summary>Asks the vault before keys are destroyed. A new device has no notes, and those of an old one may be outdated.</summary>
-    /// <param name="keys">The keys that go.</param>
-    /// <param name="hasUnread">Whether a key goes that nobody has read.</param>
-    /// <param name="staying">The key that takes their place; null for a deletion.</param>
-    /// <exception cref="CommandFailedException">The vault may need one of them, or does not tell.</exception>
+    /// <summary>
+    /// Asks the vault whether it needs a key that is about to be destroyed, and stops the command if so. The device's saved state is not
+    /// enough, because it may be missing or outdated.
+    /// </summary>
+    /// <param name="keys">The keys that will be destroyed.</param>
+    /// <param name="hasUnread">Whether a record will also be destroyed whose key is unknown.</param>
+    /// <param name="staying">The key that the custodians will keep instead; null for a deletion.</param>
+    /// <exception cref="CommandFailedException">The vault may need a key that would be destroyed, or does not answer.</exception>
     internal async Task AskVaultAsync(
         KeyCommandContext call,
         SecretBytes[] keys,
@@ -182,15 +195,21 @@ internal sealed class VaultGuard
         }
     }
 
-    /// <summary>The vault that this device can ask. With <c>--set</c>, the key may be for another app.</summary>
+    /// <summary>
+    /// The vault that is set up on this device. Null with <c>--without-vault</c>, and with <c>--set</c>, where the key may belong to
+    /// another app.
+    /// </summary>
     private KnownVault? SetUp(KeyCommandContext call) =>
         call.State is null || IsWaived(call.Parsed) ? null : KnownVault.SetUp(call.Environment);
 
-    /// <summary>After custody start-over, the key in use opens the vault, and the command is about another copy.</summary>
+    /// <summary>
+    /// Whether the command acts on an unused copy of the key after <c>custody start-over</c>, while the copy in use is known to open the
+    /// vault.
+    /// </summary>
     private bool IsOfAnotherCopy(KeyCommandContext call) =>
         call.State is { IsKeyInUse: false } && SetUp(call) is { } vault && call.Roots.Ties.Of(vault.Id)?.State == RootMatch.Kept;
 
-    /// <param name="isAnotherKey">Whether it is certain that a key is destroyed.</param>
+    /// <param name="isAnotherKey">Whether the change certainly destroys a key. Scripts are then stopped too, instead of warned.</param>
     private void BeforeChange(KeyCommandContext call, SecretBytes next, Func<KnownVault, bool> mayNeedFormer, bool isAnotherKey)
     {
         foreach (KnownVault vault in Vaults(call).Where(vault => vault.OpensWith(next) != Tristate.Yes && mayNeedFormer(vault)))
@@ -200,7 +219,10 @@ internal sealed class VaultGuard
         }
     }
 
-    /// <summary>If this device cannot tell, a vault may need every key, unless the person keeps its root themselves.</summary>
+    /// <summary>
+    /// Whether a vault may need the key. If this device cannot test that, it assumes so, unless the person keeps the vault's root
+    /// themselves.
+    /// </summary>
     private static bool MayNeed(KnownVault vault, SecretBytes key) =>
         vault.OpensWith(key) switch
         {
@@ -213,7 +235,8 @@ internal sealed class VaultGuard
     private static Tristate NeedsKey(KeyCommandContext call, KnownVault vault) =>
         (call.Roots.Ties.Of(vault.Id)?.State, call.State) switch
         {
-            // After custody start-over, the key in use opens the vault, and the command is about another copy.
+            // The command acts on an unused copy after custody start-over. The vault does not need that copy, because the copy in use opens
+            // it.
             (RootMatch.Kept, { IsKeyInUse: false }) => Tristate.No,
             (RootMatch.Kept, _) => Tristate.Yes,
             (RootMatch.Apart, { IsKeyInUse: true }) => Tristate.No,

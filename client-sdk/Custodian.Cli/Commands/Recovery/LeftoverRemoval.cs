@@ -5,7 +5,8 @@ using Custodian.Cli.State.Vaults;
 namespace Custodian.Cli.Commands.Recovery;
 
 /// <summary>
-/// Asks a person before a record goes that stayed beside the present one. Its secret is a danger, but it may hold the only copy of a key.
+/// Asks the person before a leftover record is destroyed. Its secret could be used to replace the present key, but it may also hold the
+/// only copy of another key.
 /// </summary>
 internal static class LeftoverRemoval
 {
@@ -27,8 +28,14 @@ internal static class LeftoverRemoval
             ? recovered.OwnerKey.WithBytes(key => new SecretBytes(key))
             : null;
 
-    /// <summary>Asks, and removes them. The command has done its own work by now, so an interruption only means no.</summary>
-    /// <param name="ownerKey">From <see cref="OwnerKeyFor"/>. The person has just shown that they know the secret of what stays.</param>
+    /// <summary>
+    /// Offers to remove the leftover records, and does so if the person agrees. The command's main work is done, so Ctrl-C only declines
+    /// the offer.
+    /// </summary>
+    /// <param name="ownerKey">
+    /// The present record's owner key, from <see cref="OwnerKeyFor"/>. It comes from a recovery, so the person knows the secret of the
+    /// record that stays.
+    /// </param>
     /// <param name="settlement">The result of the settlement; null if it has not come in time.</param>
     /// <returns>Whether no other record is left.</returns>
     internal static async Task<bool> OfferAsync(
@@ -72,14 +79,14 @@ internal static class LeftoverRemoval
         }
         catch (Exception error) when (error is OperationCanceledException or CustodyException)
         {
-            // The warning below says all that the person can do.
+            // A failed or cancelled removal does not fail the command. The warning below tells the person how to try again.
         }
 
         call.Reporter.Warn("the other version may still be there", "run custody check again when all custodians answer");
         return false;
     }
 
-    /// <summary>Before a change that names the key to keep, and so destroys these records. Asks a person, and warns a script.</summary>
+    /// <summary>Asks the person to confirm that a change destroys records whose keys are unknown. A script gets only a warning.</summary>
     /// <exception cref="CommandFailedException">The person did not agree.</exception>
     internal static async Task ConfirmAsync(KeyCommandContext call, LeftoverRecord[] unread, CancellationToken cancellation)
     {
@@ -97,7 +104,10 @@ internal static class LeftoverRemoval
         }
     }
 
-    /// <summary>The records whose key nobody has seen, and that this device does not know to hold the key that stays.</summary>
+    /// <summary>
+    /// The leftover records whose keys are unknown: no secret has revealed them, and this device's saved state does not show that they hold
+    /// the key that stays.
+    /// </summary>
     internal static LeftoverRecord[] Unread(KeyCommandContext call, IEnumerable<LeftoverRecord> leftovers, SecretBytes staying) =>
         [
             .. from leftover in leftovers
@@ -118,7 +128,10 @@ internal static class LeftoverRemoval
     private static string Describe(LeftoverRecord[] leftovers) =>
         string.Concat(leftovers.Select(l => $"your custodians keep {LeftoverReport.Name(l)}\n{LeftoverReport.Content(l)}\n"));
 
-    /// <summary>Whether the present key is not known to open a vault that has no root of its own.</summary>
+    /// <summary>
+    /// Whether some vault may need a leftover record: it relies on the custodians for its root, and the present key is not known to open
+    /// it.
+    /// </summary>
     private static bool IsVaultInDoubt(KeyCommandContext call, RecordId present) =>
         KnownVault
             .All(call.Environment)

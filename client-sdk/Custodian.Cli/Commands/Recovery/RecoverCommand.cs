@@ -62,7 +62,7 @@ internal static class RecoverCommand
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
         using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
 
-        // The report of a renewal must not follow the key on standard output.
+        // No renewal is offered if the key goes to standard output, because the renewal's report would be appended to the key.
         bool mayRenew = output.Path is not null && RenewalOffer.MayCome(call, session);
         (mayRenew ? null : secret)?.Dispose();
         try
@@ -71,7 +71,8 @@ internal static class RecoverCommand
         }
         catch
         {
-            // The secret was right: the nodes give the attempt back only if they are told before the client is disposed.
+            // The key could not be written, but the secret was right. The command waits for the Confirms before it fails, because the
+            // attempt would otherwise stay used up.
             _ = await SettlementWait.AwaitAndWarnAsync(call, recovered, cancellation);
             throw;
         }
@@ -82,7 +83,8 @@ internal static class RecoverCommand
             call.Reporter.Step($"the owner key is in {ownerKeyPath}");
         }
 
-        // After the owner key, which may replace a file that has one of these keys.
+        // The other keys are written after the owner key. With --force, the owner key could otherwise overwrite a file that holds one of
+        // them.
         JsonArray others = OtherKeys.Write(call, output.Path, recovered);
         call.State?.Keep(call.Reporter, recovered);
         call.Note(recovered);
@@ -94,10 +96,11 @@ internal static class RecoverCommand
         await SheetPassRepair.AfterAsync(call, sheets, recovered, cancellation);
         using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
 
-        // Nodes that do not answer may keep this process for seconds more, and a core image of it would hold the key.
+        // The key is zeroed now, unless a renewal may need it. Slow nodes can keep the process alive for seconds, and a core dump in that
+        // time would contain the key.
         (mayRenew ? null : recovered)?.Dispose();
 
-        // An interruption from here on ends the waiting, and not the command: the person has the key.
+        // The key is already written. So from here on, Ctrl-C only ends the wait for slow custodians, and the command still succeeds.
         call.Reporter.Step("the key is written; waiting for slow custodians");
         SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(call, recovered, cancellation);
         sheets.Tell();

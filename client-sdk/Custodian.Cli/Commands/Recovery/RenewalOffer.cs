@@ -10,11 +10,15 @@ internal static class RenewalOffer
         "your key should move to your present custodians; key and secret stay, and a former owner key file becomes useless\n"
         + "renew it now? ";
 
-    /// <summary>Whether the question may come. Only then does the command keep key and secret while it waits for slow custodians.</summary>
+    /// <summary>
+    /// Whether the command may offer a renewal later. Only then does it keep key and secret in memory while it waits for slow custodians.
+    /// </summary>
     internal static bool MayCome(KeyCommandContext call, RecoverySession session) =>
         call.Caller.CanBeAsked && session.Account is { RenewalFor.IsEmpty: false } or { Leftovers.IsEmpty: false };
 
-    /// <summary>Asks, and renews. The command has done its own work by now, so a failure is only a warning.</summary>
+    /// <summary>
+    /// Offers a renewal, and runs it if the person agrees. The command's main work is done, so a failure is only a warning.
+    /// </summary>
     /// <param name="ownerKeyPath">The file to which the command has written the present owner key; null for none.</param>
     /// <returns>Whether the key has a new record.</returns>
     internal static async Task<bool> OfferAsync(

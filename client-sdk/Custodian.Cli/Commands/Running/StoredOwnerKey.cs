@@ -9,7 +9,7 @@ namespace Custodian.Cli.Commands.Running;
 /// </summary>
 internal static class StoredOwnerKey
 {
-    /// <summary>The option.</summary>
+    /// <summary>Makes the option <c>--forgotten</c>.</summary>
     internal static Option<bool> NewOption() =>
         new("--forgotten")
         {
@@ -20,12 +20,17 @@ internal static class StoredOwnerKey
     internal static string ChangeCommand(bool isLoggedIn) =>
         $"custody change-secret --forgotten --key FILE{(isLoggedIn ? "" : " --tokens PATTERN")}";
 
-    /// <summary>The same for the key that a failed command was about; null if its owner key is not on this device.</summary>
+    /// <summary>
+    /// The command line that sets a new secret for the key of a failed command; null if this device lacks that key's owner key.
+    /// </summary>
     /// <param name="attempts">See <see cref="CommandState.HasOwnerKeyOf"/>.</param>
     internal static string? ChangeCommand(CommandState? state, ImmutableArray<RecordAttempts> attempts) =>
         state?.HasOwnerKeyOf(attempts) == true ? $"custody change-secret --forgotten --key private.pem{state.Options}" : null;
 
-    /// <summary>Refuses the option beside another that says the same, or that forbids its question.</summary>
+    /// <summary>
+    /// Refuses <c>--forgotten</c> together with a conflicting option: <c>--owner-key</c> names another owner key, and <c>--yes</c> would
+    /// skip the confirmation.
+    /// </summary>
     internal static void RefuseBeside(CommandResult result, Option<bool> forgotten, Option other)
     {
         if (result.GetValue(forgotten) && result.GetResult(other) is { Implicit: false })
@@ -34,8 +39,11 @@ internal static class StoredOwnerKey
         }
     }
 
-    /// <summary>Finds what the custodians hold now, and the present record's owner key if it is here. The caller disposes it.</summary>
-    /// <exception cref="CommandFailedException">Nobody can be asked.</exception>
+    /// <summary>
+    /// Asks the custodians for the present record, and finds its owner key on this device. The caller disposes the owner key, which is null
+    /// if the device lacks it.
+    /// </summary>
+    /// <exception cref="CommandFailedException">No person is at the terminal, or the command has <c>--set</c>.</exception>
     /// <exception cref="CustodyException">The custodians do not say what they hold, or hold nothing.</exception>
     internal static async Task<(SecretBytes? OwnerKey, AccountDescription Held)> FindAsync(
         KeyCommandContext call,

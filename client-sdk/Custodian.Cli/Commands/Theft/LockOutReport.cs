@@ -5,10 +5,10 @@ namespace Custodian.Cli.Commands.Theft;
 /// <summary>Tells the person where a thief's login has ended, and where it still works.</summary>
 internal sealed class LockOutReport(KeyCommandContext call)
 {
-    /// <summary>What is safe by now; null before the first step.</summary>
+    /// <summary>The latest result of locking the thief out; null until the servers were asked to end the logins.</summary>
     internal LockOut? Safe { get; private set; }
 
-    /// <summary>The same for scripts.</summary>
+    /// <summary>Lists for <c>--json</c> whether each server has ended the older logins.</summary>
     internal static JsonObject ToJson(LockOut safe) =>
         new()
         {
@@ -19,7 +19,7 @@ internal sealed class LockOutReport(KeyCommandContext call)
             ),
         };
 
-    /// <summary>The servers with this result, in a sentence; empty if there are none.</summary>
+    /// <summary>Names the servers that had the given result, as a phrase for a message; empty if there are none.</summary>
     internal static string Servers(LockOut safe, LoginsEnded result)
     {
         NodeId[] nodes = [.. safe.Nodes.Where(node => node.Value == result).Select(node => node.Key)];
@@ -31,7 +31,9 @@ internal sealed class LockOutReport(KeyCommandContext call)
         return string.Join(" and ", parts.Where(part => part.Length > 0));
     }
 
-    /// <summary>The second call tells only of the sharing.</summary>
+    /// <summary>
+    /// Prints the result of locking the thief out. A second call prints only that the sharing has ended, and does not repeat the logins.
+    /// </summary>
     internal void Tell(LockOut safe)
     {
         call.Progress.Pause();

@@ -102,7 +102,10 @@ internal static class StolenCommand
         return command;
     }
 
-    /// <summary>The servers end only the logins that are older than this device's, and the thief's may be newer.</summary>
+    /// <summary>
+    /// Has the person log in again. The servers end only logins that are older than this device's login, and the thief may have logged in
+    /// more recently.
+    /// </summary>
     private static async Task LogInAgainAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         if (call.Caller.CanBeAsked && call.Login?.Renewal is { } renewal)
@@ -116,7 +119,7 @@ internal static class StolenCommand
         }
     }
 
-    /// <exception cref="CommandFailedException">A server has not ended them.</exception>
+    /// <exception cref="CommandFailedException">A server has not ended the older logins.</exception>
     private static async Task EndLoginsAsync(KeyCommandContext call, UserServers servers, CancellationToken cancellation)
     {
         LockOut safe = await servers.LockOutAsync(root: null, cancellation);

@@ -9,7 +9,10 @@ using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Theft;
 
-/// <summary>One run of <c>custody stolen</c>. The SDK walks; this answers its questions, shows its steps, and keeps the new key.</summary>
+/// <summary>
+/// One run of <c>custody stolen</c>. The SDK replaces the key. This class answers the SDK's questions, prints its steps, and saves the new
+/// key.
+/// </summary>
 internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices, TheftFiles files) : IDisposable
 {
     private readonly TheftSecrets _secrets = new(call, choices.Key.AllowsWeakSecret(call.Parsed));
@@ -28,7 +31,8 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         using SecretBytes newKey = _isKeyGiven ? choices.Key.ReadKey(call) : NewKey.Make();
         using SecretBytes? root = files.ReadRoot();
 
-        // The walk adds lines to a key of this command's own. The first recovery notes that key.
+        // The device saves a MAC of the new key, to recognise it later. The SDK may still append lines to a generated key, so the MAC of
+        // such a key is saved only after the key is recovered.
         call.State?.Keeper.NextKey = _isKeyGiven ? newKey : null;
         NewKeyOptions options = new()
         {
@@ -110,7 +114,9 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         call.State?.Note(call.Environment, recovered);
     }
 
-    /// <exception cref="CommandFailedException">The person does not agree, or a script has not said so.</exception>
+    /// <exception cref="CommandFailedException">
+    /// The person does not agree to destroy the other records, or a script lacks <c>--remove-others</c>.
+    /// </exception>
     private async Task<bool> GiveUpAsync(ImmutableArray<LeftoverRecord> others, CancellationToken cancellation)
     {
         if (!choices.MayRemoveOthers && LeftoverRemoval.Unread(call, others, Present.PrivateKey) is { Length: > 0 } unread)
@@ -122,7 +128,10 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         return true;
     }
 
-    /// <summary>The person is asked for a new secret next, and can still stop there.</summary>
+    /// <summary>
+    /// Warns that the stolen key's recovery sheets will be deleted. It asks for no consent, because the person can still stop at the prompt
+    /// for the new secret.
+    /// </summary>
     private Task<bool> TellOfSheets(ImmutableArray<SheetSummary> sheets, CancellationToken _)
     {
         call.Reporter.Warn(
@@ -132,7 +141,10 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         return Task.FromResult(true);
     }
 
-    /// <summary>With <c>--discard-former-key</c>, the person says that they have a copy, or no longer need that key.</summary>
+    /// <summary>
+    /// Writes a key that the SDK offers to a file, and returns whether it is saved. With <c>--discard-former-key</c>, the former key is
+    /// reported as saved without a file: the person has a copy, or no longer needs it.
+    /// </summary>
     private async Task<bool> SaveAsync(KeyToSave offer, CancellationToken cancellation)
     {
         if (
@@ -181,7 +193,10 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         }
     }
 
-    /// <summary>Checks a key that the person has brought, and that no service knows the former key or the new one.</summary>
+    /// <summary>
+    /// Checks that a new key from <c>--key</c> is a private key, and differs from the stolen key. With a vault, it also refuses a former or
+    /// new key that was made for the service, because only the app can change those.
+    /// </summary>
     private void RequireFit(SecretBytes key, bool isRoot)
     {
         if (isRoot && Present.PrivateKey.WithBytes(VaultRoots.MadeFor) == RootHolder.Service)
@@ -209,7 +224,10 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         }
     }
 
-    /// <summary>If the device cannot save the new place of the root, the vault keeps both roots, and the next run tries again.</summary>
+    /// <summary>
+    /// Writes the new key's file, and saves its path as the vault's root. If that fails, the replacement stops before the vault drops the
+    /// former root, and the next run tries again.
+    /// </summary>
     private async Task KeepAsync(SecretBytes key, RecoverResult recovered, CancellationToken cancellation)
     {
         CommandEnvironment environment = call.Environment;
@@ -236,7 +254,10 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         }
     }
 
-    /// <summary>Removes this device's former owner keys, unless a custodian may still need one.</summary>
+    /// <summary>
+    /// Removes this device's former owner keys. They stay if a custodian may still hold a former record, because removing that record needs
+    /// its owner key.
+    /// </summary>
     private async Task ForgetFormerAsync(NewKeyResult done, CancellationToken cancellation)
     {
         RecordSummary staying = done.Record!;

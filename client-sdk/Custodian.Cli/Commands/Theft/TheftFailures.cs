@@ -3,7 +3,7 @@ using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Theft;
 
-/// <summary>The reasons for which <c>custody stolen</c> stops, each with the way on.</summary>
+/// <summary>The errors of <c>custody stolen</c>, each with a hint on how to continue.</summary>
 internal static class TheftFailures
 {
     private const string Again = "run custody stolen again";
@@ -47,7 +47,7 @@ internal static class TheftFailures
             _ => Failures.Of(stop),
         };
 
-    /// <summary>Asks a person before records go whose key nobody has seen.</summary>
+    /// <summary>Asks the person to confirm that records are destroyed whose keys are unknown.</summary>
     /// <exception cref="CommandFailedException">The person does not agree, or cannot be asked.</exception>
     internal static Task RequireRemovalAsync(KeyCommandContext call, LeftoverRecord[] unread, CancellationToken cancellation)
     {
@@ -78,7 +78,10 @@ internal static class TheftFailures
             "name a new key, or leave --key out: custody then makes one"
         );
 
-    /// <summary>Its status and code are those of the call that would have failed.</summary>
+    /// <summary>
+    /// The error for missing custodians, which also says how far the thief is locked out. It has the exit status and error code of the
+    /// underlying failure.
+    /// </summary>
     private static CommandFailedException CustodiansMissing(NewKeyException stop, LockOut safe)
     {
         CommandFailedException usual = Failures.Of(stop.InnerException!);

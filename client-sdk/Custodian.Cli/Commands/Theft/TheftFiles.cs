@@ -22,15 +22,15 @@ internal sealed class TheftFiles
         _root = call.State is null ? null : SavedKeyFile.Find(call.Environment) ?? SavedVault.Find(call.Environment)?.RootPath;
         string path = named ?? Path.Combine(File.Exists(_root) ? Path.GetDirectoryName(_root)! : "", NewName);
 
-        // Only tests the folder, before a secret is typed. A claim that is not committed touches no file.
+        // This only tests that the folder is writable, before a secret is typed. The file is never committed, so nothing is overwritten.
         using PrivateFile trial = PrivateFile.Claim(path, overwrite: true);
         (_new, _folder) = (trial.FullPath, Path.GetDirectoryName(trial.FullPath)!);
     }
 
-    /// <summary>Where the new key is; null until it is written.</summary>
+    /// <summary>The path of the new key's file; null until it is written.</summary>
     internal string? New { get; private set; }
 
-    /// <summary>Where former keys are.</summary>
+    /// <summary>The paths of the files with former keys.</summary>
     internal List<string> Former { get; } = [];
 
     /// <summary>The root in this device's file, for the caller to dispose; null if there is none that can be read.</summary>
@@ -46,10 +46,10 @@ internal sealed class TheftFiles
         }
     }
 
-    /// <exception cref="CommandFailedException">It cannot be written.</exception>
+    /// <exception cref="CommandFailedException">The new key's file cannot be written.</exception>
     internal string KeepNew(SecretBytes key) => New = Write(_new, key);
 
-    /// <exception cref="CommandFailedException">It cannot be written.</exception>
+    /// <exception cref="CommandFailedException">The former key's file cannot be written.</exception>
     internal void KeepFormer(SecretBytes key) => Former.Add(Write(Path.Combine(_folder, FormerName), key));
 
     /// <summary>Looks for the key of a record among the files that an earlier run has written. Returns whether it is there.</summary>

@@ -6,14 +6,19 @@ namespace Custodian.Cli.Commands.Theft;
 /// <summary>Tells the person what <c>custody stolen</c> has done, and what only they can do.</summary>
 internal static class TheftReport
 {
-    /// <summary>A new key removes no address.</summary>
+    /// <summary>
+    /// The advice to check the mail addresses for warnings. Replacing the key does not remove an address that the thief has added.
+    /// </summary>
     internal const string CheckAddresses =
         "run custody notices, and remove each mail address that is not yours: the thief may have added one";
 
     private const string SignOut = "change the password of your login, and sign out everywhere, if you have not yet";
 
-    /// <summary>Before the first question.</summary>
-    /// <param name="isVaultUnknown">Whether nothing tells this device of a vault. A setup with an older fingerprint takes none.</param>
+    /// <summary>Tells the person what to do first, before the command asks any question.</summary>
+    /// <param name="isVaultUnknown">
+    /// Whether no vault is set up on this device. The person may still have a vault: a setup with an older kind of fingerprint does not
+    /// include it.
+    /// </param>
     internal static void Prepare(Reporter reporter, bool isVaultUnknown)
     {
         reporter.Step("first change the password of your login, and sign out everywhere: else the thief can log in again");
@@ -26,7 +31,10 @@ internal static class TheftReport
         }
     }
 
-    /// <summary>Before the new secret is asked for, while the person can still stop.</summary>
+    /// <summary>
+    /// Tells the person if the key is already from a finished <c>custody stolen</c>. Call it before the prompt for the new secret, where
+    /// they can still stop.
+    /// </summary>
     internal static void Begin(Reporter reporter, RecoverResult present)
     {
         if (VaultRoots.IsFromWalk(present) && !VaultRoots.IsWalkUnfinished(present))
@@ -53,14 +61,19 @@ internal static class TheftReport
         }
     }
 
-    /// <summary>The failure itself follows, with advice that knows nothing of the other steps.</summary>
+    /// <summary>
+    /// Warns that the replacement is unfinished, and says which secret continues it. The error that is printed next covers only the step
+    /// that failed.
+    /// </summary>
     internal static void BrokeOff(Reporter reporter, bool hasNewRecord) =>
         reporter.Warn(
             "the stolen key is not fully replaced yet; nothing of yours is lost",
             $"run custody stolen again, on this device or another one, with your {(hasNewRecord ? "new" : "former")} secret"
         );
 
-    /// <param name="resumed">The record of the run that this one has finished; null if it began now.</param>
+    /// <param name="resumed">
+    /// The new record of the interrupted run that this run has finished; null if this run began the replacement.
+    /// </param>
     internal static void End(
         KeyCommandContext call,
         NewKeyResult done,
@@ -115,7 +128,7 @@ internal static class TheftReport
 
         if (files.Former.Count > 0)
         {
-            // A key that custody has made for a vault opens the vault's backups itself.
+            // A key that custody has generated also opens the vault's older backups, so those do not need the former key.
             bool opensBackups = done.HasVault && done.Key.WithBytes(VaultRoots.MadeFor) is not null;
             yield return $"keep {string.Join(" and ", files.Former)}: files that you encrypted need your former key"
                 + (opensBackups ? "" : ", and an older backup of a vault may too");

@@ -17,10 +17,13 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
     private (SecretText Former, SecretText Next)? _lines;
     private SecretText? _present;
 
-    /// <summary>The secret of the first recovery.</summary>
+    /// <summary>The secret with which this run has recovered the present key.</summary>
     private SecretText Present => _present ?? throw new InvalidOperationException("nothing was recovered yet");
 
-    /// <summary>The first recovery of a run.</summary>
+    /// <summary>
+    /// Asks for the secret, and recovers the present key. If there are several records, a script's new secret is tried first, because an
+    /// earlier run may have been interrupted.
+    /// </summary>
     internal async Task<RecoverResult> RecoverPresentAsync(CancellationToken cancellation)
     {
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
@@ -48,8 +51,8 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
         }
     }
 
-    /// <summary>Answers the walk's question for a secret.</summary>
-    /// <exception cref="CommandFailedException">The new one is the present one.</exception>
+    /// <summary>Returns the secret that the SDK asks for, and prompts for it if it is not known yet.</summary>
+    /// <exception cref="CommandFailedException">The new secret is the same as the present secret.</exception>
     internal async Task<ReadOnlyMemory<char>> AskAsync(WhichSecret which, CancellationToken cancellation)
     {
         call.Progress.Pause();
@@ -68,8 +71,8 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
     }
 
     /// <summary>
-    /// Whether <see cref="Present"/> was chosen after the theft. Only then does a replacement tag under it count: a thief may know
-    /// the former secret, and tag a record with a key that they have.
+    /// Whether the secret that opened the record was chosen after the theft. Only then is the record trusted as an interrupted replacement:
+    /// a thief who knows the former secret can forge such a record, with a key of their own.
     /// </summary>
     internal async Task<bool> IsPresentNewAsync(RecordSummary record, CancellationToken cancellation)
     {
@@ -81,7 +84,10 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
             : Wording.IsYes(await LeftoverRemoval.AskAsync(call, question, cancellation));
     }
 
-    /// <summary>Whether to save a former key that the person may do without. A script has passed its secret already.</summary>
+    /// <summary>
+    /// Asks whether to save the former key, when saving is optional. For a script the answer is yes, because it has already passed the
+    /// former secret.
+    /// </summary>
     internal async Task<bool> WantsFormerKeyAsync(CancellationToken cancellation)
     {
         const string Question =

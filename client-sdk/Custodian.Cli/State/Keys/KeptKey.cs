@@ -14,7 +14,7 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
     /// <summary>The record's owner key, for the caller to dispose; null if it is not on this device.</summary>
     internal SecretBytes? OwnerKey() => SavedAccount.OwnerKey(folder, record);
 
-    /// <summary>Whether the record holds these very bytes.</summary>
+    /// <summary>Whether the record holds exactly this key, judged by the saved MAC. Unknown if the device has no usable MAC.</summary>
     internal Tristate Is(ReadOnlySpan<byte> key)
     {
         try
@@ -38,7 +38,9 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
         }
     }
 
-    /// <summary>Whether the key opens a vault with this root, perhaps in another spelling.</summary>
+    /// <summary>
+    /// Whether the record's key opens a vault that has this root. The two may differ in ways that an editor causes, such as line ends.
+    /// </summary>
     internal Tristate Opens(ReadOnlySpan<byte> root)
     {
         if (Is(root) is not Tristate.No and var isExact)
@@ -56,7 +58,10 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
         return Tristate.No;
     }
 
-    /// <summary>Keeps the MAC, if the key may have one. Without it, commands say that they cannot check the key.</summary>
+    /// <summary>
+    /// Saves a MAC of the key, unless the MAC would help somebody to guess the key. Without a MAC, commands say that they cannot check the
+    /// key.
+    /// </summary>
     internal void Keep(SavedAccount account, SecretBytes key)
     {
         try
@@ -69,7 +74,7 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
         }
         catch (Exception error) when (error is CommandFailedException or IOException or UnauthorizedAccessException)
         {
-            // The command's own work matters more.
+            // The MAC is optional, so a failure to save it must not fail the command.
         }
     }
 }

@@ -1,20 +1,25 @@
 namespace Custodian.Cli.State.Keys;
 
 /// <summary>
-/// Keeps the owner key of each record that a command makes. Writes the key before any custodian activates the record, and deletes the
-/// former key after all have dropped its record. So a crash always leaves the right one.
+/// Saves the owner key of each record that a command makes. It writes the new owner key before any custodian activates the record, and
+/// deletes the former owner key after all have dropped the former record. So after any crash, the device has the valid owner key.
 /// </summary>
 internal sealed class OwnerKeyKeeper(StateFolder folder, Reporter reporter)
 {
     private AccountId? _account;
 
-    /// <summary>The key that the next record will hold. Its MAC is kept with the owner key, so that a crash leaves both.</summary>
+    /// <summary>
+    /// The user's key that the next record will hold. Its MAC is saved together with the owner key, so that the device can recognise the
+    /// key after a crash.
+    /// </summary>
     internal SecretBytes? NextKey { private get; set; }
 
-    /// <summary>Whether the last one was kept.</summary>
+    /// <summary>Whether a new record's owner key was saved.</summary>
     internal bool IsKept => _account is not null;
 
-    /// <summary>Keeps one. If that fails, the person is warned and the enrolment goes on: it does not need the file.</summary>
+    /// <summary>
+    /// Saves a new record's owner key. If that fails, the person is warned, and the enrolment continues because it does not need the file.
+    /// </summary>
     internal ValueTask KeepAsync(NewOwnerKey made)
     {
         try
@@ -39,7 +44,8 @@ internal sealed class OwnerKeyKeeper(StateFolder folder, Reporter reporter)
     }
 
     /// <summary>
-    /// Removes the keys that the new record has made useless. A custodian that did not answer may still need one, so then all stay.
+    /// Removes the former owner keys once a change is complete. If a custodian has missed the change, they all stay, because replacing its
+    /// record later needs a former owner key.
     /// </summary>
     internal void Finish(EnrollResult made)
     {

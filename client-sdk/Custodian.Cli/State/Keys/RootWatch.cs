@@ -11,17 +11,20 @@ namespace Custodian.Cli.State.Keys;
 /// <param name="account">The person's account at the first set; null if this device knows none. Then nothing is remembered.</param>
 internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? account)
 {
-    /// <summary>The results so far.</summary>
+    /// <summary>For each vault, the saved result of comparing its root with the custodians' key.</summary>
     internal RootComparisons Ties => account?.RootComparisons ?? RootComparisons.None;
 
     /// <summary>The key that the custodians kept when this device last had it in hand; null if it never had.</summary>
     internal KeptKey? LastKey =>
         StateFolder.Of(environment) is { } folder && Ties.RecordId is { } record ? new KeptKey(folder, record) : null;
 
-    /// <summary>The file in which this device last saw that key; null if it knows none.</summary>
+    /// <summary>The file in which this device last saw the custodians' key; null if it knows no such file.</summary>
     internal string? KeyFile => account?.KeyFile;
 
-    /// <summary>For a command that has no tokens of the custodians: it means the person who used this device last.</summary>
+    /// <summary>
+    /// The watch for the person who used this device last. A command without tokens for the custodians cannot identify the user in another
+    /// way.
+    /// </summary>
     internal static RootWatch OfLastUser(CommandEnvironment environment)
     {
         (CustodianSet? set, CustodianLogin? login) = SavedSetup.Find(environment)?.Current.Parse() ?? default;
@@ -36,11 +39,11 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
                 .Aggregate(Ties with { Record = record.ToString() }, (ties, vault) => ties.With(vault.Id, vault.OpensWith(key)))
         );
 
-    /// <exception cref="CommandFailedException">It cannot be saved.</exception>
+    /// <exception cref="CommandFailedException">The key file's path cannot be saved.</exception>
     internal void KeepKeyFile(string path) => account?.KeepKeyFile(path);
 
     /// <summary>Notes that a vault opens with this root now.</summary>
-    /// <param name="isOnlyOne">False if another root may open it too: during a change of the root, or under another login.</param>
+    /// <param name="isOnlyOne">False if another root may open the vault too: during a change of the root, or under another login.</param>
     internal void NoteRoot(VaultId vault, ReadOnlySpan<byte> root, bool isOnlyOne)
     {
         Tristate opens = LastKey?.Opens(root) ?? Tristate.Unknown;
@@ -50,7 +53,10 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
         }
     }
 
-    /// <summary>Forgets that the custodians' key ever opened a vault: it is deleted, or the person keeps its root themselves now.</summary>
+    /// <summary>
+    /// Forgets that the custodians' key ever opened a vault. Call it when the vault is deleted, or when the person now keeps its root
+    /// themselves.
+    /// </summary>
     internal void Forget(VaultId vault) => Keep(Ties.Without(vault));
 
     private void Keep(RootComparisons ties)
@@ -61,7 +67,8 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
         }
         catch (CommandFailedException)
         {
-            // The former results name the former record, so custody status says that it cannot check the vault.
+            // A failure to save is ignored. After a change, the old results name a former record, so custody status reports that it cannot
+            // check the vault.
         }
     }
 }

@@ -6,14 +6,14 @@ using Custodian.Vault.Protocol;
 namespace Custodian.Cli.State.Vaults;
 
 /// <summary>A vault that this device has opened, or is set up for.</summary>
-/// <param name="Stores">The device's knowledge of it, one for each login; none if it has not opened the vault yet.</param>
-/// <param name="Saved">Its setup; null if commands name it with <c>--vault</c>.</param>
+/// <param name="Stores">The device's saved state of the vault, one store for each login; empty if it has never opened the vault.</param>
+/// <param name="Saved">The vault's saved settings; null if commands name the vault with <c>--vault</c>.</param>
 internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores, SavedVault? Saved)
 {
-    /// <summary>Whether the person has said that they keep its root themselves.</summary>
+    /// <summary>Whether the person has said that they keep the vault's root themselves, without custodians.</summary>
     internal bool HasOwnRoot => Saved?.IsOwnRoot == true;
 
-    /// <summary>All of them, without those that were deleted.</summary>
+    /// <summary>All vaults that this device knows, except those that it has deleted.</summary>
     internal static ImmutableArray<KnownVault> All(CommandEnvironment environment)
     {
         if (StateFolder.Of(environment) is not { } folder)
@@ -32,15 +32,18 @@ internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores
         return savedId is { } id && !files.Contains(id) ? [.. opened, new KnownVault(id, [], saved)] : [.. opened];
     }
 
-    /// <summary>The one that is set up; null if none is. Another device may have begun it again since this one has deleted it.</summary>
+    /// <summary>
+    /// The vault that is set up on this device; null if there is none. It is returned even if this device has deleted it, because another
+    /// device may have created it again.
+    /// </summary>
     internal static KnownVault? SetUp(CommandEnvironment environment) =>
         FindSaved(environment) is { } saved ? Find(environment, saved.Place.Id) ?? new KnownVault(saved.Place.Id, [], saved) : null;
 
-    /// <summary>One of them; null if this device does not know it.</summary>
+    /// <summary>The vault with this id; null if this device does not know it.</summary>
     internal static KnownVault? Find(CommandEnvironment environment, VaultId id) =>
         All(environment).FirstOrDefault(vault => vault.Id == id);
 
-    /// <summary>Whether <c>custody</c> can open it with this key.</summary>
+    /// <summary>Whether the key opens the vault, judged from this device's files alone.</summary>
     internal Tristate OpensWith(SecretBytes key) => key.WithBytes(OpensWith);
 
     /// <inheritdoc cref="OpensWith(SecretBytes)"/>
@@ -52,15 +55,18 @@ internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores
             return IsInRootFile(spellings);
         }
 
-        // One account that opens is enough. One store that cannot be read rules out a No.
+        // The answer is Yes if the key opens any login's account. Otherwise it is Unknown if any store cannot be read, and else No.
         Tristate[] answers = [.. from store in Stores from root in spellings.All select IsUnder(store, root)];
         return answers.Contains(Tristate.Yes) ? Tristate.Yes : answers.FirstOrDefault(answer => answer == Tristate.Unknown, Tristate.No);
     }
 
-    /// <summary>How many accounts at the vault have this very root. Each is of another login.</summary>
+    /// <summary>For how many logins this device knows an account at the vault with exactly this root.</summary>
     internal int LoginsOf(byte[] root) => Stores.Count(store => IsUnder(store, root) == Tristate.Yes);
 
-    /// <summary>Unknown if the file cannot be read. For example, sudo custody vault list has left one that belongs to root.</summary>
+    /// <summary>
+    /// Whether the root opens the device's saved state of the vault. Unknown if that file cannot be read, for example because <c>sudo
+    /// custody vault list</c> has left it owned by the superuser.
+    /// </summary>
     private Tristate IsUnder(IVaultStore store, byte[] root)
     {
         try
@@ -73,7 +79,7 @@ internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores
         }
     }
 
-    /// <summary>Unknown if no file is set up, or it cannot be read.</summary>
+    /// <summary>Whether the vault's configured root file holds the key. Unknown if no file is configured, or it cannot be read.</summary>
     private Tristate IsInRootFile(RootSpellings spellings)
     {
         if (Saved?.RootPath is not { } path || !File.Exists(path))
@@ -91,7 +97,10 @@ internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores
         }
     }
 
-    /// <summary>A damaged setup of the vault must not keep anybody from their key. The commands of the vault report it.</summary>
+    /// <summary>
+    /// The vault's saved settings; null if they are missing or damaged. Damaged settings must not stop anybody from recovering their key,
+    /// so only the vault's commands report them.
+    /// </summary>
     private static SavedVault? FindSaved(CommandEnvironment environment)
     {
         try

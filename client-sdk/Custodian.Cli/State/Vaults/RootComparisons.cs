@@ -3,17 +3,17 @@ using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.State.Vaults;
 
-/// <summary>How a vault's root stands to the key that the custodians keep.</summary>
+/// <summary>Whether the key that the custodians keep opens a vault.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<RootMatch>))]
 internal enum RootMatch
 {
-    /// <summary>Their key does not open the vault, and never did as far as this device knows.</summary>
+    /// <summary>The custodians' key does not open the vault, and never did as far as this device knows.</summary>
     Apart,
 
-    /// <summary>Their key opens the vault.</summary>
+    /// <summary>The custodians' key opens the vault.</summary>
     Kept,
 
-    /// <summary>Their key once opened the vault, and no longer does.</summary>
+    /// <summary>The custodians' key once opened the vault, and no longer does.</summary>
     Parted,
 }
 
@@ -21,14 +21,17 @@ internal enum RootMatch
 /// <param name="Record">The record whose key was compared.</param>
 internal sealed record RootComparison(string Record, RootMatch State);
 
-/// <summary>All that a device has found out about the roots of its vaults and one person's key. It has no hash of either.</summary>
-/// <param name="Record">The record whose key this device had in hand last; null if it never had one.</param>
-/// <param name="Vaults">By the vault's name.</param>
+/// <summary>
+/// The saved results of comparing the roots of a device's vaults with one person's key at the custodians. They contain no hash of a root or
+/// key.
+/// </summary>
+/// <param name="Record">The record whose key this device last stored or recovered; null if it never did.</param>
+/// <param name="Vaults">The last comparison for each vault, by the vault's name.</param>
 internal sealed record RootComparisons(string? Record, ImmutableDictionary<string, RootComparison> Vaults)
 {
     internal static RootComparisons None { get; } = new(null, []);
 
-    /// <summary>The same as <see cref="Record"/>; null also if the text is damaged.</summary>
+    /// <summary><see cref="Record"/> as an id; null if it is missing or damaged.</summary>
     internal RecordId? RecordId =>
         Record is { Length: 2 * Protocol.RecordId.Size } && Record.All(char.IsAsciiHexDigit)
             ? Protocol.RecordId.Read(Convert.FromHexString(Record))
@@ -39,8 +42,8 @@ internal sealed record RootComparisons(string? Record, ImmutableDictionary<strin
     /// <summary>The last comparison for a vault; null if there was none.</summary>
     internal RootComparison? Of(VaultId vault) => Vaults.GetValueOrDefault(vault.Value);
 
-    /// <summary>The same after a comparison with the key of <see cref="Record"/>.</summary>
-    /// <param name="opens">Whether that key opens the vault.</param>
+    /// <summary>A copy with the new result of comparing a vault's root with the key of <see cref="Record"/>.</summary>
+    /// <param name="opens">Whether the record's key opens the vault.</param>
     internal RootComparisons With(VaultId vault, Tristate opens)
     {
         if (opens == Tristate.Unknown || Record is null)
@@ -53,6 +56,6 @@ internal sealed record RootComparisons(string? Record, ImmutableDictionary<strin
         return this with { Vaults = Vaults.SetItem(vault.Value, new RootComparison(Record, state)) };
     }
 
-    /// <summary>The same for a vault whose past no longer counts.</summary>
+    /// <summary>A copy without the result for this vault.</summary>
     internal RootComparisons Without(VaultId vault) => this with { Vaults = Vaults.Remove(vault.Value) };
 }

@@ -62,7 +62,9 @@ internal static class VaultChangeRootCommand
         return command;
     }
 
-    /// <summary>A sheet keeps the key with which it was made. Only that key can delete it.</summary>
+    /// <summary>
+    /// Warns of recovery sheets that do not hold the new root. They will no longer open the vault, and deleting them needs the former key.
+    /// </summary>
     private static async Task WarnOfSheetsAsync(
         VaultCommandContext call,
         VaultAccess access,
@@ -92,7 +94,7 @@ internal static class VaultChangeRootCommand
 
         if (Saved(call) is { } saved)
         {
-            // If this fails, the same command can be run again.
+            // Both roots open the vault by now. If saving the new root's path fails, the person can run the same command again.
             (saved with { NewRootPath = LastingPath.Of(path) }).Write(StateFolder.Required(call.Environment));
         }
 
@@ -128,7 +130,8 @@ internal static class VaultChangeRootCommand
             RefuseOwnFile(call, root.Name);
         }
 
-        // The file opens the vault already. If one of the next steps fails, the same command goes on with it.
+        // The device saves the file's path before the vault drops the other root. The file already opens the vault, so the command can be
+        // repeated if a later step fails.
         KeepPlace(call, root);
         await call.Client.SettleRootAsync(root.Bytes, cancellation);
         Remember(call, access.Vault(call.Caller).Place.Id, root, isOwn, isKept);
@@ -179,7 +182,10 @@ internal static class VaultChangeRootCommand
     private static SavedVault? Saved(VaultCommandContext call) =>
         call.Parsed.GetResult(VaultAccess.VaultName) is null ? SavedVault.Find(call.Environment) : null;
 
-    /// <summary>If nothing shows which key the custodians keep, at least the file that the person made is no proof.</summary>
+    /// <summary>
+    /// Refuses to finish with the same file that began the change, when the custodians' key cannot be checked. Only a recovered file proves
+    /// that the custodians keep the new key.
+    /// </summary>
     private static void RefuseOwnFile(VaultCommandContext call, string path)
     {
         bool isOwn = Saved(call)?.NewRootPath is { } made && FileIdentity.Of(made) is { } file && file == FileIdentity.Of(path);
@@ -192,7 +198,9 @@ internal static class VaultChangeRootCommand
         }
     }
 
-    /// <summary>The saved setup of the vault names the file of the former key, which will open nothing any more.</summary>
+    /// <summary>
+    /// Points the device's saved vault settings to this root's file, because the file of the other root will no longer open the vault.
+    /// </summary>
     private static void KeepPlace(VaultCommandContext call, VaultRoot root)
     {
         if (call.Parsed.GetResult(VaultAccess.RootName) is not null || Saved(call) is not { RootPath: not null } saved)
@@ -212,7 +220,9 @@ internal static class VaultChangeRootCommand
         }
     }
 
-    /// <summary>Returns false if it fails. After a theft, the change must not wait for this.</summary>
+    /// <summary>
+    /// Saves the vault settings. A failure gives only a warning and false, because it must not delay a change of the root after a theft.
+    /// </summary>
     private static bool Save(VaultCommandContext call, string path, SavedVault vault)
     {
         try

@@ -3,7 +3,9 @@ using Custodian.Cli.State.Setup;
 
 namespace Custodian.Cli.Commands.Vault.Opening;
 
-/// <summary>The rules for a file that shall become the root of a vault. A vault that has another kind of root already still opens.</summary>
+/// <summary>
+/// The checks on a file before it becomes a vault's root. An existing vault still opens with a root that would fail them.
+/// </summary>
 internal static class NewRoot
 {
     private const string NameTheKey = "name the key that you gave to custody enroll, or got from custody recover";
@@ -12,12 +14,16 @@ internal static class NewRoot
     internal static Option<bool> OwnRootOption() =>
         new("--own-root") { Description = "you keep this root yourself, with a copy in a safe place: your custodians cannot give it back" };
 
-    /// <summary>Names the content of a file that everybody may have; null if it may be secret.</summary>
+    /// <summary>
+    /// Says what a file holds if that is not a private key, such as a public key; null if the content may be a private key.
+    /// </summary>
     internal static string? PublicContent(string name, ReadOnlySpan<byte> root) => MistakenKey.Name(KeyFile.Recognise(name, root));
 
-    /// <summary>Refuses a root that others know, and stops a person whose root could be guessed.</summary>
-    /// <param name="name">The root's file, or other words for it.</param>
-    /// <exception cref="CommandFailedException">It is such a root.</exception>
+    /// <summary>
+    /// Refuses a root whose content others may know. A root of guessable words stops a person, and gives a script a warning.
+    /// </summary>
+    /// <param name="name">The root's file name or description, for messages.</param>
+    /// <exception cref="CommandFailedException">Others may know the root, or could guess it.</exception>
     internal static void RequireSecret(Caller caller, string name, ReadOnlySpan<byte> root)
     {
         const string Leave = "if your vault has this root already, run custody vault change-root NEW --root FILE with a new key";
@@ -33,16 +39,21 @@ internal static class NewRoot
         }
     }
 
-    /// <summary>For a root whose path is no <see cref="LastingPath"/>.</summary>
+    /// <summary>
+    /// Warns that the device cannot save the root's path, because the path exists only during this command (see <see cref="LastingPath"/>).
+    /// </summary>
     internal static void WarnNotRemembered(Reporter reporter, string path) =>
         reporter.Warn(
             $"{path} exists only during this command, so this device does not remember it",
             "add --root to each command of the vault, or run custody vault setup --root FILE with a file that stays"
         );
 
-    /// <summary>Refuses to begin a vault under a root that the person has not named, and that the custodians do not keep for it.</summary>
+    /// <summary>
+    /// Refuses to create a vault if the root has changed since <c>custody vault setup</c>. A root that <c>--root</c> names is accepted, and
+    /// so is a saved file that now holds the custodians' key.
+    /// </summary>
     /// <param name="key">The custodians' key; null if this device knows none.</param>
-    /// <exception cref="CommandFailedException">The root is not the one that <c>custody vault setup</c> was shown.</exception>
+    /// <exception cref="CommandFailedException">The root differs from the root that was given to <c>custody vault setup</c>.</exception>
     internal static void RequireShown(Caller caller, VaultRoot root, KeptKey? key)
     {
         if (caller.Parsed.GetValue<string>(VaultAccess.RootName) is not null || SavedVault.Find(caller.Environment) is not { } saved)
@@ -50,7 +61,7 @@ internal static class NewRoot
             return;
         }
 
-        // After a new key, custody recover may have written that key to the same file.
+        // The file may have changed for a good reason: after the key was replaced, custody recover may have written the new key to it.
         bool isCustodiansKey = saved is { IsOwnRoot: false, RootPath: not null } && key?.Is(root.Bytes) == Tristate.Yes;
         if (!isCustodiansKey && saved.MayDifferFrom(root.Bytes))
         {
@@ -64,8 +75,8 @@ internal static class NewRoot
     }
 
     /// <summary>Stops a person whose root is not the key that the custodians keep.</summary>
-    /// <param name="key">That key; null if this device knows none.</param>
-    /// <exception cref="CommandFailedException">It is another one.</exception>
+    /// <param name="key">The custodians' key; null if this device knows none.</param>
+    /// <exception cref="CommandFailedException">The root differs from the custodians' key.</exception>
     internal static void RequireKept(Caller caller, string name, ReadOnlySpan<byte> root, KeptKey? key)
     {
         if (key?.Is(root) == Tristate.No)

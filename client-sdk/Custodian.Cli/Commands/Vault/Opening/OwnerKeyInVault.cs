@@ -6,7 +6,10 @@ namespace Custodian.Cli.Commands.Vault.Opening;
 /// <summary>Keeps the owner key in the vault, so that the key's file and the login can set a new secret on any device.</summary>
 internal static class OwnerKeyInVault
 {
-    /// <summary><see cref="KeyCommandContext.ReplaceAsync"/>. The former owner key ends, so the vault gets the new one.</summary>
+    /// <summary>
+    /// Runs <see cref="KeyCommandContext.ReplaceAsync"/>, and stores the new record's owner key in the vault, because the former owner key
+    /// no longer works.
+    /// </summary>
     internal static async Task<EnrollResult> ReplaceAsync(
         KeyCommandContext call,
         SecretBytes key,
@@ -19,7 +22,9 @@ internal static class OwnerKeyInVault
         return made;
     }
 
-    /// <summary>The command's own work matters more, so no failure counts.</summary>
+    /// <summary>
+    /// Stores a record's owner key in the vault. Failures are ignored, because this optional step must not fail the command.
+    /// </summary>
     internal static Task KeepAsync(
         KeyCommandContext call,
         SecretBytes key,

@@ -14,10 +14,13 @@ internal static class RestoredVault
     private const string Restored = "your vault was restored from a backup";
     private const string Withdraw = "custody vault withdraw ends what you no longer share";
 
-    /// <summary>After these commands, contacts can read no more than before.</summary>
+    /// <summary>The commands that need no confirmation after a restore, because they do not make paused grants readable again.</summary>
     private static readonly string[] Harmless = ["asks", "contact", "delete", "export", "get", "history", "list", "move", "rename"];
 
-    /// <summary>Whoever has the former key can write such a vault, so the person must not rely on its items.</summary>
+    /// <summary>
+    /// Warns if the vault opens only with a former key. Anybody with that key could have forged the vault, so the person must not rely on
+    /// its items.
+    /// </summary>
     internal static void WarnOfFormerKey(Reporter reporter, VaultClient client)
     {
         if (client.IsFromBeforeNewKey)
@@ -26,7 +29,7 @@ internal static class RestoredVault
         }
     }
 
-    /// <summary>Names everything that this device knew, and that the vault has no longer.</summary>
+    /// <summary>Warns of the items and contacts that this device has seen, and that the restored vault lacks.</summary>
     internal static void WarnOfLoss(Reporter reporter, VaultClient client)
     {
         if (client.Lost is not { } lost)
@@ -52,8 +55,8 @@ internal static class RestoredVault
     }
 
     /// <summary>
-    /// The backup can have permissions that the user has withdrawn since. They hold again after the next change, so the user must see them
-    /// before.
+    /// Shows the grants of a restored vault, and asks for consent before a change. The backup can have grants that the user has since
+    /// withdrawn, and the next change makes them valid again.
     /// </summary>
     /// <exception cref="CommandFailedException">The user did not agree, or cannot be asked.</exception>
     internal static async Task AskBeforeChangeAsync(VaultCommandContext call, CancellationToken cancellation)
@@ -61,7 +64,7 @@ internal static class RestoredVault
         bool isRestored = call.Parsed.GetValue<bool>(VaultAccess.RestoredName);
         string permissions = call.Client.IsPaused || isRestored ? Permissions(call) : "";
 
-        // Every change to a vault from before the new key ends all permissions.
+        // A vault that opens only with a former key needs no question, because any change to it ends all grants.
         if (permissions.Length == 0 || call.Client.IsFromBeforeNewKey)
         {
             return;

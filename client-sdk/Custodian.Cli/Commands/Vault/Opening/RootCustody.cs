@@ -7,15 +7,16 @@ using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault.Opening;
 
-/// <summary>The custodians, as the commands of a vault need them: they give the root back, and say whether they keep it.</summary>
+/// <summary>Lets the vault's commands recover the root from the custodians, and check that the custodians keep a given root.</summary>
 internal sealed class RootCustody(ClientOptions custodians, Caller caller, VaultPlace place)
 {
     private bool IsSetUp => custodians.NamesSet(caller.Parsed) || SavedSetup.Find(caller.Environment) is not null;
 
     /// <summary>
-    /// Their key, from this device's file of it. They are asked if there is none, or if the command line is meant for them.
+    /// Gets the key that the custodians keep, from this device's saved key file. It recovers the key instead if there is no such file, or
+    /// if the command line has options for the custodians.
     /// </summary>
-    /// <exception cref="CommandFailedException">It cannot be had, or there are several.</exception>
+    /// <exception cref="CommandFailedException">The key cannot be read or recovered, or the secret opens several keys.</exception>
     internal async Task<VaultRoot> GetAsync(CancellationToken cancellation)
     {
         bool isMeant = caller.PassesSecret || custodians.NamesSet(caller.Parsed) || custodians.FreshStart(caller.Parsed) is not null;
@@ -25,7 +26,7 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
     }
 
     /// <summary>Asks for the secret, and gets the key back.</summary>
-    /// <exception cref="CommandFailedException">It cannot be had, or there are several.</exception>
+    /// <exception cref="CommandFailedException">The key cannot be recovered, or the secret opens several keys.</exception>
     private async Task<VaultRoot> RecoverAsync(CancellationToken cancellation)
     {
         await using ClientInput input = await ReadAsync(cancellation);
@@ -40,8 +41,8 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         }
     }
 
-    /// <summary>The same with custodians that a command has already.</summary>
-    /// <exception cref="CommandFailedException">It cannot be had, or there are several.</exception>
+    /// <summary>Asks for the secret, and recovers the key with a client that the command has already opened.</summary>
+    /// <exception cref="CommandFailedException">The key cannot be recovered, or the secret opens several keys.</exception>
     internal static async Task<VaultRoot> RecoverAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
@@ -72,7 +73,8 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         RecoveryReport.WarnOfOtherRecords(call.Reporter, recovered, settlement);
         if (!recovered.OtherKeys.IsEmpty)
         {
-            // Only the person knows which of them opens the vault. A new vault could be made under the wrong one.
+            // The secret opens several keys, and the command does not guess which is meant: it could create a new vault under the wrong
+            // key.
             throw SeveralKeys.Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
         }
 
@@ -81,9 +83,9 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         return VaultRoot.Recovered(recovered);
     }
 
-    /// <summary>Call it before every other root of the vault is dropped.</summary>
+    /// <summary>Checks that the custodians keep this root. Call it before the root becomes the only key that opens the vault.</summary>
     /// <returns>Whether the custodians are known to keep this root.</returns>
-    /// <exception cref="CommandFailedException">They keep another key.</exception>
+    /// <exception cref="CommandFailedException">The custodians do not keep this root.</exception>
     internal async Task<bool> RequireKeptAsync(VaultRoot root, CancellationToken cancellation)
     {
         const string Own = "if you keep this root yourself, add --own-root";
@@ -110,9 +112,12 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
     }
 
     /// <summary>
-    /// Call it before a vault is begun. Another device may have replaced the key that this one remembers, as after a theft.
+    /// Before a vault is created under this device's saved key file, checks that the custodians still keep that key. Another device may
+    /// have replaced it, as after a theft.
     /// </summary>
-    /// <exception cref="CommandFailedException">The root is a remembered one, and they are not known to keep it.</exception>
+    /// <exception cref="CommandFailedException">
+    /// The root is from the saved key file, and the custodians are not known to keep it.
+    /// </exception>
     internal async Task RefuseOutdatedAsync(VaultRoot root, CancellationToken cancellation)
     {
         if (root.IsRemembered && await KeepsAsync(root, cancellation) != Tristate.Yes)
@@ -126,7 +131,10 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         }
     }
 
-    /// <summary>Call it before a key file takes over a vault from before it. See <see cref="NewKeyObstacle.AbandonedKeyFile"/>.</summary>
+    /// <summary>
+    /// Refuses a key file that may be from an unfinished move, because the custodians may still keep a key. Call it before the file becomes
+    /// the root of a vault that is still under an earlier key. See <see cref="NewKeyObstacle.AbandonedKeyFile"/>.
+    /// </summary>
     /// <exception cref="CommandFailedException">The custodians still keep a key, or do not answer.</exception>
     internal async Task RefuseAbandonedAsync(VaultRoot root, CancellationToken cancellation)
     {
@@ -146,7 +154,10 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         }
     }
 
-    /// <summary>Whether the custodians keep this root. A person is asked for the secret if nothing else tells.</summary>
+    /// <summary>
+    /// Whether the custodians keep this root. If the device's saved state cannot tell, a person is asked for the secret, and the recovered
+    /// key is compared.
+    /// </summary>
     private async Task<Tristate> KeepsAsync(VaultRoot root, CancellationToken cancellation)
     {
         if (!IsSetUp)
@@ -161,7 +172,8 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
             { Record: { } record } account when !IsFinal(account, record) => Tristate.No,
             { Record: { } record } when StateFolder.Of(environment) is { } folder => new KeptKey(folder, record.Id).Opens(root.Bytes),
 
-            // Nobody answers. The last key that this device saw may be outdated, so it counts only against the root.
+            // The custodians do not answer. The key that this device last saw there may be outdated. So a mismatch refuses the root, but a
+            // match proves nothing.
             null or { Record: null } when caller.IsScript && DiffersFromLastKey() => Tristate.No,
             _ => Tristate.Unknown,
         };
@@ -183,11 +195,14 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         && account.OtherRecords.All(other => other.Generation < record.Generation);
 
     /// <summary>The person's recovery sheets; null if there are no custodians, or they cannot be asked.</summary>
-    /// <param name="root">Tells which sheets hold it; null for none.</param>
+    /// <param name="root">The key to compare with each sheet's key; null to compare nothing.</param>
     internal async Task<SheetOverview?> SheetsAsync(VaultRoot? root, CancellationToken cancellation) =>
         IsSetUp ? await AskAsync(call => call.Client.SheetsAsync(root?.Bytes, cancellation), cancellation) : null;
 
-    /// <summary>Gives a vault that has just begun under a key's file the owner key that this device keeps. No failure counts.</summary>
+    /// <summary>
+    /// Copies this device's owner key into a vault that was just created from a key file, so that any device can change a forgotten secret.
+    /// Failures are ignored.
+    /// </summary>
     internal async Task KeepOwnerKeyAsync(VaultRoot root, KeptKey? last, VaultOptions vault, CancellationToken cancellation)
     {
         if (!root.IsRecovered && VaultRoots.MadeFor(root.Bytes) == RootHolder.Custodians && last?.Is(root.Bytes) == Tristate.Yes && IsSetUp)
@@ -212,7 +227,7 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
     private Task<AccountDescription?> DescribeAsync(CancellationToken cancellation) =>
         AskAsync(call => call.Client.DescribeAsync(call.Progress, cancellation), cancellation);
 
-    /// <summary>Null if the custodians cannot be asked: a script may have a token for the vault alone.</summary>
+    /// <summary>Runs a query at the custodians. Returns null if it fails, because a script may have a token only for the vault.</summary>
     private async Task<T?> AskAsync<T>(Func<KeyCommandContext, Task<T>> ask, CancellationToken cancellation)
         where T : class
     {

@@ -7,7 +7,9 @@ using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault.Opening;
 
-/// <summary>The person's vault, as a command for the key needs it. It never begins an account there.</summary>
+/// <summary>
+/// Gives commands such as <c>enroll</c> and <c>delete</c> access to the person's vault. It never creates an account there.
+/// </summary>
 internal sealed class VaultForKeyCommand : IAsyncDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
@@ -23,7 +25,7 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
         Options = access.Options(call.Caller, _login ?? call.Tokens) with { CreateAccount = false };
     }
 
-    /// <summary>How a client of it works on this device.</summary>
+    /// <summary>The options for a client of the vault on this device.</summary>
     internal VaultOptions Options { get; }
 
     /// <summary>Whether the vault has answered <see cref="NeedsAsync"/>.</summary>
@@ -32,15 +34,18 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
     private TokenSource Tokens => _login ?? _call.Tokens;
 
     /// <summary>
-    /// The vault of <c>--vault</c> or of this device; null if there is none. With <c>--set</c>, the key may be another app's.
+    /// The vault that <c>--vault</c> names, or else this device's saved vault; null if there is none. With <c>--set</c>, the saved vault is
+    /// not used, because the key may belong to another app.
     /// </summary>
-    /// <exception cref="CommandFailedException">Its file cannot be used.</exception>
+    /// <exception cref="CommandFailedException">The file that describes the vault cannot be used.</exception>
     internal static VaultForKeyCommand? Find(KeyCommandContext call, VaultAccess access) =>
         access.NamesVault(call.Parsed) || (call.State is not null && SavedVault.Find(call.Environment) is not null)
             ? new VaultForKeyCommand(call, access)
             : null;
 
-    /// <summary>Does a chore at the custodians and this device's vault, for a few seconds at most. No failure counts.</summary>
+    /// <summary>
+    /// Runs an optional task at the custodians and this device's vault, with a timeout of a few seconds. Failures are ignored.
+    /// </summary>
     internal static async Task TryAsync(
         KeyCommandContext call,
         Func<UserServers, CancellationToken, Task> chore,
@@ -60,7 +65,7 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
 
     /// <summary>The owner key that this device's vault keeps under this key, for the caller to dispose; null if there is none.</summary>
     /// <exception cref="CustodyException">A custodian does not answer.</exception>
-    /// <exception cref="VaultException">The vault does not tell.</exception>
+    /// <exception cref="VaultException">The vault gives no valid answer.</exception>
     internal static async Task<SecretBytes?> FindOwnerKeyAsync(KeyCommandContext call, SecretBytes key, CancellationToken cancellation)
     {
         await using VaultForKeyCommand? vault =
@@ -72,8 +77,8 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
             : await vault.Tokens.AtVaultAsync(vault.Options.Vault, () => servers.FindOwnerKeyAsync(key, cancellation), cancellation);
     }
 
-    /// <summary>Whether the person has an account there, under whatever root.</summary>
-    /// <exception cref="VaultException">The vault does not tell.</exception>
+    /// <summary>Whether the person has an account at the vault, whichever root opens it.</summary>
+    /// <exception cref="VaultException">The vault gives no valid answer.</exception>
     internal async Task<bool> HasAccountAsync(CancellationToken cancellation)
     {
         _call.Progress.Pause();
@@ -91,14 +96,15 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
     }
 
     /// <summary>See <see cref="UserServers.VaultNeedsAsync"/>. False if this device has no token for the vault.</summary>
-    /// <exception cref="VaultException">The vault does not tell.</exception>
+    /// <exception cref="VaultException">The vault gives no valid answer.</exception>
     internal async Task<bool> NeedsAsync(SecretBytes? key, SecretBytes? staying, CancellationToken cancellation)
     {
         _call.Progress.Pause();
         using IDisposable wait = _call.Reporter.Wait("the vault");
         return await Tokens.AtVaultAsync(Options.Vault, AskAsync, cancellation);
 
-        // A renewal of the login can fail with the same code, and must stop the command. It runs outside of this.
+        // A missing token is caught only inside this function. AtVaultAsync may renew the login, which can fail with the same exit code,
+        // and that failure must stop the command.
         async Task<bool> AskAsync()
         {
             try

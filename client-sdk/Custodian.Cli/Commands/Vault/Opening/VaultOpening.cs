@@ -6,13 +6,14 @@ using Custodian.Vault;
 namespace Custodian.Cli.Commands.Vault.Opening;
 
 /// <summary>
-/// Opens a vault with a root. Begins a new vault only if no spelling of the root opens one, and <see cref="NewRoot"/> agrees.
+/// Opens a vault with a root. It creates a new vault only if no variant of the root's text opens an existing vault, and the root passes the
+/// checks of <see cref="NewRoot"/>.
 /// </summary>
 internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoot root)
 {
     private readonly RootWatch _watch = RootWatch.OfLastUser(caller.Environment);
 
-    /// <exception cref="CommandFailedException">There is no vault, and the root is not fit for a new one.</exception>
+    /// <exception cref="CommandFailedException">There is no vault, and the root is not safe for a new vault.</exception>
     /// <exception cref="VaultException">The vault does not open.</exception>
     internal async Task<VaultClient> OpenOrBeginAsync(RootCustody custody, CancellationToken cancellation)
     {
@@ -31,9 +32,9 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
         }
     }
 
-    /// <summary>Tries the exact bytes, and then each other spelling.</summary>
-    /// <param name="open">Opens a vault that is there.</param>
-    /// <exception cref="VaultException">None opens it: the failure of the exact bytes.</exception>
+    /// <summary>Tries the root's exact bytes, and then each variant that an editor could have caused, such as other line ends.</summary>
+    /// <param name="open">Opens an existing vault with the given bytes.</param>
+    /// <exception cref="VaultException">No variant opens the vault. The error is that of the exact bytes.</exception>
     internal async Task<VaultClient> OpenAsync(Func<byte[], Task<VaultClient>> open)
     {
         VaultException? first = null;
@@ -59,7 +60,8 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
     {
         if (root.IsOfService)
         {
-            // The service may have deleted this key with the former vault.
+            // No vault is created under a key that was made for the service, because the service may have deleted that key together with a
+            // former vault.
             throw new CommandFailedException(ExitCode.NoRecord, "not_found", "you have no vault yet", "make it in the app");
         }
 
@@ -111,7 +113,8 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
         bool isOnlyOne = !client.IsRootChanging && vault.Stores.Length == 1;
         if (isOnlyOne && root.IsMadeForOwner && _watch.LastKey?.Opens(opened) != Tristate.Yes)
         {
-            // The person has left the custodians in the app.
+            // The person has moved from the custodians to their own key file in the app. So the device stops comparing this vault's root
+            // with the custodians' key.
             _watch.Forget(vault.Id);
         }
         else
