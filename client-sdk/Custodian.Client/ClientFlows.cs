@@ -123,13 +123,16 @@ internal sealed class ClientFlows(ClientCore core)
         using SecretBytes given = secret;
         Operation operation = new(core, progress);
         using SecretBytes? unmarked = SecretWithByteOrderMark.WithoutMark(given);
-        return await IsSecretOfAsync(operation, recovered, given, cancellation).ConfigureAwait(false)
-            ? await ReplaceAsync(recovered, owners, key, new SecretBytes((unmarked ?? given).Span), progress, cancellation)
-                .ConfigureAwait(false)
-            : throw new ArgumentException(
+        if (!await IsSecretOfAsync(operation, recovered, given, cancellation).ConfigureAwait(false))
+        {
+            throw new ArgumentException(
                 "the secret is not the one that recovered the key; to set another, change the secret",
                 nameof(secret)
             );
+        }
+
+        return await ReplaceAsync(recovered, owners, key, new SecretBytes((unmarked ?? given).Span), progress, cancellation)
+            .ConfigureAwait(false);
     }
 
     internal async Task<EnrollResult> ChangeSecretAsync(

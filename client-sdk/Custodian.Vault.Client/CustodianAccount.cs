@@ -101,9 +101,15 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _device.DisposeAsync().ConfigureAwait(false);
-        UserServers owned = OwnsClients ? _servers : new();
-        await (owned.Custodians?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false);
-        await (owned.Service?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false);
+        if (OwnsClients && _servers.Custodians is { } custodians)
+        {
+            await custodians.DisposeAsync().ConfigureAwait(false);
+        }
+
+        if (OwnsClients && _servers.Service is { } service)
+        {
+            await service.DisposeAsync().ConfigureAwait(false);
+        }
     }
 
     /// <summary>

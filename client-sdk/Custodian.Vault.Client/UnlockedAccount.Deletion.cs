@@ -27,9 +27,8 @@ public sealed partial class UnlockedAccount
         StepQueue.TakeAsync(
             async () =>
             {
-                VaultClient? vault = await Device.DescribeVaultAsync(cancellation).ConfigureAwait(false) is { Keyrings.Count: > 0 }
-                    ? Vault
-                    : null;
+                bool vaultExists = await Device.DescribeVaultAsync(cancellation).ConfigureAwait(false) is { Keyrings.Count: > 0 };
+                VaultClient? vault = vaultExists ? Vault : null;
                 await RequireDeletableKeyAsync(cancellation).ConfigureAwait(false);
 
                 // The recovery sheets are deleted first, because deleting them needs the key.
@@ -41,12 +40,16 @@ public sealed partial class UnlockedAccount
                 // missing vault as an attack.
                 MayBeginVault = false;
                 Servers.Vault?.Store.Save("");
-                await (vault?.DeleteAccountAsync(cancellation) ?? Task.CompletedTask).ConfigureAwait(false);
+                if (vault is not null)
+                {
+                    await vault.DeleteAccountAsync(cancellation).ConfigureAwait(false);
+                }
 
                 // The vault's client is closed, because a later write through it would create a new vault under the key that is about to be
                 // deleted.
                 _vault?.Dispose();
-                (_vault, VaultError) = (null, Device.HasVault ? new VaultException(VaultFailure.NotFound, "the vault was deleted") : null);
+                _vault = null;
+                VaultError = Device.HasVault ? new VaultException(VaultFailure.NotFound, "the vault was deleted") : null;
 
                 // A crash here leaves the key without a vault. The user unlocks, and deletes again.
                 await DeleteKeyAsync(cancellation).ConfigureAwait(false);
@@ -66,7 +69,8 @@ public sealed partial class UnlockedAccount
         {
             // A key that neither came from the service nor opens a vault may be the wrong key. The deletion is then refused, because the
             // service may keep a different key that a vault still needs.
-            AccountException.ThrowIf(!_isFromLevel && _vault is null && !_isBeingDeleted, AccountProblem.OtherKey);
+            bool isKeyUnproven = !_isFromLevel && _vault is null;
+            AccountException.ThrowIf(isKeyUnproven && !_isBeingDeleted, AccountProblem.OtherKey);
             await Device.DescribeServiceAsync(cancellation).ConfigureAwait(false);
             _isBeingDeleted = true;
         }
@@ -125,8 +129,12 @@ public sealed partial class UnlockedAccount
         // these nodes are too few to recover a key.
         NodeId[] outOfReach = [.. done.Remaining.Where(node => done.Nodes[node].Condition == NodeCondition.NotAsked)];
         DeleteResult rest = done with { Remaining = done.Remaining.RemoveRange(outOfReach) };
-        return outOfReach.Length < client.Custodians.MinThreshold && rest.IsCompleteAt(client.Custodians)
-            ? done
-            : throw new TooFewNodesException(done.Nodes.Count, done.Empty.Length, done.Nodes);
+        bool mayStayRecoverable = outOfReach.Length >= client.Custodians.MinThreshold;
+        if (mayStayRecoverable || !rest.IsCompleteAt(client.Custodians))
+        {
+            throw new TooFewNodesException(done.Nodes.Count, done.Empty.Length, done.Nodes);
+        }
+
+        return done;
     }
 }

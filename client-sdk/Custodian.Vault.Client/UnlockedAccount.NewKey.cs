@@ -56,8 +56,13 @@ public sealed partial class UnlockedAccount
                 );
                 NewKeyResult done = await Device.ServersAt(start ?? _start).ReplaceKeyAsync(walk, cancellation).ConfigureAwait(false);
                 DropKeys();
-                (Key, Level, _start, VaultError) = (done.Key, level, start ?? _start, null);
-                (_isFromLevel, MayBeginVault, IsEndangered) = (true, false, false);
+                Key = done.Key;
+                Level = level;
+                _start = start ?? _start;
+                VaultError = null;
+                _isFromLevel = true;
+                MayBeginVault = false;
+                IsEndangered = false;
                 await TryOpenAsync(beginsVault: false, cancellation).ConfigureAwait(false);
             },
             cancellation
@@ -85,10 +90,14 @@ public sealed partial class UnlockedAccount
             return true;
         }
 
-        if (
-            _recovered is null
-            || ReplacementTag.Unfinished(_recovered.ContentType, (await _recovered.Settlement.ConfigureAwait(false)).Leftovers) is null
-        )
+        if (_recovered is null)
+        {
+            return false;
+        }
+
+        string contentType = _recovered.ContentType;
+        SettlementReport settled = await _recovered.Settlement.ConfigureAwait(false);
+        if (ReplacementTag.Unfinished(contentType, settled.Leftovers) is null)
         {
             return false;
         }
@@ -107,9 +116,14 @@ public sealed partial class UnlockedAccount
     private async Task DestroyAtServiceAsync()
     {
         bool hasReplacedKeys = RootLines.Of(Key.Span).Replaces is not null && _vault?.Session.IsReadOnly == false;
-        AccountDescription? kept =
-            hasReplacedKeys && Servers.Service is not null ? await Device.DescribeServiceAsync(default).ConfigureAwait(false) : null;
-        if (Level == RootHolder.Service ? kept?.Leftovers.Length > 0 : kept?.Record is not null)
+        if (!hasReplacedKeys || Servers.Service is null)
+        {
+            return;
+        }
+
+        AccountDescription kept = await Device.DescribeServiceAsync(default).ConfigureAwait(false);
+        bool keepsFormerKey = Level == RootHolder.Service ? kept.Leftovers.Length > 0 : kept.Record is not null;
+        if (keepsFormerKey)
         {
             await Servers
                 .DestroyFormerKeyAsync(RootHolder.Service, new() { SaveKey = (_, _) => Task.FromResult(false) })

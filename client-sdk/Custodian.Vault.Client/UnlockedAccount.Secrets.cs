@@ -37,22 +37,22 @@ public sealed partial class UnlockedAccount
             {
                 // The change is refused if another record may hold another key. CustodianClient.ReplaceAsync would assume that the user has
                 // chosen the key that it gets, and would destroy the other keys that the secret opened.
-                if (
+                bool mayLoseAnotherKey =
                     !Recovered.OtherKeys.IsEmpty
-                    || Recovered.Leftovers.Any(other => other is { IsNewer: true, Reason: LeftoverReason.NotTried })
-                )
+                    || Recovered.Leftovers.Any(other => other is { IsNewer: true, Reason: LeftoverReason.NotTried });
+                if (mayLoseAnotherKey)
                 {
                     throw new SeveralKeysException(1 + Recovered.OtherKeys.Length, Recovered.Leftovers, Recovered.Nodes);
                 }
 
-                (
-                    await Custodians
-                        .ReplaceAsync(Recovered, Key.Span, typed.Span, null, Device.Progress, cancellation)
-                        .ConfigureAwait(false)
-                ).Dispose();
+                EnrollResult changed = await Custodians
+                    .ReplaceAsync(Recovered, Key.Span, typed.Span, null, Device.Progress, cancellation)
+                    .ConfigureAwait(false);
+                changed.Dispose();
                 try
                 {
-                    return !(await RecoverAgainAsync(typed, cancellation).ConfigureAwait(false)).Leftovers.Any(other => other.IsHeld);
+                    SettlementReport settled = await RecoverAgainAsync(typed, cancellation).ConfigureAwait(false);
+                    return !settled.Leftovers.Any(other => other.IsHeld);
                 }
                 catch (Exception failure) when (failure is CustodyException or AccountException or OperationCanceledException)
                 {
@@ -146,7 +146,11 @@ public sealed partial class UnlockedAccount
                 int start = number ?? await Device.FreeStartAsync(cancellation).ConfigureAwait(false);
                 await Device.EnrolAsync(start, Key, typed, cancellation).ConfigureAwait(false);
                 _recovered?.Dispose();
-                (_start, _recovered, Level, _isFromLevel, IsEndangered) = (start, null, RootHolder.Custodians, false, false);
+                _start = start;
+                _recovered = null;
+                Level = RootHolder.Custodians;
+                _isFromLevel = false;
+                IsEndangered = false;
 
                 // A failure of this recovery is ignored. The key is already enrolled, so the caller must get the fresh start's number.
                 await ((Task)RecoverAgainAsync(typed, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -159,9 +163,10 @@ public sealed partial class UnlockedAccount
     {
         using SecretBytes ownerKey = await FindOwnerKeyAsync(cancellation).ConfigureAwait(false)
             ?? throw new AccountException(AccountProblem.NeedsFreshStart);
-        (
-            await Custodians.ReplaceAsync(ownerKey, Key.Span, secret.Span, null, Device.Progress, cancellation).ConfigureAwait(false)
-        ).Dispose();
+        EnrollResult changed = await Custodians
+            .ReplaceAsync(ownerKey, Key.Span, secret.Span, null, Device.Progress, cancellation)
+            .ConfigureAwait(false);
+        changed.Dispose();
 
         // A failure of this recovery is ignored, because the new secret is already valid. The next recovery then gives the app the new
         // owner key.

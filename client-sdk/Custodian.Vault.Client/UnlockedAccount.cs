@@ -27,8 +27,13 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
 
     internal UnlockedAccount(AccountDevice device, SecretBytes key, RootHolder level, bool isFromLevel)
     {
-        (Device, _start, Level, _isFromLevel) = (device, device.Start, level, isFromLevel);
-        (Key, Sheets, Notices) = (new(key.Span), new(this), new(this));
+        Device = device;
+        _start = device.Start;
+        Level = level;
+        _isFromLevel = isFromLevel;
+        Key = new(key.Span);
+        Sheets = new(this);
+        Notices = new(this);
     }
 
     /// <summary>The user's key. Do not dispose it: <see cref="ReplaceKeyAsync"/> and <see cref="DisposeAsync"/> do.</summary>
@@ -196,7 +201,11 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     {
         StepQueue.Later(Device.EndLoginsLateAsync);
         await StepQueue.TakeAsync(() => TryOpenAsync(beginsVault, cancellation), CancellationToken.None).ConfigureAwait(false);
-        await (beginsVault ? IdleAsync(CancellationToken.None) : Task.CompletedTask).ConfigureAwait(false);
+        if (beginsVault)
+        {
+            await IdleAsync(CancellationToken.None).ConfigureAwait(false);
+        }
+
         return this;
     }
 
@@ -207,8 +216,11 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     internal void Keep(Recovery recovery)
     {
         _recovered?.Dispose();
-        (_recovered, IsEndangered) = recovery;
-        (Level, _isFromLevel, MayBeginVault) = (RootHolder.Custodians, true, VaultRoots.MayBeginVault(_recovered));
+        _recovered = recovery.Result;
+        IsEndangered = recovery.IsEndangered;
+        Level = RootHolder.Custodians;
+        _isFromLevel = true;
+        MayBeginVault = VaultRoots.MayBeginVault(_recovered);
         StepQueue.Later(() => recovery.Result.Settlement);
         StepQueue.Later(KeepOwnerKeyAsync);
     }
@@ -238,11 +250,13 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
         try
         {
             AccountException.ThrowIf(Key.Length < Keyring.MinRootSize, AccountProblem.ShortKey);
-            (_vault, VaultError) = (await open(options).ConfigureAwait(false), null);
+            _vault = await open(options).ConfigureAwait(false);
+            VaultError = null;
         }
         catch (Exception failure)
         {
-            (_vault, VaultError) = (null, failure);
+            _vault = null;
+            VaultError = failure;
             throw;
         }
 
@@ -277,15 +291,29 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
         }
         catch (CustodyException failure)
         {
-            MayBeginVault &= failure is not RecordNotFoundException;
+            if (failure is RecordNotFoundException)
+            {
+                MayBeginVault = false;
+            }
+
             return false;
         }
     }
 
-    private Task KeepOwnerKeyAsync() =>
-        _recovered is null
-            ? Task.CompletedTask
-            : _vault?.KeepOwnerKeyAsync(_recovered) ?? Device.OwnerKeys?.SaveAsync(_recovered, isAlone: false) ?? Task.CompletedTask;
+    private Task KeepOwnerKeyAsync()
+    {
+        if (_recovered is null)
+        {
+            return Task.CompletedTask;
+        }
+
+        if (_vault is { } vault)
+        {
+            return vault.KeepOwnerKeyAsync(_recovered);
+        }
+
+        return Device.OwnerKeys?.SaveAsync(_recovered, isAlone: false) ?? Task.CompletedTask;
+    }
 
     private Task TidySheetsAsync() => Device.HasCustodians ? Sheets.TidyAsync(CancellationToken.None) : Task.CompletedTask;
 
@@ -294,6 +322,9 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
         Key.Dispose();
         _recovered?.Dispose();
         _vault?.Dispose();
-        (_recovered, _beforeRenewal, _vault, VaultError) = (null, null, null, new ObjectDisposedException(nameof(UnlockedAccount)));
+        _recovered = null;
+        _beforeRenewal = null;
+        _vault = null;
+        VaultError = new ObjectDisposedException(nameof(UnlockedAccount));
     }
 }

@@ -68,7 +68,12 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
             ? await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false)
             : now.View;
         now = Read(view, [.. recovered.Tries, .. proof.Tries]);
-        return RetirementRule.Decide(now) is { IsRefused: true } still ? throw Explain(now, still.Kept) : (now, proof);
+        if (RetirementRule.Decide(now) is { IsRefused: true } still)
+        {
+            throw Explain(now, still.Kept);
+        }
+
+        return (now, proof);
     }
 
     /// <summary>

@@ -36,7 +36,11 @@ internal sealed class EnrolmentFlow
     /// <param name="change">The facts on which <see cref="RetirementRule"/> has allowed the change; null for a first enrolment.</param>
     internal EnrolmentFlow(Operation operation, AccountView view, OwnerKeyRing owners, Header? opened, RetirementFacts? change)
     {
-        (_operation, _view, _owners, _opened, _change) = (operation, view, owners, opened, change);
+        _operation = operation;
+        _view = view;
+        _owners = owners;
+        _opened = opened;
+        _change = change;
         _options = operation.Core.Options;
         _deposits = new Deposits(operation, view, owners, _outcomes);
         _nodes = [.. operation.Set.Participants.Select(n => n.Id)];

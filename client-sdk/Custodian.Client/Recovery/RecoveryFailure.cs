@@ -28,9 +28,14 @@ internal sealed class RecoveryFailure(
         }
 
         ImmutableArray<Obstacle> obstacles = Obstacles();
-        return tries.FirstOrDefault(t => t.IsComplete) is { } tried
-            ? obstacles.FirstOrDefault(o => !o.IsForGood && Decides(o.Record))?.Why ?? Wrong(tried, obstacles)
-            : (obstacles.FirstOrDefault(o => !o.IsForGood) ?? obstacles[0]).Why;
+        if (tries.FirstOrDefault(t => t.IsComplete) is not { } tried)
+        {
+            Obstacle? temporary = obstacles.FirstOrDefault(o => !o.IsForGood);
+            return (temporary ?? obstacles[0]).Why;
+        }
+
+        Obstacle? whereSecretMayBeRight = obstacles.FirstOrDefault(o => !o.IsForGood && Decides(o.Record));
+        return whereSecretMayBeRight?.Why ?? Wrong(tried, obstacles);
     }
 
     /// <summary>

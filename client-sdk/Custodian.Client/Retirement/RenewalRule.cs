@@ -48,7 +48,8 @@ internal static class RenewalRule
         NodeId[] weaker = present.Threshold < set.Threshold ? participants : [];
         NodeId[] changes = [.. left, .. presentNodes.Except(participants), .. weaker];
         ILookup<bool, HeldRecord> bySameKey = now.Others.ToLookup(r => now.IsKnownAs(TryResult.SameKey, r.Header));
-        (IEnumerable<HeldRecord> twins, IEnumerable<HeldRecord> others) = (bySameKey[true], bySameKey[false]);
+        IEnumerable<HeldRecord> twins = bySameKey[true];
+        IEnumerable<HeldRecord> others = bySameKey[false];
         HashSet<NodeId> words =
         [
             .. view.Lacking(set, present),

@@ -71,7 +71,11 @@ internal static class RetirementRule
     {
         bool isSettled = now.IsInEffect && !now.Present.Participants.Any(p => MayLackPresentRecord(now, p.Node));
         HeldRecord[] candidates = isSettled ? [.. now.Others] : Redundant(now);
-        return Retires(now, h => candidates.Any(r => r.Header.IsSameAs(h)) && !Spared(now).Any(r => Needs(now, r, h)));
+        return Retires(now, record => IsCandidate(record) && !MustStay(record));
+
+        bool IsCandidate(Header record) => candidates.Any(r => r.Header.IsSameAs(record));
+
+        bool MustStay(Header record) => Spared(now).Any(kept => Needs(now, kept, record));
     }
 
     /// <summary>

@@ -206,10 +206,14 @@ internal static class AccountOpening
 
         // Any Change cancels a reset, but a read-only account accepts only the Change that settles on a root. With one root, that Change
         // removes nothing. With two roots it removes the other root, so it needs a root that was just recovered.
-        await (
-            (session.State.IsRootChanging ? isRecovered : session.HasFormerKeys)
-                ? RootChange.SettleAsync(session, root, cancellation)
-                : session.ChangeAsync(_ => { }, cancellation)
-        ).ConfigureAwait(false);
+        bool settlesOnRoot = session.State.IsRootChanging ? isRecovered : session.HasFormerKeys;
+        if (settlesOnRoot)
+        {
+            await RootChange.SettleAsync(session, root, cancellation).ConfigureAwait(false);
+        }
+        else
+        {
+            await session.ChangeAsync(_ => { }, cancellation).ConfigureAwait(false);
+        }
     }
 }

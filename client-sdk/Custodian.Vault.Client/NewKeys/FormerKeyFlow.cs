@@ -25,7 +25,8 @@ internal static class FormerKeyFlow
 
         // A key is kept if it opens the user's vault. If the vault shows no account, the present key cannot be told from a former key, so
         // nothing is destroyed.
-        if ((await ShownKeyrings.AskAsync(servers.Vault!, cancellation).ConfigureAwait(false)).Present.Length == 0)
+        ShownKeyrings shown = await ShownKeyrings.AskAsync(servers.Vault!, cancellation).ConfigureAwait(false);
+        if (shown.Present.Length == 0)
         {
             throw new NewKeyException(NewKeyObstacle.VaultMissing);
         }
@@ -33,8 +34,14 @@ internal static class FormerKeyFlow
         KeptRoot kept = await level.GiveBackAsync(FitsAsync, cancellation).ConfigureAwait(false);
         bool isPresent = await FitsAsync(kept.Root).ConfigureAwait(false);
         await saved.GiveUpAsync(kept.Unopened, cancellation).ConfigureAwait(false);
-        await (isPresent ? level.DestroyOthersAsync(cancellation) : level.DestroyAllAsync(cancellation)).ConfigureAwait(false);
-        return !isPresent;
+        if (isPresent)
+        {
+            await level.DestroyOthersAsync(cancellation).ConfigureAwait(false);
+            return false;
+        }
+
+        await level.DestroyAllAsync(cancellation).ConfigureAwait(false);
+        return true;
 
         Task<bool> FitsAsync(SecretBytes key) => WalkSurvey.FitsAsync(servers.Vault, key, cancellation);
     }

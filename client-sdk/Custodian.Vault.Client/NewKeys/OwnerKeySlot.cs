@@ -26,13 +26,14 @@ internal static class OwnerKeySlot
     internal static async Task<bool> StoreAsync(VaultSession session, RecoverResult recovered, bool isAlone, CancellationToken cancellation)
     {
         SettlementReport settlement = await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
-        return (isAlone || settlement.Leftovers.IsEmpty)
-            && await StoreAsync(
-                    session,
-                    new(recovered.Header.SetId, recovered.Record.Id, recovered.PrivateKey, recovered.OwnerKey),
-                    cancellation
-                )
-                .ConfigureAwait(false);
+        bool isOnlyRecord = isAlone || settlement.Leftovers.IsEmpty;
+        if (!isOnlyRecord)
+        {
+            return false;
+        }
+
+        OwnedRoot owned = new(recovered.Header.SetId, recovered.Record.Id, recovered.PrivateKey, recovered.OwnerKey);
+        return await StoreAsync(session, owned, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>See <see cref="UserServers.KeepOwnerKeyAsync"/>.</summary>
@@ -111,7 +112,10 @@ internal static class OwnerKeySlot
             recovery.OnlyRecord = made.Record.Id;
             recovered = await recovery.RecoverAsync(secret.Span, cancellation).ConfigureAwait(false);
             using VaultSession? session = (await ShownKeyrings.OpenAsync(servers.Vault!, root, cancellation).ConfigureAwait(false)).Session;
-            _ = session is not null && await StoreAsync(session, recovered, isAlone: false, cancellation).ConfigureAwait(false);
+            if (session is not null)
+            {
+                await StoreAsync(session, recovered, isAlone: false, cancellation).ConfigureAwait(false);
+            }
         }
         catch (Exception failure) when (failure is CustodyException or VaultException or OperationCanceledException)
         {

@@ -62,10 +62,16 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
 
     public async Task<KeptRoot> GiveBackAsync(Func<SecretBytes, Task<bool>> fits, CancellationToken cancellation)
     {
-        Recovered =
-            !IsService && ask.Recover is { } recover
-                ? await NoteAsync(await recover(cancellation).ConfigureAwait(false), cancellation).ConfigureAwait(false)
-                : await RecoverFittingAsync(fits, cancellation).ConfigureAwait(false);
+        if (!IsService && ask.Recover is { } recover)
+        {
+            RecoverResult byApp = await recover(cancellation).ConfigureAwait(false);
+            Recovered = await NoteAsync(byApp, cancellation).ConfigureAwait(false);
+        }
+        else
+        {
+            Recovered = await RecoverFittingAsync(fits, cancellation).ConfigureAwait(false);
+        }
+
         SettlementReport settlement = await Present.Settlement.ConfigureAwait(false);
         ImmutableArray<LeftoverRecord> beside = Beside(await DescribeAsync(cancellation).ConfigureAwait(false), settlement);
         _givenUp.UnionWith(beside.Select(other => other.Record.Id));
@@ -335,8 +341,12 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
     private async Task<AccountDescription> DescribeKnownAsync(CancellationToken cancellation)
     {
         AccountDescription account = await DescribeAsync(cancellation).ConfigureAwait(false);
-        return Records(account).Except(_givenUp).All(record => record == Present.Record.Id)
-            ? account
-            : throw new NewKeyException(NewKeyObstacle.Overtaken);
+        bool hasUnexpectedRecord = Records(account).Except(_givenUp).Any(record => record != Present.Record.Id);
+        if (hasUnexpectedRecord)
+        {
+            throw new NewKeyException(NewKeyObstacle.Overtaken);
+        }
+
+        return account;
     }
 }

@@ -33,7 +33,9 @@ internal sealed class Walk : IDisposable
 
     internal Walk(UserServers servers, NewKeyOptions options)
     {
-        (_servers, _options, _saved) = (servers, options, new SavedKeys(options.Ask, servers.Vault));
+        _servers = servers;
+        _options = options;
+        _saved = new SavedKeys(options.Ask, servers.Vault);
         _from = LevelOf(options.Holder);
         _to = NewLevel == options.Holder ? _from : LevelOf(NewLevel);
     }
@@ -132,16 +134,13 @@ internal sealed class Walk : IDisposable
 
         if (_options.Holder == RootHolder.Own && _session is { IsFromBeforeNewKey: true })
         {
-            found = found with
-            {
-                Key = found.Key! with { MayBeAbandoned = await survey.IsAnyKeyKeptAsync(cancellation).ConfigureAwait(false) },
-            };
+            bool isAnyKeyKept = await survey.IsAnyKeyKeptAsync(cancellation).ConfigureAwait(false);
+            found = found with { Key = found.Key! with { MayBeAbandoned = isAnyKeyKept } };
         }
 
+        bool seemsInterrupted = PlanOrStop(found, shortage).Questions.Contains(WalkQuestion.OwnWalk);
         bool isOwnWalk =
-            PlanOrStop(found, shortage).Questions.Contains(WalkQuestion.OwnWalk)
-            && _options.Ask.IsOwnWalk is { } ask
-            && await ask(_kept.Recovery!.Record, cancellation).ConfigureAwait(false);
+            seemsInterrupted && _options.Ask.IsOwnWalk is { } ask && await ask(_kept.Recovery!.Record, cancellation).ConfigureAwait(false);
         WalkPlan plan = PlanOrStop(found with { Key = found.Key! with { IsOwnWalk = isOwnWalk } }, shortage);
         ReplacementTag? tag = isOwnWalk ? _kept.Unfinished : null;
         _wasMade = tag?.WasMade ?? found.Key.IsMade;
@@ -281,7 +280,12 @@ internal sealed class Walk : IDisposable
     private async Task RecoverAsync(CancellationToken cancellation)
     {
         KeptRoot back = await _to.RecoverAsync(cancellation).ConfigureAwait(false);
-        _kept = back.Root.FixedTimeEquals(_next!) ? back : throw new NewKeyException(NewKeyObstacle.Overtaken);
+        if (!back.Root.FixedTimeEquals(_next!))
+        {
+            throw new NewKeyException(NewKeyObstacle.Overtaken);
+        }
+
+        _kept = back;
     }
 
     private async Task DestroyFormerAsync(CancellationToken cancellation)
@@ -289,7 +293,14 @@ internal sealed class Walk : IDisposable
         if (_options.Goal != NewKeyGoal.Finish)
         {
             bool staysAtLevel = _from == _to;
-            await (staysAtLevel ? _to.DestroyOthersAsync(cancellation) : _from.DestroyAllAsync(cancellation)).ConfigureAwait(false);
+            if (staysAtLevel)
+            {
+                await _to.DestroyOthersAsync(cancellation).ConfigureAwait(false);
+            }
+            else
+            {
+                await _from.DestroyAllAsync(cancellation).ConfigureAwait(false);
+            }
         }
         else if (_servers.Service is not null)
         {

@@ -90,29 +90,32 @@ internal static class WalkRule
     /// Plans a replacement from its first step. If an earlier replacement has not yet replaced the keys inside the vault, the plan does
     /// that first. Only the present root says that those keys are unsafe, and the next root would lose that warning.
     /// </summary>
-    private static WalkPlan Whole(KeyFindings key) =>
-        new(
-            [
-                .. If(key.HasUnopened, WalkQuestion.GiveUpOthers),
-                .. AboutFormer(key.IsMade && key.HasVault, key.OlderVault == KeyMatch.Opened),
-            ],
-            [.. If(key.HasFormerKeys, Settle, ReplaceKeys), Prepare, .. If(key.HasVault, AddRoot), Deposit, Recover, .. LastSteps(key)]
+    private static WalkPlan Whole(KeyFindings key)
+    {
+        bool isMadeForVault = key.IsMade && key.HasVault;
+        bool opensOlderVault = key.OlderVault == KeyMatch.Opened;
+        NewKeyStep[] finishEarlierWalk = If(key.HasFormerKeys, Settle, ReplaceKeys);
+        return new(
+            [.. If(key.HasUnopened, WalkQuestion.GiveUpOthers), .. AboutFormer(isMadeForVault, opensOlderVault)],
+            [.. finishEarlierWalk, Prepare, .. If(key.HasVault, AddRoot), Deposit, Recover, .. LastSteps(key)]
         );
+    }
 
     /// <summary>
     /// Plans the remaining steps of an interrupted replacement. The device lacks the former key, and cannot test it. So if a reset has set
     /// any account aside, the plan assumes that this account needs the former key.
     /// </summary>
-    private static WalkPlan Resuming(KeyFindings key, ReplacementTag tag) =>
-        tag.HasVault && key.Vault == VaultFinding.None
-            ? Stop(NewKeyObstacle.VaultMissing)
-            : new(
-                [
-                    .. If(key.HasOthers, WalkQuestion.GiveUpOthers),
-                    .. AboutFormer(tag.WasMade && tag.HasVault, key.OlderVault != KeyMatch.None),
-                ],
-                LastSteps(key)
-            );
+    private static WalkPlan Resuming(KeyFindings key, ReplacementTag tag)
+    {
+        if (tag.HasVault && key.Vault == VaultFinding.None)
+        {
+            return Stop(NewKeyObstacle.VaultMissing);
+        }
+
+        bool wasMadeForVault = tag.WasMade && tag.HasVault;
+        bool mayOpenOlderVault = key.OlderVault != KeyMatch.None;
+        return new([.. If(key.HasOthers, WalkQuestion.GiveUpOthers), .. AboutFormer(wasMadeForVault, mayOpenOlderVault)], LastSteps(key));
+    }
 
     private static WalkPlan Undoing(KeyFindings key) =>
         key switch

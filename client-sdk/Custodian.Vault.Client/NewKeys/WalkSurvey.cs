@@ -36,7 +36,8 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
             // Devices ignore the service's key if the custodians keep a key for the user. So the custodians are asked for the first key and
             // for every fresh start.
             AccountDescription[] all = await DescribeAllNumbersAsync(cancellation).ConfigureAwait(false);
-            (keepKey, shortage) = (all.Any(account => account.Record is not null), DoubtIn(all));
+            keepKey = all.Any(account => account.Record is not null);
+            shortage = DoubtIn(all);
         }
 
         WalkFindings found = new(options.Goal, options.Holder, NewLevel)
@@ -97,7 +98,12 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
         }
 
         bool isKept = all.Any(account => account is { Record: not null, IsExhausted: false });
-        return !isKept && DoubtIn(all) is { } doubt ? throw new NewKeyException(NewKeyObstacle.NodesMissing, doubt) : isKept;
+        if (!isKept && DoubtIn(all) is { } doubt)
+        {
+            throw new NewKeyException(NewKeyObstacle.NodesMissing, doubt);
+        }
+
+        return isKept;
     }
 
     /// <summary>
@@ -111,13 +117,16 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
         {
             KeptRoot kept = await from.GiveBackAsync(key => FitsAsync(servers.Vault, key, cancellation), cancellation)
                 .ConfigureAwait(false);
-            return spare is null || await FitsAsync(servers.Vault, kept.Root, cancellation).ConfigureAwait(false)
-                ? (kept, true, false)
-                : (spare, false, false);
+            if (spare is null || await FitsAsync(servers.Vault, kept.Root, cancellation).ConfigureAwait(false))
+            {
+                return (kept, IsFromLevel: true, IsLocked: false);
+            }
+
+            return (spare, IsFromLevel: false, IsLocked: false);
         }
         catch (CustodyException failure) when (spare is not null && (IsLock(failure) || failure is RecordNotFoundException || from != to))
         {
-            return (spare, false, IsLock(failure));
+            return (spare, IsFromLevel: false, IsLocked: IsLock(failure));
         }
 
         static bool IsLock(CustodyException failure) => failure is LockedException or WrongSecretException or DamagedRecordException;

@@ -82,7 +82,12 @@ internal sealed class AccountDevice : IAsyncDisposable
             Progress = Progress,
         };
 
-    internal void RememberStart(int start) => Notes.Change(notes => notes with { Start = ChosenStart = start });
+    internal void RememberStart(int start) =>
+        Notes.Change(notes =>
+        {
+            ChosenStart = start;
+            return notes with { Start = start };
+        });
 
     internal void NoteLoginsToEnd(IReadOnlyDictionary<NodeId, LoginsEnded> nodes) =>
         Notes.Change(notes =>
@@ -134,10 +139,15 @@ internal sealed class AccountDevice : IAsyncDisposable
     /// </summary>
     internal async Task<bool> LacksRecordAsync(CancellationToken cancellation)
     {
+        if (!HasCustodians)
+        {
+            return true;
+        }
+
         try
         {
-            (HasCustodians ? await Custodians(Start).PrepareRecoveryAsync(null, cancellation).ConfigureAwait(false) : null)?.Dispose();
-            return !HasCustodians;
+            using RecoverySession session = await Custodians(Start).PrepareRecoveryAsync(null, cancellation).ConfigureAwait(false);
+            return false;
         }
         catch (CustodyException failure)
         {

@@ -29,9 +29,19 @@ internal sealed class AppOwnerKeys(OwnerKeyStore store, bool isKeyRandom)
     /// key cannot overwrite the record.
     /// </summary>
     /// <returns>The present record's owner key, for the caller to dispose; null if the app lacks it, or another record is held.</returns>
-    internal async Task<SecretBytes?> FindAsync(UserServers servers, SecretBytes key, CancellationToken cancellation) =>
-        await store.Load().WaitAsync(cancellation).ConfigureAwait(false) is { Length: > 0 } text
-        && await OwnerKeySlot.FindRecordAsync(servers, cancellation).ConfigureAwait(false) is { } header
-            ? SealedOwnerKey.Of(header).Open(text, key)
-            : null;
+    internal async Task<SecretBytes?> FindAsync(UserServers servers, SecretBytes key, CancellationToken cancellation)
+    {
+        string? text = await store.Load().WaitAsync(cancellation).ConfigureAwait(false);
+        if (string.IsNullOrEmpty(text))
+        {
+            return null;
+        }
+
+        if (await OwnerKeySlot.FindRecordAsync(servers, cancellation).ConfigureAwait(false) is not { } header)
+        {
+            return null;
+        }
+
+        return SealedOwnerKey.Of(header).Open(text, key);
+    }
 }

@@ -54,7 +54,9 @@ internal sealed class NoteStore(IVaultStore store)
         using Lock.Scope held = _lock.EnterScope();
         try
         {
-            store.Save(JsonSerializer.Serialize(_unsaved = change(Read()), DeviceNotesJson.Default.DeviceNotes));
+            DeviceNotes changed = change(Read());
+            _unsaved = changed;
+            store.Save(JsonSerializer.Serialize(changed, DeviceNotesJson.Default.DeviceNotes));
             _unsaved = null;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

@@ -23,7 +23,12 @@ internal sealed record Recovery(RecoverResult Result, bool IsEndangered)
         try
         {
             bool needsChoice = !newest.Result.OtherKeys.IsEmpty && !await fits(newest.Result.PrivateKey).ConfigureAwait(false);
-            foreach (RecoveredKey other in needsChoice ? newest.Result.OtherKeys : [])
+            if (!needsChoice)
+            {
+                return newest;
+            }
+
+            foreach (RecoveredKey other in newest.Result.OtherKeys)
             {
                 if (await fits(other.PrivateKey).ConfigureAwait(false))
                 {
@@ -55,7 +60,13 @@ internal sealed record Recovery(RecoverResult Result, bool IsEndangered)
             AccountDescription before = session.Account;
             RecoverResult result = await session.RecoverAsync(secret.Span, cancellation).ConfigureAwait(false);
             bool wasLast = before.Attempts.Any(at => at.Record.Id == result.Record.Id && at.AttemptsLeft == 1);
-            return new(result, wasLast && (await result.Settlement.ConfigureAwait(false)).Confirmed.Length < result.Record.Threshold);
+            if (!wasLast)
+            {
+                return new(result, IsEndangered: false);
+            }
+
+            SettlementReport settled = await result.Settlement.ConfigureAwait(false);
+            return new(result, IsEndangered: settled.Confirmed.Length < result.Record.Threshold);
         }
     }
 }

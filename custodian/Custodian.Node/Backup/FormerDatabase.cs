@@ -23,8 +23,13 @@ internal sealed class FormerDatabase : IDisposable
     /// </summary>
     private bool _lacksLog;
 
-    private FormerDatabase(string path, SqliteFile? sql, string? unread) =>
-        (_path, _sql, _isHeld, Unread) = (path, sql, unread is null, unread);
+    private FormerDatabase(string path, SqliteFile? sql, string? unread)
+    {
+        _path = path;
+        _sql = sql;
+        _isHeld = unread is null;
+        Unread = unread;
+    }
 
     /// <summary>Why a part of the database could not be read, for the operator. Null if everything was read.</summary>
     internal string? Unread { get; private set; }

@@ -74,7 +74,8 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
                 .ReadAsync(sql => IsMarked(sql) ? AccountPages.ReadOne(sql, from, pageSize) : [], cancellation)
                 .ConfigureAwait(false);
             bool[] areRefused = await Task.WhenAll(page.Select(account => IsRefusedAsync(limit(account.Row)))).ConfigureAwait(false);
-            (accounts, refused) = (accounts + page.Count, refused + areRefused.Count(isRefused => isRefused));
+            accounts += page.Count;
+            refused += areRefused.Count(isRefused => isRefused);
             next = page.Count == 0 ? null : RowKeys.After(page[^1].Id);
         }
 
@@ -115,8 +116,19 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
         long epoch = start?.Ms ?? 0;
         lock (_lock)
         {
-            _awaited = start is { AwaitsAcceptance: true } ? Math.Max(_awaited, epoch) : _awaited;
-            return epoch > _awaited ? row : (row ?? new Restoration(0, 0, 0, Words)) with { AcceptedMs = 0 };
+            if (start is { AwaitsAcceptance: true })
+            {
+                _awaited = Math.Max(_awaited, epoch);
+            }
+
+            bool logAwaitsAcceptance = epoch <= _awaited;
+            if (!logAwaitsAcceptance)
+            {
+                return row;
+            }
+
+            Restoration restoration = row ?? new Restoration(0, 0, 0, Words);
+            return restoration with { AcceptedMs = 0 };
         }
     }
 

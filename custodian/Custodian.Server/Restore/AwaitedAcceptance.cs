@@ -28,7 +28,8 @@ internal sealed class AwaitedAcceptance(bool isAwaited)
         lock (_lock)
         {
             bool awaits = restoration is { AwaitsAcceptance: true };
-            _isNoted = awaits || (_isNoted && markings != _markings);
+            bool mayBeStale = markings != _markings;
+            _isNoted = awaits || (_isNoted && mayBeStale);
         }
 
         return restoration;
@@ -42,7 +43,8 @@ internal sealed class AwaitedAcceptance(bool isAwaited)
     {
         lock (_lock)
         {
-            (_markings, _isNoted) = (_markings + 1, true);
+            _markings++;
+            _isNoted = true;
         }
     }
 

@@ -51,10 +51,14 @@ internal sealed class RestoreSequence(
             return;
         }
 
-        _unmarkedEpoch = steps.Read(sql) is { AwaitsAcceptance: true } ? null : epoch;
-        if (_unmarkedEpoch is null)
+        if (steps.Read(sql) is { AwaitsAcceptance: true })
         {
+            _unmarkedEpoch = null;
             _acceptance.NoteMark();
+        }
+        else
+        {
+            _unmarkedEpoch = epoch;
         }
     }
 

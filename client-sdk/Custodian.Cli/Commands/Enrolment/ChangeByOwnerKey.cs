@@ -27,7 +27,8 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
 
         // An owner key from the vault needs no check of the key file. It is found only if the file holds the record's own key, and there is
         // no other record. So the change destroys no key.
-        await RequireWordAsync(ofVault is not null ? Tristate.Yes : await CheckAsync(key, held, cancellation), cancellation);
+        Tristate isSame = ofVault is not null ? Tristate.Yes : await CheckAsync(key, held, cancellation);
+        await RequireWordAsync(isSame, cancellation);
         return await ReplaceAsync(ownerKey, key, cancellation);
     }
 
@@ -40,7 +41,8 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
         // A script that uses --set skips this query. It has no saved state to compare the key with, and cannot be asked to confirm.
         AccountDescription? held =
             call.State is null && call.Caller.IsScript ? null : await call.Client.DescribeAsync(call.Progress, cancellation);
-        if (await CheckAsync(key, held, cancellation) == Tristate.Unknown && !mayReplace && !call.Caller.IsScript)
+        Tristate isSame = await CheckAsync(key, held, cancellation);
+        if (isSame == Tristate.Unknown && !mayReplace && !call.Caller.IsScript)
         {
             call.Reporter.Warn(CannotBeChecked, "if you are not sure of the file, press Ctrl-C");
         }

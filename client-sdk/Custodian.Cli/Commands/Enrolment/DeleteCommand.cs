@@ -96,7 +96,11 @@ internal static class DeleteCommand
             await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.Advice, cancellation);
             SecretBytes[] keys = [recovered.PrivateKey, .. recovered.OtherKeys.Select(other => other.PrivateKey)];
             bool hasUnread = LeftoverRemoval.Unread(call, (await recovered.Settlement).Leftovers, recovered.PrivateKey).Length > 0;
-            await (vaults?.AskVaultAsync(call, keys, hasUnread, staying: null, cancellation) ?? Task.CompletedTask);
+            if (vaults is not null)
+            {
+                await vaults.AskVaultAsync(call, keys, hasUnread, staying: null, cancellation);
+            }
+
             await sheets.DeleteAsync(recovered.PrivateKey, cancellation);
         }
 

@@ -40,7 +40,12 @@ internal sealed class VaultGuard
     internal void BeforeEnrolment(KeyCommandContext call, SecretBytes key)
     {
         // With --set, the command has no saved state and skips the check, because the key may belong to another app.
-        foreach (KnownVault vault in call.State is null ? [] : Vaults(call).Where(v => !v.HasOwnRoot && v.OpensWith(key) == Tristate.No))
+        if (call.State is null)
+        {
+            return;
+        }
+
+        foreach (KnownVault vault in Vaults(call).Where(v => !v.HasOwnRoot && v.OpensWith(key) == Tristate.No))
         {
             call.Caller.Object(
                 Code,

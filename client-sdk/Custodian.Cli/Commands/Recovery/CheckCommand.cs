@@ -33,14 +33,22 @@ internal static class CheckCommand
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
         using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
         bool mayRenew = RenewalOffer.MayCome(call, session);
-        (mayRenew ? null : secret)?.Dispose();
+        if (!mayRenew)
+        {
+            secret.Dispose();
+        }
+
         sheets.Tell();
         call.Note(recovered);
         WarnOfBareRoot(call, recovered.PrivateKey);
         await SheetPassRepair.AfterAsync(call, sheets, recovered, cancellation);
         await OwnerKeyInVault.KeepAsync(call, recovered.PrivateKey, recovered.Record.Id, recovered.OwnerKey, cancellation);
         using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
-        (mayRenew ? null : recovered)?.Dispose();
+        if (!mayRenew)
+        {
+            recovered.Dispose();
+        }
+
         await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.Advice, cancellation);
         SettlementReport settlement = await recovered.Settlement;
         sheets.Tell();

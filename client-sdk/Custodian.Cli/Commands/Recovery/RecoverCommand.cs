@@ -64,7 +64,11 @@ internal static class RecoverCommand
 
         // No renewal is offered if the key goes to standard output, because the renewal's report would be appended to the key.
         bool mayRenew = output.Path is not null && RenewalOffer.MayCome(call, session);
-        (mayRenew ? null : secret)?.Dispose();
+        if (!mayRenew)
+        {
+            secret.Dispose();
+        }
+
         try
         {
             WriteKey(call, output, recovered);
@@ -98,7 +102,10 @@ internal static class RecoverCommand
 
         // The key is zeroed now, unless a renewal may need it. Slow nodes can keep the process alive for seconds, and a core dump in that
         // time would contain the key.
-        (mayRenew ? null : recovered)?.Dispose();
+        if (!mayRenew)
+        {
+            recovered.Dispose();
+        }
 
         // The key is already written. So from here on, Ctrl-C only ends the wait for slow custodians, and the command still succeeds.
         call.Reporter.Step("the key is written; waiting for slow custodians");
@@ -108,7 +115,8 @@ internal static class RecoverCommand
         Report(call, recovered, settlement, output.Path, others, ownerKeyPath);
         await RecentEventsNotice.TellAsync(call, begun, cancellation);
         bool isDue = mayRenew && settlement?.IsRenewalDue == true;
-        if (!isDue || !await RenewalOffer.OfferAsync(call, recovered, secret, ownerKeyPath, cancellation))
+        bool isRenewed = isDue && await RenewalOffer.OfferAsync(call, recovered, secret, ownerKeyPath, cancellation);
+        if (!isRenewed)
         {
             await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
         }

@@ -147,11 +147,19 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
     /// </summary>
     private async Task<bool> SaveAsync(KeyToSave offer, CancellationToken cancellation)
     {
-        if (
-            offer.Which == WhichKey.New
-            || (offer.Which == WhichKey.Former && choices.MayDiscardFormer)
-            || (offer.UnreadRecord is { } record && files.FindFormer(record))
-        )
+        // KeepAsync has already written the new key's file.
+        if (offer.Which == WhichKey.New)
+        {
+            return true;
+        }
+
+        if (offer.Which == WhichKey.Former && choices.MayDiscardFormer)
+        {
+            return true;
+        }
+
+        bool isSavedByEarlierRun = offer.UnreadRecord is { } record && files.FindFormer(record);
+        if (isSavedByEarlierRun)
         {
             return true;
         }
@@ -169,7 +177,12 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         catch (CustodyException closed) when (closed is WrongSecretException or LockedException)
         {
             string cause = closed is LockedException ? "it is locked" : "this is not its secret";
-            call.Reporter.Warn(offer.IsRequired ? throw TheftFailures.FormerKeyNeeded(cause) : $"your former key is not saved: {cause}");
+            if (offer.IsRequired)
+            {
+                throw TheftFailures.FormerKeyNeeded(cause);
+            }
+
+            call.Reporter.Warn($"your former key is not saved: {cause}");
             return false;
         }
     }
@@ -220,7 +233,12 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         if (isRoot)
         {
             using var root = VaultRoot.Of(name, key);
-            NewRoot.RequireSecret(call.Caller, name, root.IsOfService ? throw ServiceOpening.OnlyInTheApp() : root.Bytes);
+            if (root.IsOfService)
+            {
+                throw ServiceOpening.OnlyInTheApp();
+            }
+
+            NewRoot.RequireSecret(call.Caller, name, root.Bytes);
         }
     }
 
