@@ -126,7 +126,7 @@ public sealed class RecoverySession : IDisposable
 
         try
         {
-            return await OpenReadingsAsync(utf8, awaitsSettlement, cancellation).ConfigureAwait(false);
+            return await OpenWithVariantsAsync(utf8, awaitsSettlement, cancellation).ConfigureAwait(false);
         }
         finally
         {
@@ -151,7 +151,7 @@ public sealed class RecoverySession : IDisposable
     /// Tries the secret without the byte-order mark of a text editor, and then perhaps with it: see <see cref="SecretWithByteOrderMark"/>.
     /// If the attempts do not suffice for both, <see cref="ByteOrderMarkPolicy"/> names the only one that is tried.
     /// </summary>
-    private async Task<RecoverResult> OpenReadingsAsync(SecretBytes utf8, bool awaitsSettlement, CancellationToken cancellation)
+    private async Task<RecoverResult> OpenWithVariantsAsync(SecretBytes utf8, bool awaitsSettlement, CancellationToken cancellation)
     {
         await FreshenAsync(cancellation).ConfigureAwait(false);
         using SecretBytes? unmarked = SecretWithByteOrderMark.WithoutMark(utf8);
@@ -212,7 +212,7 @@ public sealed class RecoverySession : IDisposable
     /// </summary>
     private async Task FreshenAsync(CancellationToken cancellation)
     {
-        if (_isTried || Age > Freshness || (Age > ShortestFreshness && !IsOpen(_query.View())))
+        if (_isTried || Age > Freshness || (Age > ShortestFreshness && !CanTryEveryRecord(_query.View())))
         {
             await RefreshAsync(isShown: false, cancellation).ConfigureAwait(false);
         }
@@ -224,7 +224,7 @@ public sealed class RecoverySession : IDisposable
     /// Whether every record accepted attempts when the nodes answered. If not, asking again may help: a delay may be over, or a node may be
     /// back.
     /// </summary>
-    private static bool IsOpen(AccountView view) => view.IsUsable() && view.ToTry.All(r => r.CanBeTried);
+    private static bool CanTryEveryRecord(AccountView view) => view.IsUsable() && view.ToTry.All(r => r.CanBeTried);
 
     private async Task RefreshAsync(bool isShown, CancellationToken cancellation)
     {

@@ -106,7 +106,7 @@ public sealed partial class UnlockedAccount
             // A record without attempts is skipped, because nobody can open or delete it. A thief of the login can use the attempts up.
             if (await Device.DescribeServiceAsync(cancellation).ConfigureAwait(false) is { Record: not null, IsExhausted: false })
             {
-                await CompletelyAsync(Device.Service.Client, Device.Service.DeleteAsync(null, cancellation))
+                await RequireCompleteAsync(Device.Service.Client, Device.Service.DeleteAsync(null, cancellation))
                     .AtServiceAsync()
                     .ConfigureAwait(false);
             }
@@ -115,13 +115,14 @@ public sealed partial class UnlockedAccount
         }
 
         _isBeingDeleted = true;
-        await CompletelyAsync(Custodians, Custodians.DeleteRecoveredAsync(Recovered, Device.Progress, cancellation)).ConfigureAwait(false);
+        await RequireCompleteAsync(Custodians, Custodians.DeleteRecoveredAsync(Recovered, Device.Progress, cancellation))
+            .ConfigureAwait(false);
     }
 
     private bool HasEveryAnswer(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
         Custodians.Custodians.Participants.All(node => nodes[node.Id].HasAnswered);
 
-    private static async Task<DeleteResult> CompletelyAsync(CustodianClient client, Task<DeleteResult> deletion)
+    private static async Task<DeleteResult> RequireCompleteAsync(CustodianClient client, Task<DeleteResult> deletion)
     {
         DeleteResult done = await deletion.ConfigureAwait(false);
 

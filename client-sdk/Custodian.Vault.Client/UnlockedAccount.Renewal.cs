@@ -30,7 +30,7 @@ public sealed partial class UnlockedAccount
             return false;
         }
 
-        bool sawDepositFail = !isNewRecord && await HasTryForMissedNodesAsync().ConfigureAwait(false);
+        bool sawDepositFail = !isNewRecord && await ShouldRenewForMissedNodesAsync().ConfigureAwait(false);
         bool mayBeDue = settled.MayRenewalBeDue || sawDepositFail;
         if (!mayBeDue || await FindTheftAsync(CancellationToken.None).ConfigureAwait(false))
         {
@@ -59,7 +59,7 @@ public sealed partial class UnlockedAccount
     /// Whether this device should renew now because some nodes failed to store the record that it made. The device tries that only once, so
     /// it waits until every present node answers.
     /// </summary>
-    private async Task<bool> HasTryForMissedNodesAsync() =>
+    private async Task<bool> ShouldRenewForMissedNodesAsync() =>
         Device.Notes.Read().Missed is { IsTried: false } missed
         && missed.Record == $"{Recovered.Record.Id}"
         && HasEveryAnswer((await Custodians.DescribeAsync().ConfigureAwait(false)).Nodes);

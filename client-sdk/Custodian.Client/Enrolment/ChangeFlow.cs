@@ -43,7 +43,7 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
     {
         using AccountQuery query = AccountQuery.Start(operation);
         AccountView shown = await query.JudgeAsync(cancellation).ConfigureAwait(false);
-        RetirementFacts now = Read(await InEffectAsync(shown, cancellation).ConfigureAwait(false), recovered.Tries);
+        RetirementFacts now = Read(await ActivateRecoveredAsync(shown, cancellation).ConfigureAwait(false), recovered.Tries);
         CustodianClientOptions options = operation.Core.Options;
         DateTimeOffset time = options.TimeProvider.GetUtcNow();
         if (options.IsUnasked && RenewalRule.Decide(operation.Set, now, time, options.SawDepositFail).When != RenewalTime.Now)
@@ -80,7 +80,7 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
     /// Activates the recovered record at nodes where it is still PENDING because a Confirm was lost. The new record's Deposit would destroy
     /// it there. If the change then failed, too few nodes could be left with the recovered record.
     /// </summary>
-    private async Task<AccountView> InEffectAsync(AccountView view, CancellationToken cancellation)
+    private async Task<AccountView> ActivateRecoveredAsync(AccountView view, CancellationToken cancellation)
     {
         if (!await owners.ActivateAsync(operation, view, cancellation).ConfigureAwait(false))
         {
@@ -114,9 +114,9 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
     /// Whether the caller has agreed to destroy a record. That consent never covers a record that another device made after the recovery.
     /// </summary>
     private bool IsGivenUp(AccountView view, HeldRecord record) =>
-        key.Options.RemoveOtherRecords ? !HasTurnedUp(view, record) : key.GivenUp.Contains(record.Header.RecordId);
+        key.Options.RemoveOtherRecords ? !IsNewSinceRecovery(view, record) : key.GivenUp.Contains(record.Header.RecordId);
 
-    private bool HasTurnedUp(AccountView view, HeldRecord record) =>
+    private bool IsNewSinceRecovery(AccountView view, HeldRecord record) =>
         record.Header.Generation > recovered.Header.Generation && view.IsCredible(record) && !recovered.Held.Any(record.Header.IsSameAs);
 
     /// <summary>
@@ -138,7 +138,7 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
         CustodyException? untried = (leftovers.Any(l => l.IsNewer) ? recovered.NewerRecordError : null)
             ?? (leftovers.Any(l => !l.IsNewer) ? recovered.OlderRecordError : null);
         return leftovers.Any(l => l.Reason == LeftoverReason.Unreadable) ? new DamagedRecordException(now.View.Outcomes)
-            : kept.Any(r => HasTurnedUp(now.View, r)) ? new OwnerKeyRejectedException(now.View.Outcomes)
+            : kept.Any(r => IsNewSinceRecovery(now.View, r)) ? new OwnerKeyRejectedException(now.View.Outcomes)
             : untried ?? new SeveralKeysException(1 + recovered.OtherKeys.Length, leftovers, now.View.Outcomes);
     }
 }

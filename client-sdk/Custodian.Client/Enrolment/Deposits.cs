@@ -57,11 +57,11 @@ internal sealed class Deposits(Operation operation, AccountView view, OwnerKeyRi
         NodeId[] free = [.. nodes.Where(node => PendingAt(node) is null)];
         bool hasDisplaced = _isDisplacing && nodes.Except(free).Any(MayHold);
         bool staysAtFree = hasDisplaced && free.Length < operation.Set.Threshold;
-        await Task.WhenAll(nodes.Where(MayHold).Where(Goes).Select(DeleteAsync)).ConfigureAwait(false);
+        await Task.WhenAll(nodes.Where(MayHold).Where(NeedsDelete).Select(DeleteAsync)).ConfigureAwait(false);
 
         // A node with another enrolment's PENDING record needs a Delete only if the second round of Deposits, which goes to such nodes, was
         // sent.
-        bool Goes(NodeId node) => free.Contains(node) ? !staysAtFree : _isDisplacing;
+        bool NeedsDelete(NodeId node) => free.Contains(node) ? !staysAtFree : _isDisplacing;
 
         Task DeleteAsync(NodeId node) =>
             operation.DeleteAsync(node, record.Header, WireState.Pending, record.Keys.Owner, operation.Core.Closing);

@@ -46,7 +46,7 @@ internal sealed class EnrolmentFlow
         _nodes = [.. operation.Set.Participants.Select(n => n.Id)];
         foreach (NodeId node in _nodes)
         {
-            _outcomes.Set(node, IsLockedIn(node) ? OtherOwner : view.Outcomes[node]);
+            _outcomes.Set(node, HasUnknownOwner(node) ? OtherOwner : view.Outcomes[node]);
         }
     }
 
@@ -61,7 +61,7 @@ internal sealed class EnrolmentFlow
     /// Whether so many nodes hold records with unknown owner keys, and so refuse a new record, that the enrolment fails even if every node
     /// answers.
     /// </summary>
-    internal bool IsKeptOut => _nodes.Count(node => !IsLockedIn(node)) < Needed;
+    internal bool IsKeptOut => _nodes.Count(node => !HasUnknownOwner(node)) < Needed;
 
     private int Needed => _options.NodesNeeded(_operation.Set);
 
@@ -258,7 +258,7 @@ internal sealed class EnrolmentFlow
     /// Whether a node would refuse the new record, because it holds ACTIVE or SUPERSEDED records and the client has none of their owner
     /// keys.
     /// </summary>
-    private bool IsLockedIn(NodeId node) =>
+    private bool HasUnknownOwner(NodeId node) =>
         _view.At(node) is { } view && view.Live.Any(s => s.State != WireState.Pending) && _owners.For(view) is null;
 
     private bool IsUsable(NodeId node) => _outcomes[node].Condition == NodeCondition.Answered;

@@ -88,7 +88,7 @@ internal sealed class RecoveryAttempt : IDisposable
             {
                 if (Take(answer))
                 {
-                    BlameMisfits();
+                    ReportWrongShares();
                     return true;
                 }
 
@@ -112,7 +112,7 @@ internal sealed class RecoveryAttempt : IDisposable
         await foreach (NodeAnswer answer in _channel.Reader.ReadAllAsync().ConfigureAwait(false))
         {
             Take(answer);
-            Blame(answer);
+            ReportIfShareIsWrong(answer);
             yield return answer;
         }
     }
@@ -177,11 +177,11 @@ internal sealed class RecoveryAttempt : IDisposable
         return answer.Share is { } share && _search.Add(answer.Index, share.Span);
     }
 
-    private void BlameMisfits()
+    private void ReportWrongShares()
     {
         foreach (NodeAnswer answer in _answers)
         {
-            Blame(answer);
+            ReportIfShareIsWrong(answer);
         }
     }
 
@@ -189,7 +189,7 @@ internal sealed class RecoveryAttempt : IDisposable
     /// Reports a node as faulty if its key share does not match the recovered key's Shamir polynomial. The node has then evaluated the
     /// secret falsely.
     /// </summary>
-    private void Blame(NodeAnswer answer)
+    private void ReportIfShareIsWrong(NodeAnswer answer)
     {
         if (answer.Share is { } share && !_search.Agrees(answer.Index, share.Span))
         {

@@ -34,7 +34,7 @@ internal sealed class RecoveryFailure(
             return (temporary ?? obstacles[0]).Why;
         }
 
-        Obstacle? whereSecretMayBeRight = obstacles.FirstOrDefault(o => !o.IsForGood && Decides(o.Record));
+        Obstacle? whereSecretMayBeRight = obstacles.FirstOrDefault(o => !o.IsForGood && OutranksWrongSecret(o.Record));
         return whereSecretMayBeRight?.Why ?? Wrong(tried, obstacles);
     }
 
@@ -61,7 +61,7 @@ internal sealed class RecoveryFailure(
     /// Whether the reason why this record was not tried is reported instead of "wrong secret" at another record. That applies to the chosen
     /// record and to newer records, if a threshold of nodes show them. Fewer nodes could have invented a record to lock the user out.
     /// </summary>
-    private bool Decides(HeldRecord record) =>
+    private bool OutranksWrongSecret(HeldRecord record) =>
         seen.IsCredible(record)
         && (record.IsSameAs(seen.Choice.Chosen!) || record.Header.Generation > seen.Choice.Chosen!.Header.Generation);
 

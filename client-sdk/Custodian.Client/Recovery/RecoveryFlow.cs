@@ -18,7 +18,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
     /// The most records at which one recovery tries the secret. Each try costs an Argon2id run and an attempt. An interrupted change leaves
     /// two records, but lying nodes could show more.
     /// </summary>
-    private const int MostAttempts = 4;
+    private const int MostRecordsTried = 4;
 
     private readonly List<FailedAttempt> _failed = [];
     private readonly List<OpenedRecord> _opened = [];
@@ -33,7 +33,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
 
     private bool HasKey => _opened.Exists(o => o.Payload is not null);
 
-    private bool HasTriesLeft => _failed.Count + _opened.Count < MostAttempts;
+    private bool HasTriesLeft => _failed.Count + _opened.Count < MostRecordsTried;
 
     /// <summary>The records that the secret opens, newest first, for the caller to settle; empty if it opens none.</summary>
     /// <exception cref="OperationCanceledException">Cancelled. Attempts that were sent stay charged until the next recovery.</exception>
@@ -87,7 +87,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
     {
         // Records that were skipped because of the limit on tries are not reported. Every recovery would skip them again, so their error
         // would block changes for ever.
-        IEnumerable<HeldRecord> left = HasTriesLeft ? now.ToTry.Where(IsLeft) : [];
+        IEnumerable<HeldRecord> left = HasTriesLeft ? now.ToTry.Where(IsUntried) : [];
         return Failure(now).ExplainUntried(left, r => IsWanted(r) && (r.Header.Generation > opened.Generation) == isNewer);
     }
 
@@ -143,7 +143,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
     /// <summary>Tries the secret at each selected record that was not tried yet, up to the limit on tries.</summary>
     private async Task TryAllAsync(SecretBytes utf8, Func<HeldRecord, bool> isWorthIt, CancellationToken cancellation)
     {
-        foreach (HeldRecord record in _seen.ToTry.Where(IsLeft))
+        foreach (HeldRecord record in _seen.ToTry.Where(IsUntried))
         {
             if (HasTriesLeft && isWorthIt(record) && IsWanted(record))
             {
@@ -153,7 +153,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
     }
 
     /// <summary>Whether the record accepts an attempt now, and this recovery has not tried it yet.</summary>
-    private bool IsLeft(HeldRecord record) =>
+    private bool IsUntried(HeldRecord record) =>
         record.CanBeTried
         && !_failed.Exists(t => t.Record.IsSameAs(record))
         && !_opened.Exists(o => o.Header.IsSameAs(record.Header))

@@ -27,13 +27,13 @@ internal static class RenewalRule
     /// Once the nodes hold this many records, their reports alone cause no more automatic renewals. A lying node can keep each renewal from
     /// retiring the former record, and each extra record gives a thief more guesses.
     /// </summary>
-    internal const int MostRecordsForWords = 3;
+    internal const int MostRecordsForNodeReports = 3;
 
     /// <summary>
     /// How old a record must be before a single node's report makes a renewal due. Otherwise one lying node could cause a renewal, and its
     /// mails, at each unlock.
     /// </summary>
-    private static readonly TimeSpan s_ageForOneWord = TimeSpan.FromDays(30);
+    private static readonly TimeSpan s_ageForSingleReport = TimeSpan.FromDays(30);
 
     /// <param name="set">The device's set.</param>
     /// <param name="now">The account after a recovery.</param>
@@ -48,21 +48,21 @@ internal static class RenewalRule
         NodeId[] weaker = present.Threshold < set.Threshold ? participants : [];
         NodeId[] changes = [.. left, .. presentNodes.Except(participants), .. weaker];
         ILookup<bool, HeldRecord> bySameKey = now.Others.ToLookup(r => now.IsKnownAs(TryResult.SameKey, r.Header));
-        IEnumerable<HeldRecord> twins = bySameKey[true];
+        IEnumerable<HeldRecord> withSameKey = bySameKey[true];
         IEnumerable<HeldRecord> others = bySameKey[false];
-        HashSet<NodeId> words =
+        HashSet<NodeId> reportingNodes =
         [
             .. view.Lacking(set, present),
             .. view.ExhaustedAt(present),
-            .. twins.SelectMany(r => r.Reports).Select(s => s.Node),
+            .. withSameKey.SelectMany(r => r.Reports).Select(s => s.Node),
         ];
-        ImmutableArray<NodeId> nodes = [.. changes.Union(words).Order()];
+        ImmutableArray<NodeId> nodes = [.. changes.Union(reportingNodes).Order()];
 
         // A creation time far in the future is treated as old too, because the device that made the record may have had a wrong clock.
-        bool isOld = Math.Abs((double)time.ToUnixTimeMilliseconds() - present.CreatedUnixMs) > s_ageForOneWord.TotalMilliseconds;
+        bool isOld = Math.Abs((double)time.ToUnixTimeMilliseconds() - present.CreatedUnixMs) > s_ageForSingleReport.TotalMilliseconds;
         bool hasSetChanged = changes.Length > 0;
-        bool hasEnoughWords = words.Count >= (isOld || sawDepositFail ? 1 : 2);
-        if (!hasSetChanged && !hasEnoughWords)
+        bool hasEnoughReports = reportingNodes.Count >= (isOld || sawDepositFail ? 1 : 2);
+        if (!hasSetChanged && !hasEnoughReports)
         {
             return new(RenewalTime.Never, []);
         }
@@ -86,7 +86,7 @@ internal static class RenewalRule
         // renewal.
         bool destroysWhatGoneNodesComplete = others.Any(r => view.CouldBeHeldWithGone(r) && !r.IsOnlyPending);
         bool leavesNodeOut = ChangeRule.Hindrance(set, view, presentNodes.Length) is not null;
-        bool isCrowded = !hasSetChanged && view.Nodes.Count(node => node.Live.Length >= MostRecordsForWords) >= set.Threshold;
+        bool isCrowded = !hasSetChanged && view.Nodes.Count(node => node.Live.Length >= MostRecordsForNodeReports) >= set.Threshold;
         bool needsRequest = destroysWhatGoneNodesComplete || leavesNodeOut || isCrowded || IsLargeChange(set, present);
         return new(needsRequest ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
     }

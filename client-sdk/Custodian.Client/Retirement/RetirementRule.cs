@@ -75,7 +75,7 @@ internal static class RetirementRule
 
         bool IsCandidate(Header record) => candidates.Any(r => r.Header.IsSameAs(record));
 
-        bool MustStay(Header record) => Spared(now).Any(kept => Needs(now, kept, record));
+        bool MustStay(Header record) => Spared(now).Any(kept => MustStayFor(now, kept, record));
     }
 
     /// <summary>
@@ -123,7 +123,7 @@ internal static class RetirementRule
     /// signature may be the only proof that the present record descends from the kept record. Without that proof, clients would choose the
     /// kept record, and use up its attempts with the present secret.
     /// </summary>
-    private static bool Needs(RetirementFacts now, HeldRecord kept, Header record) =>
+    private static bool MustStayFor(RetirementFacts now, HeldRecord kept, Header record) =>
         kept.Header.IsSameAs(record) || (now.View.IsCredible(kept) && kept.Header.Generation < record.Generation);
 
     /// <summary>
@@ -151,11 +151,11 @@ internal static class RetirementRule
     /// Plans a Retire for each selected record, at the nodes where the surviving record is ACTIVE. At those nodes, every other record that
     /// was not PENDING is SUPERSEDED by now, as Retire requires.
     /// </summary>
-    private static IEnumerable<DestructiveCall> Retires(RetirementFacts now, Func<Header, bool> goes) =>
+    private static IEnumerable<DestructiveCall> Retires(RetirementFacts now, Func<Header, bool> isToRetire) =>
         from node in now.View.Nodes
         where now.Active.Contains(node.Node)
         from report in node.Live
-        where report.State != WireState.Pending && goes(report.Header)
+        where report.State != WireState.Pending && isToRetire(report.Header)
         select new DestructiveCall(node.Node, report.Header);
 
     /// <summary>
@@ -172,7 +172,7 @@ internal static class RetirementRule
     {
         if (now.View.At(node) is not { } shown)
         {
-            return BlindDelete(now, node).Where(call => !IsFormerToKeep(now, call.Record));
+            return DeleteAtSilentNode(now, node).Where(call => !IsFormerToKeep(now, call.Record));
         }
 
         // A node that holds the record to keep gets no Delete, because deleting its ACTIVE record would destroy all of the user's records
@@ -195,7 +195,7 @@ internal static class RetirementRule
     /// Plans a Delete of the replaced record at a participant that did not answer Describe. Plans nothing if the silent nodes are enough to
     /// hold an unseen record, which the Delete could destroy too.
     /// </summary>
-    private static IEnumerable<DestructiveCall> BlindDelete(RetirementFacts now, NodeId node) =>
+    private static IEnumerable<DestructiveCall> DeleteAtSilentNode(RetirementFacts now, NodeId node) =>
         now.Present.TryGetIndex(node, out _) && !now.View.CouldHideWholeRecord
             ? [new DestructiveCall(node, now.Present, WireState.Active)]
             : [];

@@ -33,7 +33,7 @@ internal static class ReplacedAccount
 
         try
         {
-            await ChangeDelivery.TrySendAsync(session, Follow(older, session), cancellation).ConfigureAwait(false);
+            await ChangeDelivery.TrySendAsync(session, SignNextChange(older, session), cancellation).ConfigureAwait(false);
         }
         catch (VaultFormatException wrong)
         {
@@ -42,7 +42,7 @@ internal static class ReplacedAccount
     }
 
     /// <summary>Builds the Change that brings the account back. It follows the account's last Change, and alters no item.</summary>
-    private static SignedChange Follow(OlderAccount older, VaultSession session)
+    private static SignedChange SignNextChange(OlderAccount older, VaultSession session)
     {
         string text = KeyringOf(older, session.Key)!;
         using var keyring = Keyring.Open(text, session.Key);

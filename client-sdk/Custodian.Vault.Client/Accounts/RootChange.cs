@@ -28,7 +28,7 @@ internal static class RootChange
                 if (isWalk || !session.State.IsRootChanging)
                 {
                     using var draft = ChangeDraft.Next(session.State, session.Key, session.Account, session.NowMs);
-                    RequireNamed(RootLines.Of(root.Span), draft.Keyring);
+                    RequireNamedSigningKey(RootLines.Of(root.Span), draft.Keyring);
                     if (isWalk)
                     {
                         draft.WithdrawAll();
@@ -44,7 +44,7 @@ internal static class RootChange
 
                 try
                 {
-                    await GoOnWithAsync(session, key, RootLines.Of(root.Span), cancellation).ConfigureAwait(false);
+                    await SwitchToKeyAsync(session, key, RootLines.Of(root.Span), cancellation).ConfigureAwait(false);
                 }
                 catch (VaultException other) when (other.Failure == VaultFailure.WrongRoot)
                 {
@@ -64,7 +64,7 @@ internal static class RootChange
             async key =>
             {
                 await session.ReadNewestAsync(cancellation).ConfigureAwait(false);
-                await GoOnWithAsync(session, key, RootLines.Of(recovered.Span), cancellation).ConfigureAwait(false);
+                await SwitchToKeyAsync(session, key, RootLines.Of(recovered.Span), cancellation).ConfigureAwait(false);
                 session.ForgetFormerKey();
                 await session.ChangeInTurnAsync(ForgetKeyrings, cancellation, isSettling: true).ConfigureAwait(false);
             },
@@ -107,7 +107,7 @@ internal static class RootChange
     /// If the new root names the signing key that it replaces, checks that the vault still has that key. Whoever kept the former root may
     /// have swapped in other keys that they know. Devices would then wrongly treat the move as finished.
     /// </summary>
-    private static void RequireNamed(RootLines next, Keyring keyring)
+    private static void RequireNamedSigningKey(RootLines next, Keyring keyring)
     {
         if (next.Replaces is not null && !next.Names(keyring))
         {
@@ -160,7 +160,7 @@ internal static class RootChange
     /// If this key opens the account, makes it the session's key. The present key becomes the former one. Key and state change together,
     /// after the whole account was read.
     /// </summary>
-    private static async Task GoOnWithAsync(VaultSession session, byte[] key, RootLines lines, CancellationToken cancellation)
+    private static async Task SwitchToKeyAsync(VaultSession session, byte[] key, RootLines lines, CancellationToken cancellation)
     {
         if (CryptographicOperations.FixedTimeEquals(key, session.RootKey))
         {

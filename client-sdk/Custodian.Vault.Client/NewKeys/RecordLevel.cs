@@ -20,7 +20,7 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
     private readonly CustodianClient _client = kind == RootHolder.Service ? servers.Service!.Client : servers.Custodians!;
 
     /// <summary>The recoveries that this object has run itself, and therefore must dispose.</summary>
-    private readonly List<RecoverResult> _made = [];
+    private readonly List<RecoverResult> _ownRecoveries = [];
 
     /// <summary>Every root that a recovery has returned so far, by the id of its record.</summary>
     private readonly Dictionary<RecordId, SecretBytes> _roots = [];
@@ -65,7 +65,7 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         if (!IsService && ask.Recover is { } recover)
         {
             RecoverResult byApp = await recover(cancellation).ConfigureAwait(false);
-            Recovered = await NoteAsync(byApp, cancellation).ConfigureAwait(false);
+            Recovered = await RememberRootsAsync(byApp, cancellation).ConfigureAwait(false);
         }
         else
         {
@@ -73,7 +73,7 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         }
 
         SettlementReport settlement = await Present.Settlement.ConfigureAwait(false);
-        ImmutableArray<LeftoverRecord> beside = Beside(await DescribeAsync(cancellation).ConfigureAwait(false), settlement);
+        ImmutableArray<LeftoverRecord> beside = OtherRecords(await DescribeAsync(cancellation).ConfigureAwait(false), settlement);
         _givenUp.UnionWith(beside.Select(other => other.Record.Id));
         return new KeptRoot(Present.PrivateKey, Present)
         {
@@ -121,7 +121,7 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         }
 
         EnrollOptions how = (enroll ?? new EnrollOptions()) with { KeepFormerRecord = true };
-        await ReleaseAsync(cancellation).ConfigureAwait(false);
+        await RequireOthersExpendableAsync(cancellation).ConfigureAwait(false);
         await ReplaceAsync(root, tag is null ? how : how with { ContentType = tag.ContentType }, cancellation).ConfigureAwait(false);
     }
 
@@ -139,7 +139,7 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
     public async Task DestroyOthersAsync(CancellationToken cancellation)
     {
         AccountDescription account = await DescribeKnownAsync(cancellation).ConfigureAwait(false);
-        await ReleaseAsync(cancellation).ConfigureAwait(false);
+        await RequireOthersExpendableAsync(cancellation).ConfigureAwait(false);
 
         // Retire destroys only older records, and only at nodes where the present record is ACTIVE. If that would leave a record behind, a
         // renewal replaces all records instead.
@@ -171,9 +171,9 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         }
 
         AccountDescription account = await DescribeKnownAsync(cancellation).ConfigureAwait(false);
-        await ReleaseAsync(cancellation).ConfigureAwait(false);
+        await RequireOthersExpendableAsync(cancellation).ConfigureAwait(false);
         await saved.ReleaseAsync(Present.PrivateKey, cancellation).ConfigureAwait(false);
-        if (Beside(account, settlement: null).Any(other => other.IsNewer))
+        if (OtherRecords(account, settlement: null).Any(other => other.IsNewer))
         {
             // An owner key cannot delete a record that is newer than its own. So a renewal first replaces all records by one new record,
             // which is then deleted.
@@ -187,7 +187,7 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
         }
     }
 
-    public void Dispose() => _made.ForEach(recovered => recovered.Dispose());
+    public void Dispose() => _ownRecoveries.ForEach(recovered => recovered.Dispose());
 
     /// <summary>The ids of all records that enough nodes may hold for a recovery.</summary>
     private static IEnumerable<RecordId> Records(AccountDescription account) =>
@@ -197,7 +197,7 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
     /// Lists the user's records other than the recovered record. The list comes from <paramref name="account"/>. The
     /// <paramref name="settlement"/> adds, for each record, the result of trying the secret there.
     /// </summary>
-    private ImmutableArray<LeftoverRecord> Beside(AccountDescription account, SettlementReport? settlement)
+    private ImmutableArray<LeftoverRecord> OtherRecords(AccountDescription account, SettlementReport? settlement)
     {
         LeftoverRecord chosen = new()
         {
@@ -266,11 +266,11 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
 
     private async Task<RecoverResult> RecoverAsync(RecoverySession session, ReadOnlyMemory<char> secret, CancellationToken cancellation)
     {
-        _made.Add(await session.RecoverAsync(secret.Span, cancellation).ConfigureAwait(false));
-        return await NoteAsync(_made[^1], cancellation).ConfigureAwait(false);
+        _ownRecoveries.Add(await session.RecoverAsync(secret.Span, cancellation).ConfigureAwait(false));
+        return await RememberRootsAsync(_ownRecoveries[^1], cancellation).ConfigureAwait(false);
     }
 
-    private async Task<RecoverResult> NoteAsync(RecoverResult recovered, CancellationToken cancellation)
+    private async Task<RecoverResult> RememberRootsAsync(RecoverResult recovered, CancellationToken cancellation)
     {
         _roots[recovered.Record.Id] = recovered.PrivateKey;
         foreach (RecoveredKey other in recovered.OtherKeys)
@@ -314,7 +314,7 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
     /// Checks that each known root in the records to be destroyed may be lost; the user may have to save it first. The present root needs
     /// no check, because it stays.
     /// </summary>
-    private async Task ReleaseAsync(CancellationToken cancellation)
+    private async Task RequireOthersExpendableAsync(CancellationToken cancellation)
     {
         foreach ((RecordId record, SecretBytes root) in _roots)
         {

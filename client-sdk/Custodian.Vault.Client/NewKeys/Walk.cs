@@ -29,7 +29,7 @@ internal sealed class Walk : IDisposable
     private KeptRoot _kept = null!;
 
     /// <summary>The new root, from the step <see cref="NewKeyStep.Prepare"/> on.</summary>
-    private SecretBytes? _next;
+    private SecretBytes? _newRoot;
 
     internal Walk(UserServers servers, NewKeyOptions options)
     {
@@ -57,7 +57,7 @@ internal sealed class Walk : IDisposable
     {
         if (_options.Goal == NewKeyGoal.Theft)
         {
-            Tell(await LockOutFlow.RunAsync(_servers, _options.Root, cancellation).ConfigureAwait(false));
+            ReportLockOut(await LockOutFlow.RunAsync(_servers, _options.Root, cancellation).ConfigureAwait(false));
         }
 
         ImmutableArray<NewKeyStep> steps = await AskAsync(cancellation).ConfigureAwait(false);
@@ -90,7 +90,7 @@ internal sealed class Walk : IDisposable
         _session?.Dispose();
         _from.Dispose();
         _to.Dispose();
-        _next?.Dispose();
+        _newRoot?.Dispose();
     }
 
     private WalkPlan PlanOrStop(WalkFindings found, CustodyException? shortage) =>
@@ -109,7 +109,7 @@ internal sealed class Walk : IDisposable
             ? new KeyFileLevel(_options.Ask, level == _options.Holder ? _options.Root : null)
             : new RecordLevel(level, _servers, _options.Ask, _saved, level == RootHolder.Custodians ? _options.Enroll : null);
 
-    private void Tell(LockOut lockOut)
+    private void ReportLockOut(LockOut lockOut)
     {
         _lockOut = lockOut;
         _options.OnLockOut?.Invoke(lockOut);
@@ -129,7 +129,7 @@ internal sealed class Walk : IDisposable
         if (_lockOut is { IsSharingEnded: false } && found.Key is { Vault: not VaultFinding.Closed })
         {
             bool isEnded = _session is null || await LockOutFlow.EndSharingAsync(_session, cancellation).ConfigureAwait(false);
-            Tell(new LockOut(_lockOut.Vault, _lockOut.Outcomes, isEnded) { VaultError = _lockOut.VaultError });
+            ReportLockOut(new LockOut(_lockOut.Vault, _lockOut.Outcomes, isEnded) { VaultError = _lockOut.VaultError });
         }
 
         if (_options.Holder == RootHolder.Own && _session is { IsFromBeforeNewKey: true })
@@ -233,9 +233,9 @@ internal sealed class Walk : IDisposable
         step switch
         {
             NewKeyStep.Prepare => PrepareAsync(cancellation),
-            NewKeyStep.AddRoot => RootChange.BeginAsync(Vault, _next!.Memory, cancellation, isWalk: true),
+            NewKeyStep.AddRoot => RootChange.BeginAsync(Vault, _newRoot!.Memory, cancellation, isWalk: true),
             NewKeyStep.Deposit => _to.DepositAsync(
-                _next!,
+                _newRoot!,
                 TagsRecord ? new ReplacementTag(_kept.Recovery!.Record.Id, HasVault: _session is not null, _wasMade) : null,
                 cancellation
             ),
@@ -263,10 +263,10 @@ internal sealed class Walk : IDisposable
 
         bool staysAsItIs = _session is null || (TagsRecord && _options is { NewKey: not null, MayExtendNewKey: false });
         using Keyring? named = TagsRecord ? null : _session?.OpenKeyring();
-        _next = staysAsItIs
+        _newRoot = staysAsItIs
             ? new SecretBytes(plain.Span)
             : VaultRoots.Extended(plain, _kept.Root, Vault.Key, named?.Signing.Public.Thumbprint);
-        await _to.PrepareAsync(_next, cancellation).ConfigureAwait(false);
+        await _to.PrepareAsync(_newRoot, cancellation).ConfigureAwait(false);
 
         // The former key's recovery sheets are deleted this early because only that key can delete them. After a crash in a later step, it
         // may be that no device has the former key.
@@ -280,7 +280,7 @@ internal sealed class Walk : IDisposable
     private async Task RecoverAsync(CancellationToken cancellation)
     {
         KeptRoot back = await _to.RecoverAsync(cancellation).ConfigureAwait(false);
-        if (!back.Root.FixedTimeEquals(_next!))
+        if (!back.Root.FixedTimeEquals(_newRoot!))
         {
             throw new NewKeyException(NewKeyObstacle.Overtaken);
         }

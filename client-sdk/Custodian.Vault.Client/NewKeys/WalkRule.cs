@@ -58,7 +58,7 @@ internal static class WalkRule
 
         if (tag is not null && key.IsOwnWalk is true)
         {
-            return Resuming(key, tag);
+            return PlanResumption(key, tag);
         }
 
         if (obstacle is not null)
@@ -69,8 +69,8 @@ internal static class WalkRule
         return found.Goal switch
         {
             NewKeyGoal.Finish => new([], key.HasFormerKeys ? LastSteps(key) : []),
-            NewKeyGoal.Undo => Undoing(key),
-            _ => Whole(key),
+            NewKeyGoal.Undo => PlanUndo(key),
+            _ => PlanFromBeginning(key),
         };
     }
 
@@ -90,13 +90,13 @@ internal static class WalkRule
     /// Plans a replacement from its first step. If an earlier replacement has not yet replaced the keys inside the vault, the plan does
     /// that first. Only the present root says that those keys are unsafe, and the next root would lose that warning.
     /// </summary>
-    private static WalkPlan Whole(KeyFindings key)
+    private static WalkPlan PlanFromBeginning(KeyFindings key)
     {
         bool isMadeForVault = key.IsMade && key.HasVault;
         bool opensOlderVault = key.OlderVault == KeyMatch.Opened;
         NewKeyStep[] finishEarlierWalk = If(key.HasFormerKeys, Settle, ReplaceKeys);
         return new(
-            [.. If(key.HasUnopened, WalkQuestion.GiveUpOthers), .. AboutFormer(isMadeForVault, opensOlderVault)],
+            [.. If(key.HasUnopened, WalkQuestion.GiveUpOthers), .. AskToSaveFormer(isMadeForVault, opensOlderVault)],
             [.. finishEarlierWalk, Prepare, .. If(key.HasVault, AddRoot), Deposit, Recover, .. LastSteps(key)]
         );
     }
@@ -105,7 +105,7 @@ internal static class WalkRule
     /// Plans the remaining steps of an interrupted replacement. The device lacks the former key, and cannot test it. So if a reset has set
     /// any account aside, the plan assumes that this account needs the former key.
     /// </summary>
-    private static WalkPlan Resuming(KeyFindings key, ReplacementTag tag)
+    private static WalkPlan PlanResumption(KeyFindings key, ReplacementTag tag)
     {
         if (tag.HasVault && key.Vault == VaultFinding.None)
         {
@@ -114,10 +114,13 @@ internal static class WalkRule
 
         bool wasMadeForVault = tag.WasMade && tag.HasVault;
         bool mayOpenOlderVault = key.OlderVault != KeyMatch.None;
-        return new([.. If(key.HasOthers, WalkQuestion.GiveUpOthers), .. AboutFormer(wasMadeForVault, mayOpenOlderVault)], LastSteps(key));
+        return new(
+            [.. If(key.HasOthers, WalkQuestion.GiveUpOthers), .. AskToSaveFormer(wasMadeForVault, mayOpenOlderVault)],
+            LastSteps(key)
+        );
     }
 
-    private static WalkPlan Undoing(KeyFindings key) =>
+    private static WalkPlan PlanUndo(KeyFindings key) =>
         key switch
         {
             { HasFormerKeys: true } => Stop(NewKeyObstacle.CannotUndo),
@@ -133,7 +136,7 @@ internal static class WalkRule
     private static ImmutableArray<NewKeyStep> LastSteps(KeyFindings key) =>
         [UseNewKey, .. If(key.HasVault, Settle, ReplaceKeys), DestroyFormer];
 
-    private static WalkQuestion[] AboutFormer(bool isMadeForVault, bool opensVault) =>
+    private static WalkQuestion[] AskToSaveFormer(bool isMadeForVault, bool opensVault) =>
         If(!MayDestroy(isSaved: false, isMadeForVault, opensVault), WalkQuestion.RequireFormerKey);
 
     private static T[] If<T>(bool holds, params T[] items) => holds ? items : [];

@@ -174,7 +174,7 @@ internal sealed class AccountDevice : IAsyncDisposable
         // If nodes have left the service's set, the record is renewed however much the set has changed. With custodians, a large change
         // needs the user's consent, but the service knows the key anyway.
         bool haveNodesLeft = owned.Record.Participants.Except(Service.Client.Custodians.Participants.Select(node => node.Id)).Any();
-        bool isCrowded = 1 + settled.Leftovers.Length >= RenewalRule.MostRecordsForWords;
+        bool isCrowded = 1 + settled.Leftovers.Length >= RenewalRule.MostRecordsForNodeReports;
         if (settled.MayRenewalBeDue && !haveNodesLeft)
         {
             await Service.Client.RenewUnaskedAsync(owned, NewSecret.Public.AsMemory()).ConfigureAwait(false);

@@ -16,7 +16,7 @@ internal sealed class FormerDatabase : IDisposable
 
     /// <summary>The connection to the database; null if there is no database, or it cannot be opened.</summary>
     private readonly SqliteFile? _sql;
-    private readonly bool _isHeld;
+    private readonly bool _isLocked;
 
     /// <summary>
     /// Whether locking the database has switched its write-ahead log off, and <see cref="Dispose"/> must switch it on again.
@@ -27,7 +27,7 @@ internal sealed class FormerDatabase : IDisposable
     {
         _path = path;
         _sql = sql;
-        _isHeld = unread is null;
+        _isLocked = unread is null;
         Unread = unread;
     }
 
@@ -97,7 +97,7 @@ internal sealed class FormerDatabase : IDisposable
     {
         // Dispose must not switch the write-ahead log on again, because from now on the log's file name belongs to the restored database.
         _lacksLog = false;
-        if (!_isHeld)
+        if (!_isLocked)
         {
             // The connection is closed now, because SQLite deletes the write-ahead log by name when it closes. Later, that would delete the
             // restored database's log.

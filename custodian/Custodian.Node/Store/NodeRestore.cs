@@ -28,7 +28,7 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
     /// The newest log epoch that this process has seen awaiting the operator's acceptance. It is kept in memory, because an attacker could
     /// delete that epoch's log entry while the node serves.
     /// </summary>
-    private long _awaited = -1;
+    private long _awaitedEpoch = -1;
 
     internal static RestorationWords Words { get; } =
         new(
@@ -118,10 +118,10 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
         {
             if (start is { AwaitsAcceptance: true })
             {
-                _awaited = Math.Max(_awaited, epoch);
+                _awaitedEpoch = Math.Max(_awaitedEpoch, epoch);
             }
 
-            bool logAwaitsAcceptance = epoch <= _awaited;
+            bool logAwaitsAcceptance = epoch <= _awaitedEpoch;
             if (!logAwaitsAcceptance)
             {
                 return row;

@@ -13,26 +13,26 @@ internal sealed partial class AcceptanceWatch(RestoreSequence restore, Readiness
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    private bool _isHeld;
+    private bool _isKeptUnready;
 
     /// <summary>Checks for an unaccepted restore before the server listens, so that such a server never reports itself ready.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        Follow(await restore.ReadAsync(cancellationToken));
+        UpdateReadiness(await restore.ReadAsync(cancellationToken));
         await base.StartAsync(cancellationToken);
     }
 
     protected override async Task TurnAsync(CancellationToken stop)
     {
         await Task.Delay(Interval, TimeProvider.System, stop);
-        if (!_isHeld && !restore.AwaitsAcceptance && !restore.IsShared)
+        if (!_isKeptUnready && !restore.AwaitsAcceptance && !restore.IsShared)
         {
             return;
         }
 
         try
         {
-            Follow(await restore.ReadAsync(stop));
+            UpdateReadiness(await restore.ReadAsync(stop));
         }
         catch (StorageException)
         {
@@ -41,21 +41,21 @@ internal sealed partial class AcceptanceWatch(RestoreSequence restore, Readiness
         }
     }
 
-    private void Follow(Restoration? restoration)
+    private void UpdateReadiness(Restoration? restoration)
     {
-        if (!_isHeld && restoration is { AwaitsAcceptance: true })
+        if (!_isKeptUnready && restoration is { AwaitsAcceptance: true })
         {
             // The readiness message is public, so it has no details. Only the log and the command 'status' tell the operator the time of
             // the loss, and what to do.
             readiness.Fails(ReadinessPart.Restoration, "the database is a copy that lacks changes, which is not accepted yet");
             LogAwaited(Logger, restoration.Advice);
-            _isHeld = true;
+            _isKeptUnready = true;
         }
-        else if (_isHeld && restoration is { AwaitsAcceptance: false } && !restore.AwaitsAcceptance)
+        else if (_isKeptUnready && restoration is { AwaitsAcceptance: false } && !restore.AwaitsAcceptance)
         {
             LogAccepted(Logger, restoration.Words, restoration.Texts.Server, restoration.Texts.Calls);
             readiness.Holds(ReadinessPart.Restoration);
-            _isHeld = false;
+            _isKeptUnready = false;
         }
     }
 

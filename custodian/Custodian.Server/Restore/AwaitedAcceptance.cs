@@ -8,14 +8,14 @@ namespace Custodian.Server.Restore;
 internal sealed class AwaitedAcceptance(bool isAwaited)
 {
     private readonly Lock _lock = new();
-    private volatile bool _isNoted = isAwaited;
+    private volatile bool _isAwaitedInDatabase = isAwaited;
     private volatile bool _isMarking;
     private int _markings;
 
     /// <summary>
     /// Whether the operator's acceptance is missing. Also true while the server is still flagging the database as restored.
     /// </summary>
-    internal bool IsAwaited => _isNoted || _isMarking;
+    internal bool IsAwaited => _isAwaitedInDatabase || _isMarking;
 
     /// <summary>
     /// Reads the restore's state from the database, and updates <see cref="IsAwaited"/>. If the database is flagged as restored while the
@@ -29,7 +29,7 @@ internal sealed class AwaitedAcceptance(bool isAwaited)
         {
             bool awaits = restoration is { AwaitsAcceptance: true };
             bool mayBeStale = markings != _markings;
-            _isNoted = awaits || (_isNoted && mayBeStale);
+            _isAwaitedInDatabase = awaits || (_isAwaitedInDatabase && mayBeStale);
         }
 
         return restoration;
@@ -44,7 +44,7 @@ internal sealed class AwaitedAcceptance(bool isAwaited)
         lock (_lock)
         {
             _markings++;
-            _isNoted = true;
+            _isAwaitedInDatabase = true;
         }
     }
 

@@ -129,7 +129,7 @@ internal static class BrowserRules
 
         bool destroysWhatGoneNodesComplete = others.Any(r => view.CouldBeHeldWithGone(r) && !BrowserView.IsOnlyPending(r));
         bool leavesNodeOut = view.Takers.Count() < all;
-        int crowded = view.Nodes.Count(node => node.Live.Length >= RenewalRule.MostRecordsForWords);
+        int crowded = view.Nodes.Count(node => node.Live.Length >= RenewalRule.MostRecordsForNodeReports);
         bool isCrowded = changed.Length == 0 && crowded >= view.Set.Threshold;
         bool isLargeChange = view.Set.Threshold < present.Threshold || view.Present.Except(participants).Count() >= view.Set.Threshold;
         return (

@@ -180,7 +180,7 @@ internal sealed class LiarWalk
     private void CheckBrakeAndCure(int[] accounts)
     {
         MostRecords = Math.Max(MostRecords, accounts.Max(account => _world.At(account).Records.Length));
-        Require(HasRequests || MostRecords <= RenewalRule.MostRecordsForWords, Grows, accounts);
+        Require(HasRequests || MostRecords <= RenewalRule.MostRecordsForNodeReports, Grows, accounts);
 
         (int[] end, Stage last) = _after.RunWithoutFaults(accounts, Unlock(accounts));
         if (last.Due == RenewalTime.Now)

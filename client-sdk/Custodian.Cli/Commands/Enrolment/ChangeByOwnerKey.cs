@@ -28,7 +28,7 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
         // An owner key from the vault needs no check of the key file. It is found only if the file holds the record's own key, and there is
         // no other record. So the change destroys no key.
         Tristate isSame = ofVault is not null ? Tristate.Yes : await CheckAsync(key, held, cancellation);
-        await RequireWordAsync(isSame, cancellation);
+        await RequireConfirmationAsync(isSame, cancellation);
         return await ReplaceAsync(ownerKey, key, cancellation);
     }
 
@@ -83,7 +83,7 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
         return isSame;
     }
 
-    private Task RequireWordAsync(Tristate isSame, CancellationToken cancellation)
+    private Task RequireConfirmationAsync(Tristate isSame, CancellationToken cancellation)
     {
         string effect = isSame switch
         {

@@ -38,7 +38,7 @@ internal static class StartOverCommand
                 call.RequireDistinctFiles([ownerKey], key.File);
                 await call.AllowDepositAsync(cancellation);
                 using PrivateFile? ownerKeyFile = call.ClaimForOwnerKey(ownerKey, overwrite: false);
-                int number = await FindPlaceAsync(call, cancellation);
+                int number = await FindFreeNumberAsync(call, cancellation);
                 using CustodianClient client = call.Client.ForRestart(number);
                 using EnrollResult enrolled = await EnrollCommand.EnrolAsync(
                     call,
@@ -57,7 +57,7 @@ internal static class StartOverCommand
     }
 
     /// <summary>Finds the lowest unused number for a fresh start, and tells the person what is about to happen.</summary>
-    private static async Task<int> FindPlaceAsync(KeyCommandContext call, CancellationToken cancellation)
+    private static async Task<int> FindFreeNumberAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         AccountDescription first = await call.Client.DescribeAsync(call.Progress, cancellation);
         if (first.Absence is RecordNotFoundException { Remains: [] })

@@ -96,7 +96,7 @@ internal sealed class VaultGuard
     /// <exception cref="CommandFailedException">A vault may need the key in an unopened record.</exception>
     internal void BeforeRemoval(KeyCommandContext call, SecretBytes next, LeftoverRecord[] unread)
     {
-        bool wasKept = call.Roots.Ties.Vaults.Values.Any(tie => tie.State != RootMatch.Apart);
+        bool wasKept = call.Roots.Comparisons.Vaults.Values.Any(comparison => comparison.State != RootMatch.Apart);
         BeforeChange(call, next, vault => unread.Length > 0 && !vault.HasOwnRoot, isAnotherKey: wasKept);
     }
 
@@ -212,7 +212,7 @@ internal sealed class VaultGuard
     /// vault.
     /// </summary>
     private bool IsOfAnotherCopy(KeyCommandContext call) =>
-        call.State is { IsKeyInUse: false } && SetUp(call) is { } vault && call.Roots.Ties.Of(vault.Id)?.State == RootMatch.Kept;
+        call.State is { IsKeyInUse: false } && SetUp(call) is { } vault && call.Roots.Comparisons.Of(vault.Id)?.State == RootMatch.Kept;
 
     /// <param name="isAnotherKey">Whether the change certainly destroys a key. Scripts are then stopped too, instead of warned.</param>
     private void BeforeChange(KeyCommandContext call, SecretBytes next, Func<KnownVault, bool> mayNeedFormer, bool isAnotherKey)
@@ -238,7 +238,7 @@ internal sealed class VaultGuard
 
     /// <summary>Whether a vault needs the key that the command is about.</summary>
     private static Tristate NeedsKey(KeyCommandContext call, KnownVault vault) =>
-        (call.Roots.Ties.Of(vault.Id)?.State, call.State) switch
+        (call.Roots.Comparisons.Of(vault.Id)?.State, call.State) switch
         {
             // The command acts on an unused copy after custody start-over. The vault does not need that copy, because the copy in use opens
             // it.

@@ -135,5 +135,7 @@ internal static class LeftoverRemoval
     private static bool IsVaultInDoubt(KeyCommandContext call, RecordId present) =>
         KnownVault
             .All(call.Environment)
-            .Any(vault => !vault.HasOwnRoot && call.Roots.Ties.Of(vault.Id) != new RootComparison(present.ToString(), RootMatch.Kept));
+            .Any(vault =>
+                !vault.HasOwnRoot && call.Roots.Comparisons.Of(vault.Id) != new RootComparison(present.ToString(), RootMatch.Kept)
+            );
 }

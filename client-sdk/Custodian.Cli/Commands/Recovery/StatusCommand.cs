@@ -68,7 +68,7 @@ internal static class StatusCommand
     {
         JsonObject members = AccountReport.ToJson(account, call.Set);
         IEnumerable<KnownVault> vaults = call.State?.IsKeyInUse == true ? KnownVault.All(call.Environment) : [];
-        members["vault_roots"] = RootReport.ToJson(vaults, call.Roots.Ties, account.Record!.Id.ToString());
+        members["vault_roots"] = RootReport.ToJson(vaults, call.Roots.Comparisons, account.Record!.Id.ToString());
         members["leftovers"] = LeftoverReport.ToJson(account.Leftovers);
         members["sheets"] = SheetReport.ToJson(sheets?.Sheets ?? []);
         string named = SheetReport.Live(sheets) is { Length: > 0 } live

@@ -135,7 +135,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     /// <summary>Warns of vaults that the key in this record does not open, or may not. Returns whether the person must act.</summary>
     internal bool WarnOfVaults(RecordId record) =>
         State is { IsKeyInUse: true, Account: not null }
-        && RootReport.Warn(Reporter, KnownVault.All(Environment), Roots.Ties, record.ToString());
+        && RootReport.Warn(Reporter, KnownVault.All(Environment), Roots.Comparisons, record.ToString());
 
     /// <summary>Ends the command if the login has ended, before a person types a secret in vain.</summary>
     /// <exception cref="LoginException">It has ended.</exception>

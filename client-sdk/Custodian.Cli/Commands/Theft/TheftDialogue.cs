@@ -202,7 +202,7 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         (_step, _steps) = (step, steps);
         if (step == NewKeyStep.Prepare)
         {
-            RequireFit(newKey, isRoot: steps.Contains(NewKeyStep.AddRoot));
+            RequireUsableKey(newKey, isRoot: steps.Contains(NewKeyStep.AddRoot));
         }
     }
 
@@ -210,7 +210,7 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
     /// Checks that a new key from <c>--key</c> is a private key, and differs from the stolen key. With a vault, it also refuses a former or
     /// new key that was made for the service, because only the app can change those.
     /// </summary>
-    private void RequireFit(SecretBytes key, bool isRoot)
+    private void RequireUsableKey(SecretBytes key, bool isRoot)
     {
         if (isRoot && Present.PrivateKey.WithBytes(VaultRoots.MadeFor) == RootHolder.Service)
         {

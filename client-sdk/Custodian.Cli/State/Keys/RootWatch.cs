@@ -12,11 +12,11 @@ namespace Custodian.Cli.State.Keys;
 internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? account)
 {
     /// <summary>For each vault, the saved result of comparing its root with the custodians' key.</summary>
-    internal RootComparisons Ties => account?.RootComparisons ?? RootComparisons.None;
+    internal RootComparisons Comparisons => account?.RootComparisons ?? RootComparisons.None;
 
     /// <summary>The key that the custodians kept when this device last had it in hand; null if it never had.</summary>
     internal KeptKey? LastKey =>
-        StateFolder.Of(environment) is { } folder && Ties.RecordId is { } record ? new KeptKey(folder, record) : null;
+        StateFolder.Of(environment) is { } folder && Comparisons.RecordId is { } record ? new KeptKey(folder, record) : null;
 
     /// <summary>The file in which this device last saw the custodians' key; null if it knows no such file.</summary>
     internal string? KeyFile => account?.KeyFile;
@@ -36,7 +36,9 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
         Keep(
             KnownVault
                 .All(environment)
-                .Aggregate(Ties with { Record = record.ToString() }, (ties, vault) => ties.With(vault.Id, vault.OpensWith(key)))
+                .Aggregate(Comparisons with { Record = record.ToString() }, (comparisons, vault) =>
+                    comparisons.With(vault.Id, vault.OpensWith(key))
+                )
         );
 
     /// <exception cref="CommandFailedException">The key file's path cannot be saved.</exception>
@@ -49,7 +51,7 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
         Tristate opens = LastKey?.Opens(root) ?? Tristate.Unknown;
         if (opens == Tristate.Yes || isOnlyOne)
         {
-            Keep(Ties.With(vault, opens));
+            Keep(Comparisons.With(vault, opens));
         }
     }
 
@@ -57,13 +59,13 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
     /// Forgets that the custodians' key ever opened a vault. Call it when the vault is deleted, or when the person now keeps its root
     /// themselves.
     /// </summary>
-    internal void Forget(VaultId vault) => Keep(Ties.Without(vault));
+    internal void Forget(VaultId vault) => Keep(Comparisons.Without(vault));
 
-    private void Keep(RootComparisons ties)
+    private void Keep(RootComparisons comparisons)
     {
         try
         {
-            account?.KeepRootTies(ties);
+            account?.KeepRootComparisons(comparisons);
         }
         catch (CommandFailedException)
         {

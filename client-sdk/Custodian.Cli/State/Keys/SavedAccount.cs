@@ -27,7 +27,7 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
 
     private string KeyFileName => $"{Name}/{KeyFileNote}";
 
-    private string TiesName => $"{Name}/{RootsNote}";
+    private string ComparisonsName => $"{Name}/{RootsNote}";
 
     private string WayName => $"{Name}/login-without-this-device.txt";
 
@@ -70,7 +70,7 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
         {
             try
             {
-                return folder.Text(TiesName) is { } json
+                return folder.Text(ComparisonsName) is { } json
                     ? JsonSerializer.Deserialize(json, StateJsonContext.Default.RootComparisons)
                     : null;
             }
@@ -130,11 +130,11 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
 
     /// <summary>Keeps how the roots of vaults stand to the user's key, unless the file says so already.</summary>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
-    internal void KeepRootTies(RootComparisons ties)
+    internal void KeepRootComparisons(RootComparisons comparisons)
     {
-        if (!ties.IsSameAs(RootComparisons ?? RootComparisons.None))
+        if (!comparisons.IsSameAs(RootComparisons ?? RootComparisons.None))
         {
-            folder.Write(TiesName, JsonSerializer.SerializeToUtf8Bytes(ties, StateJsonContext.Default.RootComparisons));
+            folder.Write(ComparisonsName, JsonSerializer.SerializeToUtf8Bytes(comparisons, StateJsonContext.Default.RootComparisons));
         }
     }
 

@@ -132,7 +132,7 @@ internal static class VaultChangeRootCommand
 
         // The device saves the file's path before the vault drops the other root. The file already opens the vault, so the command can be
         // repeated if a later step fails.
-        KeepPlace(call, root);
+        SaveRootPath(call, root);
         await call.Client.SettleRootAsync(root.Bytes, cancellation);
         Remember(call, access.Vault(call.Caller).Place.Id, root, isOwn, isKept);
         bool isReplacing = isStolen || call.Client.HasFormerKeys;
@@ -201,7 +201,7 @@ internal static class VaultChangeRootCommand
     /// <summary>
     /// Points the device's saved vault settings to this root's file, because the file of the other root will no longer open the vault.
     /// </summary>
-    private static void KeepPlace(VaultCommandContext call, VaultRoot root)
+    private static void SaveRootPath(VaultCommandContext call, VaultRoot root)
     {
         if (call.Parsed.GetResult(VaultAccess.RootName) is not null || Saved(call) is not { RootPath: not null } saved)
         {

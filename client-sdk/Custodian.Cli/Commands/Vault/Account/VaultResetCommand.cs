@@ -56,7 +56,7 @@ internal static class VaultResetCommand
     /// <summary>It is no refusal: the secret may be forgotten, or the vault in use may be a thief's.</summary>
     private static void WarnIfKept(CommandEnvironment environment, Reporter reporter, VaultId vault)
     {
-        if (RootWatch.OfLastUser(environment).Ties.Of(vault)?.State == RootMatch.Kept)
+        if (RootWatch.OfLastUser(environment).Comparisons.Of(vault)?.State == RootMatch.Kept)
         {
             reporter.Warn(
                 "as far as this device knows, your custodians keep the key that opens this vault",

@@ -92,7 +92,7 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         Tristate isKept = root.IsKept ? Tristate.Yes : await KeepsAsync(root, cancellation);
         if (isKept == Tristate.No)
         {
-            bool wasKept = RootWatch.OfLastUser(caller.Environment).Ties.Of(place.Id)?.State == RootMatch.Kept;
+            bool wasKept = RootWatch.OfLastUser(caller.Environment).Comparisons.Of(place.Id)?.State == RootMatch.Kept;
             caller.Object(
                 "root_not_kept",
                 $"your custodians do not keep the key in {root.Name}: a vault under it alone may be lost with this device",

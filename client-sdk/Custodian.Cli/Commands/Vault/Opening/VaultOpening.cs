@@ -122,9 +122,9 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
             _watch.NoteRoot(vault.Id, opened, isOnlyOne);
         }
 
-        if (_watch.Ties is var ties && ties.Of(vault.Id)?.State == RootMatch.Parted && !client.IsRootChanging)
+        if (_watch.Comparisons is var comparisons && comparisons.Of(vault.Id)?.State == RootMatch.Parted && !client.IsRootChanging)
         {
-            RootReport.Warn(caller.Reporter, [vault], ties, ties.Record);
+            RootReport.Warn(caller.Reporter, [vault], comparisons, comparisons.Record);
         }
 
         // Each login has a vault of its own. A browser may have logged the person in as another user than before.
