@@ -90,7 +90,7 @@ internal sealed class ClientFlows(ClientCore core)
         if (await owners.ActivateAsync(operation, view, cancellation).ConfigureAwait(false))
         {
             view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
-            _ = OwnedChoice(operation, view, ownerKey);
+            ChangeFlow.RequireNotPending(operation, view, OwnedChoice(operation, view, ownerKey));
         }
 
         // The new record does not inherit the Argon2id cost. No secret has opened the present record, so somebody with a copy of the key

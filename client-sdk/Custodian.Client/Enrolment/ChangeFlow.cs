@@ -48,7 +48,7 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
         DateTimeOffset time = options.TimeProvider.GetUtcNow();
         if (options.IsUnasked && RenewalRule.Decide(operation.Set, now, time, options.SawDepositFail).When != RenewalTime.Now)
         {
-            throw Refused(now.View);
+            throw Refused(operation, now.View);
         }
 
         if (RetirementRule.Decide(now) is not { IsRefused: true } verdict)
@@ -88,11 +88,20 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
         }
 
         AccountView now = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
-        bool isStillPending = now.Nodes.Any(n => n.InState(WireState.Pending) is { } pending && pending.Header.IsSameAs(recovered.Header));
-        return isStillPending ? throw Refused(now) : now;
+        RequireNotPending(operation, now, recovered.Header);
+        return now;
     }
 
-    private EnrollmentRefusedException Refused(AccountView view) =>
+    /// <summary>Refuses a change while a node has the present record as PENDING, because the next Deposit would destroy it there.</summary>
+    internal static void RequireNotPending(Operation operation, AccountView view, Header present)
+    {
+        if (view.Nodes.Any(n => n.InState(WireState.Pending) is { } pending && pending.Header.IsSameAs(present)))
+        {
+            throw Refused(operation, view);
+        }
+    }
+
+    private static EnrollmentRefusedException Refused(Operation operation, AccountView view) =>
         new(operation.Core.Options.NodesNeeded(operation.Set), stored: 0, retryAfter: null, view.Outcomes);
 
     private EnrolmentFlow Enrolment(RetirementFacts now) => new(operation, now.View, owners, recovered.Header, now);

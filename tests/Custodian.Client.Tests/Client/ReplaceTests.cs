@@ -224,6 +224,23 @@ public sealed class ReplaceTests
     }
 
     [Fact]
+    public async Task Replace_WithTheOwnerKeyOfARecordThatStaysPending_IsRefusedAndLeavesThatRecord()
+    {
+        await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
+        set[0].Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Activate");
+        set[1].Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Activate");
+        using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "first");
+        set.OutwaitPending();
+
+        await Assert.ThrowsAsync<EnrollmentRefusedException>(() =>
+            set.NewClient().ReplaceAsync(enrolled.OwnerKey, ScriptedSet.Key, "second")
+        );
+
+        set.Heal();
+        await set.AssertRecoversAsync("first");
+    }
+
+    [Fact]
     public async Task Renew_OfARecordWhoseConfirmsWereLostAndThatFails_LeavesThatRecord()
     {
         await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old", nodes: 3, threshold: 2);
