@@ -13,11 +13,11 @@ updates:
     directories:
       - /client-sdk/web
       - /deploy/components
-      - /tests/glewlwyd
-      - /tests/kubernetes
-      - /tests/oidc-provider
-      - /tests/web-runtimes
-      - /tests/webhook-receiver
+      - /tests/providers/glewlwyd
+      - /tests/stages/kubernetes
+      - /tests/providers/oidc-provider
+      - /tests/stages/web-runtimes
+      - /tests/providers/webhook-receiver
     schedule: { interval: weekly }
     cooldown: { default-days: 7 }
     groups:

@@ -3,8 +3,8 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
-# shellcheck source=prerequisites.sh
-. "$here/prerequisites.sh"
+# shellcheck source=lib/prerequisites.sh
+. "$here/lib/prerequisites.sh"
 
 usage() {
   cat <<'TXT'
@@ -28,8 +28,8 @@ TXT
 }
 
 program=demo total_steps=3
-# shellcheck source=custodians.sh
-. "$here/custodians.sh"
+# shellcheck source=lib/custodians.sh
+. "$here/lib/custodians.sh"
 
 web="$root/client-sdk/web"
 builds=1 port="" origin="" settings="" shortest_wait=60 merge_mails=180 sources="" ready_file=""

@@ -3,8 +3,8 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
-# shellcheck source=prerequisites.sh
-. "$here/prerequisites.sh"
+# shellcheck source=lib/prerequisites.sh
+. "$here/lib/prerequisites.sh"
 
 usage() {
   cat <<'TXT'
@@ -40,7 +40,7 @@ docfx_version=2.81.0
 docfx="$root/artifacts/docfx-$docfx_version/docfx"
 [ -x "$docfx" ] || dotnet tool install docfx --version "$docfx_version" --tool-path "${docfx%/*}" >/dev/null
 # The package for tests needs all other packages. docfx needs their dependencies beside them.
-quiet_build "$root/client-sdk/Custodian.Client.Testing" --artifacts-path "$work/build" --output "$work/sdk" \
+quiet_build "$root/custodian/testing/Custodian.Client.Testing" --artifacts-path "$work/build" --output "$work/sdk" \
   -p:CopyLocalLockFileAssemblies=true
 cat >"$work/docfx.json" <<'JSON'
 { "metadata": [{ "src": [{ "src": "sdk", "files": ["Custodian.*.dll"], "exclude": ["Custodian.Core.dll"] }], "dest": "described" }] }

@@ -2,8 +2,8 @@
 # Builds the client as one file that runs without .NET.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-# shellcheck source=prerequisites.sh
-. "$root/deploy/prerequisites.sh"
+# shellcheck source=lib/prerequisites.sh
+. "$root/deploy/lib/prerequisites.sh"
 
 usage() {
   cat <<'TXT'
@@ -32,7 +32,7 @@ need_packages "${missing[@]}" >&2
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 MSBUILDDISABLENODEREUSE=1
-dotnet publish "$root/client-sdk/Custodian.Cli" -c Release --use-current-runtime -p:PublishAot=true -p:PackAsTool=false \
+dotnet publish "$root/client-sdk/programs/Custodian.Cli" -c Release --use-current-runtime -p:PublishAot=true -p:PackAsTool=false \
   --artifacts-path "$work/build" -o "$work/out" "${without_analyzers[@]}" -p:UseSharedCompilation=false -v q -nologo >&2
 install -D -m 0755 "$work/out/custody" "$out/custody"
 echo "$out/custody"

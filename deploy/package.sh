@@ -33,8 +33,8 @@ while [ $# -gt 0 ]; do
   esac
 done
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-# shellcheck source=prerequisites.sh
-. "$root/deploy/prerequisites.sh"
+# shellcheck source=lib/prerequisites.sh
+. "$root/deploy/lib/prerequisites.sh"
 # The modes of the packed files must not depend on the caller.
 umask 022
 parts="$root/deploy/debian"

@@ -4,8 +4,8 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
-# shellcheck source=prerequisites.sh
-. "$here/prerequisites.sh"
+# shellcheck source=lib/prerequisites.sh
+. "$here/lib/prerequisites.sh"
 
 usage() {
   cat <<'TXT'
@@ -26,10 +26,10 @@ TXT
 }
 
 program=quickstart total_steps=9
-# shellcheck source=custodians.sh
-. "$here/custodians.sh"
-# shellcheck source=replicas.sh
-. "$here/replicas.sh"
+# shellcheck source=lib/custodians.sh
+. "$here/lib/custodians.sh"
+# shellcheck source=lib/replicas.sh
+. "$here/lib/replicas.sh"
 
 nodes=5 threshold="" postgres=""
 while [ $# -gt 0 ]; do

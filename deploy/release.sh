@@ -3,8 +3,8 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
-# shellcheck source=prerequisites.sh
-. "$here/prerequisites.sh"
+# shellcheck source=lib/prerequisites.sh
+. "$here/lib/prerequisites.sh"
 
 usage() {
   cat <<'TXT'

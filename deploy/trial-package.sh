@@ -3,8 +3,8 @@
 # It runs on Linux with this machine's kind of processor, glibc and OpenSSL.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-# shellcheck source=prerequisites.sh
-. "$root/deploy/prerequisites.sh"
+# shellcheck source=lib/prerequisites.sh
+. "$root/deploy/lib/prerequisites.sh"
 
 if [ $# -ne 1 ] || [[ $1 == -* ]]; then
   echo "usage: deploy/trial-package.sh FOLDER" >&2
@@ -21,7 +21,7 @@ trap 'rm -rf "$work"' EXIT
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 MSBUILDDISABLENODEREUSE=1 DOTNET_TieredPGO=0
 
 program="$work/package/program"
-dotnet publish "$root/client-sdk/Custodian.Trial" -c Release --use-current-runtime --self-contained -p:PackAsTool=false \
+dotnet publish "$root/custodian/testing/Custodian.Trial" -c Release --use-current-runtime --self-contained -p:PackAsTool=false \
   --artifacts-path "$work/build" -o "$program" "${without_analyzers[@]}" -p:UseSharedCompilation=false -v q -nologo >&2
 rm -f "$program"/*.xml "$program"/*.pdb "$program/createdump"
 cat >"$work/package/package.json" <<JSON

@@ -3,8 +3,8 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
-# shellcheck source=prerequisites.sh
-. "$here/prerequisites.sh"
+# shellcheck source=lib/prerequisites.sh
+. "$here/lib/prerequisites.sh"
 
 usage() {
   cat <<'TXT'
@@ -25,10 +25,10 @@ TXT
 }
 
 program=vault total_steps=12
-# shellcheck source=custodians.sh
-. "$here/custodians.sh"
-# shellcheck source=replicas.sh
-. "$here/replicas.sh"
+# shellcheck source=lib/custodians.sh
+. "$here/lib/custodians.sh"
+# shellcheck source=lib/replicas.sh
+. "$here/lib/replicas.sh"
 
 postgres=""
 for option in "$@"; do

@@ -60,10 +60,10 @@ while [ $# -gt 0 ]; do
 done
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
-# shellcheck source=../deploy/prerequisites.sh
-. "$root/deploy/prerequisites.sh"
-# shellcheck source=tools.sh
-. "$here/tools.sh"
+# shellcheck source=../deploy/lib/prerequisites.sh
+. "$root/deploy/lib/prerequisites.sh"
+# shellcheck source=lib/tools.sh
+. "$here/lib/tools.sh"
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 install_prerequisites
@@ -94,7 +94,7 @@ prepare_browser() {
   local web="$root/client-sdk/web" missing
   mapfile -t missing < <(lacking node:nodejs npm:npm chromium:chromium)
   need_packages "${missing[@]}"
-  install_npm_packages "$here/oidc-provider"
+  install_npm_packages "$here/providers/oidc-provider"
   install_npm_packages "$web"
   install_new_node || echo "without Node 24: its rows are skipped"
   quiet_build "$root/deploy/vault.slnf"
@@ -114,7 +114,7 @@ measure() {
   if wants kms && (install_moto); then install_moto; fi
 
   echo "building" >&2
-  quiet_build "$here/Custodian.Benchmarks"
+  quiet_build "$here/tools/Custodian.Benchmarks"
   if wants command && "$root/deploy/native.sh" --out "$folder" >/dev/null; then
     pack_for_nuget "$folder/feed" "$folder/custody"
     dotnet tool install Custodian.Cli --source "$folder/feed" --tool-path "$folder/tool" >&2
@@ -122,7 +122,7 @@ measure() {
   fi
   if wants browser; then prepare_browser >&2; fi
   start_servers >&2
-  "$here/Custodian.Benchmarks/bin/Release/net10.0/Custodian.Benchmarks" compare --runs "$runs" "${only[@]}" "${programs[@]}" \
+  "$here/tools/Custodian.Benchmarks/bin/Release/net10.0/Custodian.Benchmarks" compare --runs "$runs" "${only[@]}" "${programs[@]}" \
     --json "$root/bench.json"
 }
 

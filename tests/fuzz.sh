@@ -6,8 +6,8 @@ usage() {
   cat <<'TXT'
 tests/fuzz.sh [TARGET...] [--no-build]    fuzzes these parsers with afl++ and SharpFuzz; without a name, all of them
 
-The targets are in tests/Custodian.Fuzzing. One runs on each processor. A finding is an undocumented exception, a broken promise of the
-format, or an input that takes 10 seconds. The run keeps each such input, and prints the command that replays it.
+The targets are in tests/tools/Custodian.Fuzzing. One runs on each processor. A finding is an undocumented exception, a broken promise of
+the format, or an input that takes 10 seconds. The run keeps each such input, and prints the command that replays it.
 Exit status 0 only if each target has accepted a seed, has covered some code, and has no finding.
 
   --no-build         does not build the targets first
@@ -19,8 +19,8 @@ TXT
 }
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-# shellcheck source=../deploy/prerequisites.sh
-. "$here/../deploy/prerequisites.sh"
+# shellcheck source=../deploy/lib/prerequisites.sh
+. "$here/../deploy/lib/prerequisites.sh"
 
 targets=() builds=yes
 for argument in "$@"; do
@@ -36,7 +36,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_EnableDiagnostics=0
 export AFL_SKIP_BIN_CHECK=1 AFL_SKIP_CPUFREQ=1 AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1 AFL_NO_AFFINITY=1 AFL_NO_UI=1
 
 seconds=${TESTS_SEARCH_S:-60} seed=${TESTS_SEED:-$RANDOM}
-built="$here/Custodian.Fuzzing/bin/Release/net10.0"
+built="$here/tools/Custodian.Fuzzing/bin/Release/net10.0"
 row='%-16s %6s %9s %11s %15s %13s %9s\n'
 
 # Ends the job of a target, with the end of its log.
@@ -49,7 +49,7 @@ fail() {
 # replay FILE...: prints how many of the files the target accepts, and how many edges they cover.
 replay() { timeout 300 "${instrumented[@]}" replay "$target" "$@" 2>>"$work/$target/log" | cut -d ' ' -f 2,4; }
 
-replay_command() { echo "dotnet run --project $here/Custodian.Fuzzing -c Release -- replay $target $1"; }
+replay_command() { echo "dotnet run --project $here/tools/Custodian.Fuzzing -c Release -- replay $target $1"; }
 
 # Prints the row of a target. If it has no finding, writes its number of executions to the file "passed".
 fuzz() {
@@ -63,7 +63,7 @@ fuzz() {
   [ "${start% *}" -gt 0 ] || fail "it accepts none of its seeds"
   [ "${start#* }" -gt 0 ] || fail "the instrumentation reports no coverage"
 
-  afl-fuzz -i "$folder/seeds" -o "$folder" -x "$here/Custodian.Fuzzing/words.dict" -s "$seed" -V "$seconds" -t 10000 -G 70000 \
+  afl-fuzz -i "$folder/seeds" -o "$folder" -x "$here/tools/Custodian.Fuzzing/words.dict" -s "$seed" -V "$seconds" -t 10000 -G 70000 \
     -- "${instrumented[@]}" fuzz "$target" >>"$folder/log" 2>&1 || fail "afl-fuzz has failed"
   executions=$(sed -n 's/^execs_done *: //p' "$folder/default/fuzzer_stats")
   end=$(replay "$folder"/default/queue/id*) || fail "an input fails. To replay: $(replay_command "$folder/default/queue/id*")"
@@ -82,7 +82,7 @@ all_targets() { "${original[@]}" list; }
 
 mapfile -t missing < <(lacking afl-fuzz:afl++)
 install_prerequisites "${missing[@]}"
-[ -z "$builds" ] || quiet_build "$here/Custodian.Fuzzing"
+[ -z "$builds" ] || quiet_build "$here/tools/Custodian.Fuzzing"
 
 work=$(mktemp -d -t custodian-fuzz.XXXXXX)
 original=(dotnet "$built/Custodian.Fuzzing.dll")

@@ -37,10 +37,10 @@ refuse() {
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
-# shellcheck source=stages.sh
-. "$here/stages.sh"
-# shellcheck source=passes.sh
-. "$here/passes.sh"
+# shellcheck source=lib/stages.sh
+. "$here/lib/stages.sh"
+# shellcheck source=lib/passes.sh
+. "$here/lib/passes.sh"
 read_passes
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TESTS_EFFORT=long
@@ -88,12 +88,12 @@ while [ $# -gt 0 ]; do
 done
 [ ${#chosen[@]} -gt 0 ] || chosen=("${stages[@]}")
 
-# shellcheck source=../deploy/prerequisites.sh
-. "$root/deploy/prerequisites.sh"
-# shellcheck source=tools.sh
-. "$here/tools.sh"
-# shellcheck source=build.sh
-. "$here/build.sh"
+# shellcheck source=../deploy/lib/prerequisites.sh
+. "$root/deploy/lib/prerequisites.sh"
+# shellcheck source=lib/tools.sh
+. "$here/lib/tools.sh"
+# shellcheck source=lib/build.sh
+. "$here/lib/build.sh"
 
 # It has the log of each stage. Its folder "built" has the release and the Debian systems that stages share.
 work=$(mktemp -d -t custodian-long.XXXXXX)

@@ -4,11 +4,11 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
-# shellcheck source=../deploy/prerequisites.sh
-. "$root/deploy/prerequisites.sh"
+# shellcheck source=../deploy/lib/prerequisites.sh
+. "$root/deploy/lib/prerequisites.sh"
 program=release total_steps=8
-# shellcheck source=../deploy/custodians.sh
-. "$root/deploy/custodians.sh"
+# shellcheck source=../deploy/lib/custodians.sh
+. "$root/deploy/lib/custodians.sh"
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 unset XDG_STATE_HOME
@@ -139,7 +139,7 @@ enrol_and_recover tool-on-dotnet tool/custody
 enrol_and_recover tool-for-any-system dotnet files/Custodian.Cli.any.*.nupkg/tools/*/any/custody.dll
 
 step "running the manual's programs for .NET on the packages"
-"$here/packages.sh" "$release"
+"$here/suites/packages.sh" "$release"
 
 step "running the manual's first program for browsers on the package for npm"
 cd "$root/client-sdk/web"

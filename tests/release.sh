@@ -3,8 +3,8 @@
 # has node/ and custody/. If the release has them, it also has vault/, app/, and node_modules/ with the SDK for browsers.
 set -euo pipefail
 root=$(dirname "$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)")
-# shellcheck source=../deploy/prerequisites.sh
-. "$root/deploy/prerequisites.sh"
+# shellcheck source=../deploy/lib/prerequisites.sh
+. "$root/deploy/lib/prerequisites.sh"
 
 commit=${1:?name a released commit}
 folder="$root/artifacts/releases/$commit"
@@ -21,7 +21,8 @@ trap 'rm -rf "$source"' EXIT
 git -C "$root" archive "$commit" | tar -x -C "$source"
 rm -rf "$folder.new"
 mkdir -p "$folder.new"
-for program in node:custodian/Custodian.Node custody:client-sdk/Custodian.Cli vault:custodian/Custodian.Vault; do
+# Up to version 1.4, custody lay directly in client-sdk/.
+for program in node:custodian/Custodian.Node custody:client-sdk/{,programs/}Custodian.Cli vault:custodian/Custodian.Vault; do
   [ -d "$source/${program#*:}" ] || continue
   # Compiling ahead would take longer than it saves in the few starts of a test.
   quiet_build "$source/${program#*:}" -p:PublishReadyToRun=false

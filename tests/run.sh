@@ -10,12 +10,12 @@ Installs what is missing, builds once, and runs the same cases on every run. End
 "N passed, N failed, N skipped". Exit status 0 only if none failed. A run that passes keeps each file's time in artifacts/times. A run
 that fails keeps its logs and results, and says where. tests/long.sh runs the slow tests and the large searches.
 
-A test finds only the programs and files that tests/tools.sh installs for its tier, even if this machine has more. So with --all, each
+A test finds only the programs and files that tests/lib/tools.sh installs for its tier, even if this machine has more. So with --all, each
 part runs twice: its fast tests as without --all, and then the slow ones.
 
   --all            the gate: adds the slow tests that tests/gate.txt lists, with PostgreSQL, S3 and third-party programs. If it is the
                    only argument, the linters and formatters run too
-  PART             builds and tests only this: client, vault, node, model, hsm, endtoend, web or packages. The last one needs --all
+  PART             builds and tests only this: client, cli, vault, node, model, hsm, endtoend, web or packages. The last one needs --all
   --filter TEXT    runs only the tests with one of these texts in their namespace, class or name; in the part web, in their name
   --except TEXT    leaves out the tests that --filter TEXT would choose
   --no-build       tests what the last build made
@@ -32,7 +32,7 @@ refuse() {
   exit 2
 }
 
-all_parts=(Client Vault Node Model Hsm EndToEnd Web Packages)
+all_parts=(Client Cli Vault Node Model Hsm EndToEnd Web Packages)
 
 # Prints the part with this name. Letter case does not count, and a project's name or folder works too.
 part_named() {
@@ -85,14 +85,14 @@ is_short || ! has Vault || parts+=(Vault.Postgres)
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
-# shellcheck source=../deploy/prerequisites.sh
-. "$root/deploy/prerequisites.sh"
-# shellcheck source=tools.sh
-. "$here/tools.sh"
-# shellcheck source=build.sh
-. "$here/build.sh"
-# shellcheck source=selection.sh
-. "$here/selection.sh"
+# shellcheck source=../deploy/lib/prerequisites.sh
+. "$root/deploy/lib/prerequisites.sh"
+# shellcheck source=lib/tools.sh
+. "$here/lib/tools.sh"
+# shellcheck source=lib/build.sh
+. "$here/lib/build.sh"
+# shellcheck source=lib/selection.sh
+. "$here/lib/selection.sh"
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TZ=UTC LC_ALL=C.UTF-8
 export TESTS_SEED=${TESTS_SEED:-1} TESTS_EFFORT
@@ -144,7 +144,7 @@ run() {
   esac
   ! needs_listing "$part" || listed "$part" >"$results/$part.listed"
   case $project in
-    Packages) command=(timeout --verbose 15m "$here/packages.sh") ;;
+    Packages) command=(timeout --verbose 15m "$here/suites/packages.sh") ;;
     Web)
       mapfile -t files < <(web_files "$part")
       web_pattern "$part" >"$results/$part.pattern"
@@ -182,13 +182,15 @@ rootless=(SSL_CERT_FILE=/dev/null SSL_CERT_DIR="$TMPDIR/no-roots")
 # Each lane goes through these parts. Those that run one test at a time come early, so that none of them is left for the end.
 lane() {
   local usual=("${rootless[@]}" TMPDIR="$memory") pass
+  # Most devices have no AVX-512, so the tests of SDK and command run without it. The end-to-end tests use it if the machine has it.
+  # They compute much, and load new code all the time. So .NET must count calls at once, and collect garbage less often.
+  local device=(DOTNET_EnableAVX512=0 DOTNET_TC_CallCountingDelayMs=0 DOTNET_GCgen0size=4000000)
   run Packages
   for pass in .Slow ''; do
     run "Web$pass" "${usual[@]}" NO_COLOR=1
     run "Node$pass" "${usual[@]}"
-    # Most devices have no AVX-512, so the SDK's tests run without it. The end-to-end tests use it if the machine has it.
-    # They compute much, and load new code all the time. So .NET must count calls at once, and collect garbage less often.
-    run "Client$pass" "${usual[@]}" DOTNET_EnableAVX512=0 DOTNET_TC_CallCountingDelayMs=0 DOTNET_GCgen0size=4000000
+    run "Client$pass" "${usual[@]}" "${device[@]}"
+    run "Cli$pass" "${usual[@]}" "${device[@]}"
     run "Hsm$pass" "${usual[@]}"
     run "Vault$pass" "${usual[@]}"
     # The models compute for long, so .NET compiles their methods again after 0x1E calls, as usual.
@@ -252,5 +254,5 @@ for server in "${!shared_servers[@]}"; do cp "$server/log" "$results/${server##*
 # A run of some tests must not replace the times of all.
 times=$TESTS_EFFORT
 [ -n "$is_everything" ] || times=${TESTS_STAGE:-some}
-python3 "$here/results.py" "$results" ${texts:+--filtered} --times "$artifacts/times/$times.txt" \
+python3 "$here/lib/results.py" "$results" ${texts:+--filtered} --times "$artifacts/times/$times.txt" \
   --seconds "$installed" "$((built - installed))" "$SECONDS" --parts "${parts[@]}"

@@ -17,12 +17,12 @@ TXT
 }
 
 root=$(dirname "$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)")
-# shellcheck source=../deploy/prerequisites.sh
-. "$root/deploy/prerequisites.sh"
-# shellcheck source=../deploy/postgres.sh
-. "$root/deploy/postgres.sh"
-# shellcheck source=../deploy/s3.sh
-. "$root/deploy/s3.sh"
+# shellcheck source=../deploy/lib/prerequisites.sh
+. "$root/deploy/lib/prerequisites.sh"
+# shellcheck source=../deploy/lib/postgres.sh
+. "$root/deploy/lib/postgres.sh"
+# shellcheck source=../deploy/lib/s3.sh
+. "$root/deploy/lib/s3.sh"
 
 kind=${1:-} folder=${2:-}
 case "$kind $folder" in

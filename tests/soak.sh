@@ -27,8 +27,8 @@ for argument in "$@"; do
 done
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
-# shellcheck source=../deploy/prerequisites.sh
-. "$root/deploy/prerequisites.sh"
+# shellcheck source=../deploy/lib/prerequisites.sh
+. "$root/deploy/lib/prerequisites.sh"
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 mapfile -t extra < <(lacking softhsm2-util:softhsm2)
@@ -39,5 +39,5 @@ trap 'rm -rf "$folder"' EXIT
 export TMPDIR="$folder" TESTS_SEED=${SOAK_SEED:-$RANDOM}
 
 echo "building" >&2
-quiet_build "$here/Custodian.Soak"
-dotnet run --project "$here/Custodian.Soak" -c Release --no-build -- --seconds "${SOAK_SECONDS:-600}" "$@"
+quiet_build "$here/tools/Custodian.Soak"
+dotnet run --project "$here/tools/Custodian.Soak" -c Release --no-build -- --seconds "${SOAK_SECONDS:-600}" "$@"

@@ -6,7 +6,7 @@ const PATIENCE_MS = 240_000;
 /** A story with servers has dozens of waits, and a busy machine stretches each. So this limit only ends a story that hangs. */
 const STORY_MS = 900_000;
 
-// tests/run.sh and tests/long.sh choose the files of a run; see tests/selection.sh.
+// tests/run.sh and tests/long.sh choose the files of a run; see tests/lib/selection.sh.
 export default defineConfig({
   test: {
     testTimeout: PATIENCE_MS,

@@ -47,7 +47,7 @@ export function npmComponent({ name, version, license }, texts) {
 
 /** Both SDKs have a list of common passwords from zxcvbn. The head of its file has the version and the licence. */
 export function commonPasswords() {
-  const lines = readFileSync(join(ROOT, "client-sdk/Custodian.Client/Secrets/common-secrets.txt"), "utf8").split("\n");
+  const lines = readFileSync(join(ROOT, "client-sdk/dotnet/Custodian.Client/Secrets/common-secrets.txt"), "utf8").split("\n");
   const head = lines.flatMap((line) => (line.startsWith("#") ? [line.slice(2)] : [])).join("\n");
   return { ...npmComponent({ name: "zxcvbn", version: /zxcvbn ([\d.]*\d)/.exec(head)[1], license: "MIT" }, [head]), type: "data" };
 }

@@ -15,7 +15,7 @@ from check_vectors import Report
 from custodian_vault import content, jose, jwk, objects
 from custodian_vault.text import Rejected, b64, compact, digest, pad, unb64, unpad
 
-DEFAULT = Path(__file__).resolve().parent.parent / "Custodian.Vault.Tests" / "vectors" / "vault.json"
+DEFAULT = Path(__file__).resolve().parents[2] / "docs/spec/vectors/vault.json"
 ISSUER, TIME = "https://login.example", 1_700_000_000_000
 
 

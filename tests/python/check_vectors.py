@@ -13,7 +13,7 @@ from pathlib import Path
 from custodian_protocol import envelope, header, keys, messages, oprf, p256, shamir, stretching
 from custodian_protocol.encoding import account_id, sha256, u8, u64
 
-DEFAULT = Path(__file__).resolve().parent.parent / "Custodian.Client.Tests" / "vectors" / "protocol-v1.json"
+DEFAULT = Path(__file__).resolve().parents[2] / "docs/spec/vectors/protocol-v1.json"
 
 
 class Report:

@@ -1,4 +1,4 @@
-/** One person's whole way, from the service's key to a lost passkey. tests/released-custody.sh runs it with the released `custody`, too. */
+/** One person's whole way, from the service's key to a lost passkey. The stage released-custody runs it with an old `custody`, too. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -9,7 +9,7 @@ function generateMessages() {
   const folder = mkdtempSync(join(tmpdir(), "custodian-protos-"));
   try {
     for (const project of ["Custodian.Protocol", "Custodian.Vault.Protocol"]) {
-      cpSync(`../../${project}/Protos`, folder, { recursive: true });
+      cpSync(`../../protocol/${project}/Protos`, folder, { recursive: true });
     }
     const plugin = { local: "protoc-gen-es", out: "src/generated", opt: ["target=ts", "import_extension=js"] };
     execFileSync("buf", ["generate", folder, "--template", JSON.stringify({ version: "v2", clean: true, plugins: [plugin] })], {
@@ -21,7 +21,7 @@ function generateMessages() {
 }
 
 function generateCommonSecrets() {
-  const lines = readFileSync("../../Custodian.Client/Secrets/common-secrets.txt", "utf8").split(/\r?\n/);
+  const lines = readFileSync("../../dotnet/Custodian.Client/Secrets/common-secrets.txt", "utf8").split(/\r?\n/);
   const credit = lines.filter((line) => line.startsWith("#")).map((line) => ` *${line.slice(1)}`);
   // A sorted list compresses better.
   const secrets = lines

@@ -1,4 +1,4 @@
-/** Hands measurements to tests/Custodian.Benchmarks, which makes the table and bench.json. Each row is a line of the file BENCH_ROWS. */
+/** Hands measurements to tests/tools/Custodian.Benchmarks, which makes the table and bench.json. A row is a line in the file BENCH_ROWS. */
 import { appendFileSync } from "node:fs";
 
 interface Row {

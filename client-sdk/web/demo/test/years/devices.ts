@@ -78,7 +78,7 @@ export interface Seen {
   readonly attention: readonly string[];
 }
 
-/** Runs `Visit` of tests/Custodian.Device. */
+/** Runs `Visit` of tests/tools/Custodian.Device. */
 export async function visitInDotnet(world: World, subject: string, words: string[], closing?: Closing): Promise<Seen> {
   const home = await homeOf(world, subject);
   const proxies = closing ? await detour(world, join(home, "published"), closing) : [];

@@ -1,5 +1,5 @@
 // Stage: web-rest
-/** The program of docs/apps/own-accounts.md, on the packed package and `custodian-trial`. tests/packages.sh runs the one in C#. */
+/** The program of docs/apps/own-accounts.md, on the packed package and `custodian-trial`. tests/suites/packages.sh runs the one in C#. */
 import { expect, onTestFinished, test } from "vitest";
 import { payloadFor } from "../../src/custody/flows/new-record.js";
 import { run } from "../harness/servers.js";

@@ -5,7 +5,7 @@ import { IS_LONG, turn } from "../harness/effort.js";
 import { readJson } from "../harness/repository.js";
 import { Player, type Scenario } from "./player.js";
 
-const { scenarios } = readJson("tests/Custodian.Client.Tests/vectors/account-v1.json") as { scenarios: Scenario[] };
+const { scenarios } = readJson("docs/spec/vectors/account-v1.json") as { scenarios: Scenario[] };
 
 const played = IS_LONG ? scenarios : turn(scenarios);
 

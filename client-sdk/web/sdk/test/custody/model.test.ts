@@ -72,17 +72,14 @@ function decide(view: AccountView, present: Header, other?: Header): string {
   return `${nameOf(present)}${nameOf(other)}: ${results.join("|")}`;
 }
 
-test.each<any>(readJson("tests/Custodian.Client.Tests/vectors/browser-v1.json"))(
-  "Decide_AccountOfTheModel_GivesTheModelsResults: %#",
-  (scenario) => {
-    const view = viewOf(scenario.shown);
-    const decisions = view.records.flatMap(({ header }) =>
-      [undefined, ...view.beside(header)].map((other) => decide(view, header, other?.header)),
-    );
+test.each<any>(readJson("docs/spec/vectors/browser-v1.json"))("Decide_AccountOfTheModel_GivesTheModelsResults: %#", (scenario) => {
+  const view = viewOf(scenario.shown);
+  const decisions = view.records.flatMap(({ header }) =>
+    [undefined, ...view.beside(header)].map((other) => decide(view, header, other?.header)),
+  );
 
-    expect({ shown: scenario.shown, tries: names(recordsToTry(view)), lacks_answers: lacksAnswers(view), decisions }).toEqual(scenario);
-  },
-);
+  expect({ shown: scenario.shown, tries: names(recordsToTry(view)), lacks_answers: lacksAnswers(view), decisions }).toEqual(scenario);
+});
 
 test("RecordsToTry_TwoChangesRacedAndTheNewerIsInEffect_TakesItFirst", () => {
   const view = viewOf(["Q:ACTIVE<O", "P:SUPERSEDED<O Q:ACTIVE<O", "P:SUPERSEDED<O Q:ACTIVE<O"]);

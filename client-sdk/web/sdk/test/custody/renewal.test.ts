@@ -11,7 +11,7 @@ import { CustodianSet } from "../../src/custody/set.js";
 import { readJson } from "../harness/repository.js";
 import { headerOf, reportOf } from "./made-up.js";
 
-const { usual_set, usual_records, scenarios } = readJson("tests/Custodian.Client.Tests/vectors/renewal-v1.json");
+const { usual_set, usual_records, scenarios } = readJson("docs/spec/vectors/renewal-v1.json");
 const NOW = Date.UTC(2030, 0, 1);
 const ABSENCES: Record<string, string> = { RecordNotFoundError: "notFound", RecordLostError: "lost", TooFewNodesError: "tooFewNodes" };
 

@@ -9,7 +9,7 @@ import { RecordState } from "../../src/generated/custodian/v1/messages_pb.js";
 import { readJson } from "../harness/repository.js";
 import { headerOf, reportOf } from "./made-up.js";
 
-const { scenarios, attempts } = readJson("tests/Custodian.Client.Tests/vectors/retirement-v1.json");
+const { scenarios, attempts } = readJson("docs/spec/vectors/retirement-v1.json");
 
 function viewOf(scenario: any, headers: Record<string, Header>): AccountView {
   // The nodes of a new record are those that are not retired.

@@ -14,7 +14,7 @@ import { SecretPayloadSchema } from "../../src/generated/custodian/v1/messages_p
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 
-const vectors = readJson("tests/Custodian.Client.Tests/vectors/protocol-v1.json");
+const vectors = readJson("docs/spec/vectors/protocol-v1.json");
 
 test.each<string>(vectors.lift_x_invalid)("LiftX_NoCoordinateOfAPoint_IsRejected: %s", (x) => {
   expect(liftX(fromHex(x))).toBeUndefined();

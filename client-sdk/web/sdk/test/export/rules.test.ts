@@ -10,7 +10,7 @@ import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 import { exportOf, type Files, filesOf } from "./files.js";
 
-const vectors = readJson("tests/Custodian.Vault.Tests/vectors/export.json");
+const vectors = readJson("docs/spec/vectors/export.json");
 
 const contentsOf = (files: Files, longest = Infinity) => readContents(filesOf(files), (size) => size <= longest);
 

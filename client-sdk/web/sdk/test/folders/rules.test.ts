@@ -8,7 +8,7 @@ import { FieldError } from "../../src/vault/index.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 
-const { now, attributes, paths, lengths, texts, views, edits } = readJson("tests/Custodian.Client.Tests/vectors/folders-v1.json");
+const { now, attributes, paths, lengths, texts, views, edits } = readJson("docs/spec/vectors/folders-v1.json");
 
 test("Path_EverySharedCase_IsAllowedOrNot", () => {
   const long = lengths.map(({ names, valid }: any) => ({ path: names.map((length: number) => "x".repeat(length)).join("/"), valid }));

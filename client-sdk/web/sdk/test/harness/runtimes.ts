@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { ROOT } from "./repository.js";
 import { realm, User } from "./user.js";
 
-export const TOOLS = join(ROOT, "tests/web-runtimes/node_modules");
+export const TOOLS = join(ROOT, "tests/stages/web-runtimes/node_modules");
 
-/** As `install_new_node` of tests/tools.sh. */
+/** As `install_new_node` of tests/lib/tools.sh. */
 export const NEW_NODE = join(ROOT, "artifacts/nodejs-24.16.0/bin/node");
 
 export function tool(path: string): string {

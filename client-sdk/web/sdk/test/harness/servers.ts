@@ -62,7 +62,10 @@ export async function startVault(parent: string, name: string, settings: object,
  */
 export async function startProvider(key: object, more: object = {}): Promise<Pick<RunningServer, "address" | "stop">> {
   const env = { ...process.env, CLIENTS: "{}", RESOURCE_INDICATORS: "off", SIGNING_KEY: JSON.stringify(key), ...more };
-  const provider = spawn(process.execPath, [join(ROOT, "tests/oidc-provider/provider.mjs")], { env, stdio: ["ignore", "pipe", "ignore"] });
+  const provider = spawn(process.execPath, [join(ROOT, "tests/providers/oidc-provider/provider.mjs")], {
+    env,
+    stdio: ["ignore", "pipe", "ignore"],
+  });
   const ended = once(provider, "exit");
   for await (const address of createInterface(provider.stdout)) {
     provider.stdout.resume();

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { CustodianLogin, wrapAccessToken } from "../../src/login/index.js";
 import { readJson } from "../harness/repository.js";
 
-const { continues, header, cases } = readJson("tests/Custodian.Client.Tests/vectors/continued-token-v1.json");
+const { continues, header, cases } = readJson("docs/spec/vectors/continued-token-v1.json");
 const FILE = { issuer: "https://new.example", client_id: "custodian", bound: true };
 const former = CustodianLogin.parse({ ...FILE, continues }).continues!;
 

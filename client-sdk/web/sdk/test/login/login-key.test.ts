@@ -8,20 +8,17 @@ import { readJson } from "../harness/repository.js";
 
 const FILE = { issuer: "https://login.example", client_id: "custodian", bound: true };
 
-test.each<any>(readJson("tests/Custodian.Client.Tests/vectors/login-v1.json").cases)(
-  "Sign_Vector_GivesItsNonceAndToken: $name",
-  async (vector) => {
-    const jwk = { crv: "P-256", kty: "EC", x: vector.jwk.x, y: vector.jwk.y } as const;
-    const privateKey = (await importJWK({ ...jwk, d: toBase64Url(fromHex(vector.private_key)) }, "ES256")) as CryptoKey;
-    const key = { privateKey, jwk, salt: fromHex(vector.salt) };
+test.each<any>(readJson("docs/spec/vectors/login-v1.json").cases)("Sign_Vector_GivesItsNonceAndToken: $name", async (vector) => {
+  const jwk = { crv: "P-256", kty: "EC", x: vector.jwk.x, y: vector.jwk.y } as const;
+  const privateKey = (await importJWK({ ...jwk, d: toBase64Url(fromHex(vector.private_key)) }, "ES256")) as CryptoKey;
+  const key = { privateKey, jwk, salt: fromHex(vector.salt) };
 
-    const token = await signToken(key, { ...decodeJwt(vector.token), salt: undefined });
+  const token = await signToken(key, { ...decodeJwt(vector.token), salt: undefined });
 
-    expect(nonceOf(key)).toBe(vector.nonce);
-    expect([decodeJwt(token), decodeProtectedHeader(token)]).toEqual([decodeJwt(vector.token), decodeProtectedHeader(vector.token)]);
-    await compactVerify(token, { ...jwk });
-  },
-);
+  expect(nonceOf(key)).toBe(vector.nonce);
+  expect([decodeJwt(token), decodeProtectedHeader(token)]).toEqual([decodeJwt(vector.token), decodeProtectedHeader(vector.token)]);
+  await compactVerify(token, { ...jwk });
+});
 
 test("DrawLoginKey_Always_CannotBeExported", async () => {
   await expect(crypto.subtle.exportKey("jwk", (await drawLoginKey()).privateKey)).rejects.toThrow("extractable");

@@ -3,7 +3,7 @@ import { fromBase64Url } from "../../src/base/base64.js";
 import { openOwnerSlot, ownerSlots } from "../../src/vault/formats/owner-slot.js";
 import { readJson } from "../harness/repository.js";
 
-const vector = readJson("tests/Custodian.Vault.Tests/vectors/owner-slot.json");
+const vector = readJson("docs/spec/vectors/owner-slot.json");
 
 test("OwnerSlot_OfTheVector_OpensOnlyForItsSetAndHasItsPayload", async () => {
   const [slot, root] = [await ownerSlots.verify(vector.slot.jws, vector.signing), fromBase64Url(vector.root)];

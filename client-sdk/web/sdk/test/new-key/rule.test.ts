@@ -4,7 +4,7 @@ import { contentTypeOf, isWalkUnfinished, mayBeginVault, parseTag } from "../../
 import { mayDestroy, planOf } from "../../src/new-key/rule.js";
 import { readJson } from "../harness/repository.js";
 
-const { usual_found, usual_key, scenarios, destroying, marks } = readJson("tests/Custodian.Client.Tests/vectors/new-key-v1.json");
+const { usual_found, usual_key, scenarios, destroying, marks } = readJson("docs/spec/vectors/new-key-v1.json");
 
 test.each<any>(scenarios)("Rule_SharedScenario_GivesItsPlan: $name", ({ found, key, expect: plan }) => {
   expect(planOf({ ...usual_found, ...found, key: key && { ...usual_key, ...key } })).toEqual(plan);

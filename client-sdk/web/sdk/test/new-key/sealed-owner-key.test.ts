@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { openFromApp } from "../../src/new-key/sealed-owner-key.js";
 import { readJson } from "../harness/repository.js";
 
-const vector = readJson("tests/Custodian.Client.Tests/vectors/sealed-owner-key.json");
+const vector = readJson("docs/spec/vectors/sealed-owner-key.json");
 const { sealed } = vector;
 const bytes = (name: string) => Uint8Array.from(Buffer.from(vector[name], "hex"));
 const record = { accountId: bytes("account_id"), recordId: bytes("record_id"), generation: BigInt(vector.generation) };

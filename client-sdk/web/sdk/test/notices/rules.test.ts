@@ -5,7 +5,7 @@ import { checkChange, nextAddresses, questionOf } from "../../src/notices/rule.j
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 
-const { addresses, accounts, changes, questions } = readJson("tests/Custodian.Client.Tests/vectors/notices-v1.json");
+const { addresses, accounts, changes, questions } = readJson("docs/spec/vectors/notices-v1.json");
 
 function formOf(typed: string): string | null {
   try {

@@ -23,7 +23,7 @@ test.each([32, 4095, 4096])("SealRoot_Of %i bytes, stored as JSON_OpensAndZeroes
 });
 
 test("OpenRoot_ASlotOfTheThirdRelease_GivesItsRoot", async () => {
-  const stored = (name: string) => readFileSync(join(ROOT, "tests/Custodian.EndToEnd.Tests/Released/469ac0ce", name));
+  const stored = (name: string) => readFileSync(join(ROOT, "tests/suites/Custodian.EndToEnd.Tests/Released/469ac0ce", name));
   const { vault, iss, sub, credential, salt, root } = decodeJwt<any>(stored("clara-slot.jws").toString());
   const touch = { rpId: "app.example", credential, salt, output: new Uint8Array(32).fill(3) };
 

@@ -6,7 +6,7 @@ import { readSlot } from "../../src/vault/formats/slot.js";
 import { signedSlots, slotRemovals } from "../../src/vault/slots/slots.js";
 import { readJson } from "../harness/repository.js";
 
-const vector = readJson("tests/Custodian.Vault.Tests/vectors/slot.json");
+const vector = readJson("docs/spec/vectors/slot.json");
 
 const touch = () => ({ rpId: vector.rp_id, credential: vector.credential, salt: vector.salt, output: unshared(fromBase64Url(vector.prf)) });
 const payloadOf = (jws: string) => Buffer.from(jws.split(".")[1]!, "base64url").toString();

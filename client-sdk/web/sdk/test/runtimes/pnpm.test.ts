@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { ROOT } from "../harness/repository.js";
 import { run } from "../harness/servers.js";
 
-const PNPM = join(ROOT, `tests/web-runtimes/node_modules/@pnpm/exe.linux-${process.arch}/pnpm`);
+const PNPM = join(ROOT, `tests/stages/web-runtimes/node_modules/@pnpm/exe.linux-${process.arch}/pnpm`);
 
 test("Pnpm_FromAGitUrlWithAPath_BuildsAndInstallsThePackage", async () => {
   const cwd = await mkdtemp(join(tmpdir(), "pnpm-"));

@@ -11,8 +11,8 @@ import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 import { headerOf, holderAnswers, keyOf, OWNER, ownerAnswers, setOf, sheetsResponseOf } from "./made-up.js";
 
-const rules = readJson("tests/Custodian.Client.Tests/vectors/sheet-rules-v1.json");
-const passes = readJson("tests/Custodian.Client.Tests/vectors/sheet-passes-v1.json");
+const rules = readJson("docs/spec/vectors/sheet-rules-v1.json");
+const passes = readJson("docs/spec/vectors/sheet-passes-v1.json");
 const headers: Record<string, SheetHeader> = Object.fromEntries(Object.entries(rules.sheets).map(([name, one]) => [name, headerOf(one)]));
 const KEY = keyOf("own");
 

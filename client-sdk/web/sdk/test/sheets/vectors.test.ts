@@ -6,7 +6,7 @@ import { labelIn, saltWithLabel, sheetLabelOf } from "../../src/sheets/label.js"
 import { recoveryKeyOf } from "../../src/sheets/recovery-key.js";
 import { readJson } from "../harness/repository.js";
 
-const { codes, sheet } = readJson("tests/Custodian.Client.Tests/vectors/sheets-v1.json");
+const { codes, sheet } = readJson("docs/spec/vectors/sheets-v1.json");
 
 test("Parse_EachTypedCode_GivesThePublishedCodeOrFault", () => {
   for (const { typed, code, fault } of codes) {
@@ -27,7 +27,7 @@ test("Keys_OfThePublishedSheet_AreThePublishedOnes", () => {
   expect(toHex(recoveryKeyOf(key, Buffer.from(sheet.record_id, "hex")))).toBe(sheet.recovery_key);
 });
 
-const labels = readJson("tests/Custodian.Client.Tests/vectors/sheet-labels-v1.json");
+const labels = readJson("docs/spec/vectors/sheet-labels-v1.json");
 const place = [Buffer.from(labels.key, "hex"), Buffer.from(labels.record_id, "hex")] as const;
 
 test("SheetLabelOf_EachTypedText_GivesThePublishedLabelOrARefusal", () => {

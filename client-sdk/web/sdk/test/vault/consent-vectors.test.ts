@@ -16,8 +16,8 @@ import { readRequest } from "../../src/vault/formats/request.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 
-const first = readJson("tests/Custodian.Vault.Tests/vectors/vault.json");
-const vectors = readJson("tests/Custodian.Vault.Tests/vectors/consent.json");
+const first = readJson("docs/spec/vectors/vault.json");
+const vectors = readJson("docs/spec/vectors/consent.json");
 const { business, owner } = vectors;
 const signed = readRequest(vectors.request.jws);
 

@@ -11,7 +11,7 @@ import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 import { openWithHpke } from "./hpke.js";
 
-const vector = readJson("tests/Custodian.Vault.Tests/vectors/hybrid.json");
+const vector = readJson("docs/spec/vectors/hybrid.json");
 const key = { kty: "hybrid" as const, own: vector.own, vault: vector.vault };
 const opened = (jwe: string) => open("key", jwe, [key], vector.grant);
 

@@ -5,7 +5,7 @@ import { contactFileOf, decodeFile, findInvitation, linkOf, readContactFile } fr
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 
-const vectors = readJson("tests/Custodian.Vault.Tests/vectors/vault.json");
+const vectors = readJson("docs/spec/vectors/vault.json");
 const own = { vault: vectors.vault, iss: "https://login.example", sub: "me", signing: vectors.owner.signing_thumbprint };
 const other = { ...own, sub: 'Zoë "}" \\' };
 const [link, file] = [linkOf(other), contactFileOf(other)];

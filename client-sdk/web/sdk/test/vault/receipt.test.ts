@@ -7,7 +7,7 @@ import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 import { SigningServer } from "../log/signing-server.js";
 
-const vectors = readJson("tests/Custodian.Vault.Tests/vectors/consent.json");
+const vectors = readJson("docs/spec/vectors/consent.json");
 const keys = CustodianLogKeys.parse(vectors.log_keys);
 const cases: { name: string; replace: object; refused: string | null }[] = vectors.receipts;
 

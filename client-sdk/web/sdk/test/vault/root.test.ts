@@ -31,7 +31,7 @@ test.each([
 });
 
 test("CarriedKeys_OfTheSharedVector_AreWrittenAndRead", () => {
-  const { plain, keys, signing, root } = readJson("tests/Custodian.Client.Tests/vectors/new-key-v1.json").carrying;
+  const { plain, keys, signing, root } = readJson("docs/spec/vectors/new-key-v1.json").carrying;
 
   expect(withCarriedKeys(bytesOf(plain), keys.map(fromHex), signing)).toEqual(bytesOf(root));
   expect(carriedKeys(bytesOf(root))).toEqual(keys.map(fromHex));

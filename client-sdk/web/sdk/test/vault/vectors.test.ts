@@ -14,7 +14,7 @@ import { thumbprintOf } from "../../src/vault/formats/keys.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 
-const vectors = readJson("tests/Custodian.Vault.Tests/vectors/vault.json");
+const vectors = readJson("docs/spec/vectors/vault.json");
 const { owner, reader } = vectors;
 const key = new ItemKey(fromBase64Url(vectors.dek));
 const manifest = manifests.readUnverified(vectors.manifest.jws);

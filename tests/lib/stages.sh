@@ -1,0 +1,218 @@
+# Sourced by tests/long.sh and tests/lib/selection.sh: the stages, in their order. If a stage grows past 20 minutes, split it.
+# shellcheck shell=bash disable=SC2034,SC2154
+
+stages=()
+declare -A description command inputs has_seed tags
+
+# fixed NAME INPUTS DESCRIPTION COMMAND: a stage without a seed. Its result depends only on its inputs, which are pathspecs of git.
+fixed() {
+  stages+=("$1")
+  inputs[$1]=$2 description[$1]=$3 command[$1]=$4
+}
+
+# seeded NAME INPUTS DESCRIPTION COMMAND: a stage whose cases depend on the seed.
+seeded() {
+  fixed "$@"
+  has_seed[$1]=yes
+}
+
+# tagged PART NAME DESCRIPTION [COMMAND]: a stage with the tests of a part that have its name as their tag. The last stage of a part also
+# runs the tests without a tag, because their searches grow there, and get a new seed.
+tagged() {
+  local read_by_part=$dotnet
+  [ "$1" != web ] || read_by_part=$everything
+  seeded "$2" "$read_by_part" "$3" "${4:-run_tagged $1}"
+  tags[$1]+=" $2"
+}
+
+everything=". :!tests/passes.txt"
+dotnet="$everything :!client-sdk/web"
+programs="$dotnet :!*.md"
+cryptography="Directory.* global.json client-sdk/protocol/Custodian.Cryptography"
+proved="$cryptography tests/tools/Custodian.Evidence"
+shared=tests/lib/Custodian.Testing
+mutated="$cryptography tests/stages/mutation* :(glob)$shared/*.cs"
+client_tests=tests/suites/Custodian.Client.Tests
+node_tests=$(echo tests/suites/Custodian.Node.Tests/{Core,Records,Witnessing} "$shared"/Node/Client{Record,Sheet}.cs)
+mutated_cryptography="$mutated $client_tests/Cryptography docs/spec/vectors"
+mutated_protocol="$mutated client-sdk/protocol/Custodian.Protocol"
+mutated_sdk="$mutated_protocol :(glob)client-sdk/*.json client-sdk/dotnet/Custodian.Client docs/spec/vectors"
+
+tagged client client "the SDK and custody, with their parsers under mutated input" "run_tagged client cli"
+tags[cli]=${tags[client]}
+seeded fuzzing "$dotnet" "our own C# parsers, fuzzed by coverage" fuzzing
+tagged node node "a node's code, over SQLite and PostgreSQL"
+tagged vault vault "the vault, also killed at each durable step"
+tagged hsm hsm-memory "the memory of a node and of its HSM's process, over 200,000 evaluations"
+tagged hsm hsm-rest "the HSM's code, with every error of every call"
+
+tagged model model-changes "every state of two devices that change or delete a key"
+tagged model model-given "every state of a change, while a second device uses the new secret"
+tagged model model-browser "every state of the browser's client"
+tagged model model-rest "the bound on guesses, and the other states of clients, witnesses, recovery sheets and the store"
+
+fixed proof "$proved" "z3 proves the compiled field arithmetic of P-256, and finds each dropped carry" proof
+fixed timing "${inputs[proof]}" "times that depend on a secret; a benchmark, which fails only if it misses its control's leak" evidence
+
+fixed mutation-formats "$mutated_cryptography" "small changes to Shamir, OPRF, keys, envelope and header, which tests must notice" mutation
+fixed mutation-curve "$mutated_cryptography" "the same for a sample of the curve's lines" mutation
+fixed mutation-argon2 "$mutated_cryptography" "the same for a sample of Argon2id's lines" mutation
+fixed mutation-node "$mutated_protocol custodian/Custodian.Core $node_tests" "the same for a node's rules" mutation
+fixed mutation-retirement "$mutated_sdk $client_tests/Quorum $shared/Scripted/Sample*" "the same for RetirementRule" mutation
+fixed mutation-walk "$mutated_sdk client-sdk/*/Custodian.Vault.* $client_tests/NewKeys" "the same for WalkRule" mutation
+
+tagged endtoend endtoend-crashes "clients and nodes killed at every call"
+tagged endtoend endtoend-hostile "floods, slow connections and mutated calls"
+tagged endtoend endtoend-attacks "lying nodes, thieves and races"
+tagged endtoend endtoend-promotions "replicas, while a standby of PostgreSQL is promoted"
+tagged endtoend endtoend-failover "replicas, while they, PostgreSQL and S3 are killed, frozen and restored"
+tagged endtoend endtoend-notices "mails and webhooks, while servers and replicas are killed and the mail server is frozen"
+tagged endtoend endtoend-hsm "nodes on a TPM and on KMS; an HSM that is killed, stopped and starved under load"
+tagged endtoend endtoend-keys "a node's keys: rotated, adopted, retired and cloned"
+tagged endtoend endtoend-restores "restores, witnesses, and faults of a node's disk"
+tagged endtoend endtoend-node "the operators' other commands, and overload"
+tagged endtoend endtoend-rest "what users do, broken connections, secrets in memory, and released data"
+
+tagged web web-browsers "the main story in Firefox and WebKit, and the SDK in an app's web view"
+tagged web web-extension "the browser extension in Chromium and Firefox, also after a break-in at the app's host"
+tagged web web-release "a release's browser profile, PostgreSQL and walks in this version; the story of recovery sheets" web_release
+tagged web web-theft "the steps after a theft, interrupted at each one"
+tagged web web-moves "moves to another holder of the key, interrupted at each step"
+tagged web web-large "large and many files, and the site's reproducible build"
+tagged web years "twenty years in which every custodian is replaced twice, also for the clients of the fourth release" years
+tagged web web-entrance "every way into a vault: secret, passkey and key file"
+tagged web web-sheets "recovery sheets, for their owners and their holders"
+tagged web web-demo "the demo, and the shorter stories over several years"
+tagged web web-runtimes "the SDK under Metro, esbuild, webpack and pnpm, and in Bun, Deno and Node 24" web_runtimes
+tagged web web-rest "the other stories in Chromium, and the SDK"
+
+seeded quickstarts "$dotnet" "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
+fixed fresh-trials "$everything" "the quick start and the demo, in a Debian that has only .NET and Node.js; needs root" fresh_machine
+fixed fresh-tests "$everything" "tests/run.sh in such a Debian; needs root" fresh_machine
+fixed github .github "the linters of the files for GitHub" github
+fixed upgrade "$programs" "nodes of the first release, upgraded one at a time and rolled back" upgrade
+fixed released-custody "$everything" "the custody of the second release, at today's vault" released_custody
+fixed released-sheets "$programs" "the custody of the third release, at a vault that recovery sheets have opened" released_sheets
+fixed release "$everything" "a release with its packages and its manual, and these files in the hands of their users" release_folder
+fixed native "$dotnet" "custody as a native program" native
+fixed debian "$programs" "the Debian packages under systemd; needs root" "with_packages debian.sh"
+fixed organisation "$everything" "the operators' pages, command by command, on eight systems; needs root" organisation
+fixed container "$programs" "the container images, with the Kubernetes manifests; needs root" "with_packages container.sh"
+
+# The commands run with the name of their stage in $stage, and with TESTS_EFFORT and TESTS_SEED.
+
+run_tagged() { TESTS_STAGE=$stage run_tests "$@"; }
+
+run_tests() { bash "$here/run.sh" --no-build "$@"; }
+
+evidence() { timeout 15m dotnet "$here/tools/Custodian.Evidence/bin/Release/net10.0/Custodian.Evidence.dll" "$stage"; }
+
+proof() {
+  local missing
+  mapfile -t missing < <(lacking z3:z3)
+  need_packages "${missing[@]}"
+  evidence
+}
+
+mutation() {
+  local version=5.1.0 folder
+  folder="$artifacts/stryker-$version"
+  [ -x "$folder/dotnet-stryker" ] || dotnet tool install dotnet-stryker --version "$version" --tool-path "$folder"
+  timeout 30m /usr/bin/python3 "$here/stages/mutation.py" "$folder/dotnet-stryker" "${stage#mutation-}"
+}
+
+fuzzing() {
+  [ "$TESTS_EFFORT" = full ] || export TESTS_SEARCH_S=${TESTS_SEARCH_S:-20}
+  bash "$here/fuzz.sh" --no-build
+}
+
+web_release() {
+  local old
+  # A test needs this release. Its build must not slow the other tests.
+  "$here/release.sh" 2869117e
+  old=$("$here/release.sh" 469ac0ce)
+  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tests web --filter Walk_That
+  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tagged web
+}
+
+web_runtimes() {
+  install_new_node
+  PATH="$new_node/bin:$PATH" install_npm_packages "$here/stages/web-runtimes"
+  run_tagged web
+}
+
+years() {
+  local old
+  old=$("$here/release.sh" 94357aa0)
+  TESTS_RELEASE="$old" run_tagged web
+}
+
+released_sheets() {
+  local old
+  old=$("$here/release.sh" 469ac0ce)
+  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tests endtoend --filter SheetStoryTests
+}
+
+# The variants take turns, two in each pass.
+quickstarts() {
+  local variants=(quickstart.sh 'quickstart.sh --postgres' 'quickstart.sh --hsm tpm') at words
+  variants+=('vault.sh --postgres' vault.sh 'quickstart.sh --hsm tpm --postgres')
+  for at in "${!variants[@]}"; do
+    [ "$TESTS_EFFORT" = full ] || [ $((at % 3)) -eq $((TESTS_SEED % 3)) ] || continue
+    read -ra words <<<"${variants[$at]}"
+    bash "$root/deploy/${words[0]}" "${words[@]:1}"
+  done
+}
+
+fresh_machine() { bash "$here/stages/fresh-machine.sh" "${stage#fresh-}"; }
+
+github() {
+  need_conda_program actionlint actionlint "$artifacts/actionlint" https://github.com/rhysd/actionlint/releases
+  need_conda_program check-jsonschema check-jsonschema "$artifacts/check-jsonschema" https://github.com/python-jsonschema/check-jsonschema
+  actionlint "$root"/.github/workflows/*.yml
+  check-jsonschema --builtin-schema vendor.dependabot "$root/.github/dependabot.yml"
+}
+
+upgrade() {
+  local old
+  old=$("$here/release.sh" 9385c39)
+  bash "$here/stages/upgrade.sh" "$old/node" "$old/custody"
+}
+
+released_custody() {
+  local old third
+  old=$("$here/release.sh" ff55629)
+  third=$("$here/release.sh" 469ac0ce)
+  bash "$here/stages/released-custody.sh" "$old/custody/custody" "$third/custody/custody"
+}
+
+# Several stages need the files of a release. The first of them builds it. SHA256SUMS is its last file.
+need_release() {
+  release="$work/built/release"
+  [ ! -e "$release/SHA256SUMS" ] || return 0
+  rm -rf "$release"
+  "$root/deploy/release.sh" "$release"
+}
+
+release_folder() {
+  need_release
+  bash "$here/release-folder.sh" "$release"
+}
+
+native() {
+  need_release
+  bash "$here/stages/native.sh" "$release/custody"
+}
+
+# with_packages SCRIPT: without root, the script says that it is skipped, and needs no package.
+with_packages() {
+  [ "$(id -u)" -eq 0 ] || exec bash "$here/stages/$1"
+  need_release
+  bash "$here/stages/$1" "$release"/custodian_*.deb "$release"/custodian-vault_*.deb
+}
+
+organisation() {
+  [ "$(id -u)" -eq 0 ] || exec bash "$here/stages/one-organisation.sh"
+  need_release
+  bash "$here/stages/one-organisation.sh" "$release"
+}
