@@ -1,7 +1,6 @@
 using Custodian.Client;
 using Custodian.Client.Access;
 using Custodian.Client.Secrets;
-using Custodian.Vault.NewKeys;
 using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;

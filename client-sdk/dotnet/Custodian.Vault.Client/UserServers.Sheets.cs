@@ -1,5 +1,4 @@
 using Custodian.Client;
-using Custodian.Vault.NewKeys;
 using Custodian.Vault.Sheets;
 
 namespace Custodian.Vault;

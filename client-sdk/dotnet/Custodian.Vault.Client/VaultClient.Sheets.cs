@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using Custodian.Client;
-using Custodian.Vault.NewKeys;
 
 namespace Custodian.Vault;
 

@@ -15,13 +15,10 @@ internal static class Layers
         Assert.All(names, name => Assert.Contains(assembly.GetTypes(), type => type.Namespace == name));
         for (int i = 0; i < names.Length - 1; i++)
         {
-            TestResult result = Types
-                .InAssembly(assembly)
-                .That()
-                .ResideInNamespace(names[i])
-                .ShouldNot()
-                .HaveDependencyOnAny(names[(i + 1)..])
-                .GetResult();
+            // Without the dot, the type AccountSheets would count as part of the folder Accounts.
+            PredicateList types = Types.InAssembly(assembly).That().ResideInNamespace($"{names[i]}.");
+            Assert.NotEmpty(types.GetTypes());
+            TestResult result = types.ShouldNot().HaveDependencyOnAny(names[(i + 1)..]).GetResult();
             Assert.True(
                 result.IsSuccessful,
                 $"{names[i]} must not use a folder that comes after it: {string.Join(", ", (result.FailingTypeNames ?? []).Take(10))}"

@@ -1,3 +1,5 @@
+using Custodian.Vault;
+
 namespace Custodian.Client.Tests;
 
 /// <summary>Checks the order of the SDK's folders.</summary>
@@ -17,5 +19,22 @@ public sealed class LayersTests
             "Recovery",
             "Enrolment",
             "Sheets"
+        );
+
+    /// <summary>The public types are in the project's own namespace, whatever their folder. This order does not bind them.</summary>
+    [Fact]
+    public void VaultClient_Folders_UseLowerOnesOnly() =>
+        Layers.AssertOrdered(
+            typeof(VaultClient).Assembly,
+            "Custodian.Vault",
+            "Transport",
+            "Accounts",
+            "Folders",
+            "Sheets",
+            "Flows",
+            "Imports",
+            "Business",
+            "NewKeys",
+            "Unlocking"
         );
 }

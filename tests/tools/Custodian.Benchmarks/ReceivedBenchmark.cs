@@ -1,4 +1,3 @@
-using Custodian.Vault.Accounts;
 using Custodian.Vault.Transport;
 using Google.Protobuf;
 

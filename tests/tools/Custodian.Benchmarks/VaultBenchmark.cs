@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Custodian.Vault.Accounts;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Tests.Client;
+using Custodian.Vault.Transport;
 
 namespace Custodian.Benchmarks;
 

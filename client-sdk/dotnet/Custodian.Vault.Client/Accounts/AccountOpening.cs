@@ -1,4 +1,4 @@
-using Custodian.Vault.NewKeys;
+using Custodian.Vault.Transport;
 
 namespace Custodian.Vault.Accounts;
 

@@ -1,3 +1,5 @@
+using Custodian.Vault.Transport;
+
 namespace Custodian.Vault.Accounts;
 
 /// <summary>Sends Changes, and finds out whether the vault has applied them.</summary>

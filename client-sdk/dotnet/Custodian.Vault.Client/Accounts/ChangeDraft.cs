@@ -1,16 +1,6 @@
+using Custodian.Vault.Transport;
+
 namespace Custodian.Vault.Accounts;
-
-/// <summary>A Change that is ready to be sent.</summary>
-/// <param name="Jws">The Change.</param>
-/// <param name="Objects">The objects that it names, except contents.</param>
-internal sealed record SignedChange(string Jws, IReadOnlyList<string> Objects)
-{
-    /// <summary>The new list of confirmed contacts, which the Change does not name; empty if the stored one stays.</summary>
-    internal string Confirmations { get; init; } = "";
-
-    /// <summary>The owner's encrypted copies of answers, by the hashes of their grants. The Change does not name them.</summary>
-    internal IReadOnlyDictionary<ObjectHash, string> Answers { get; init; } = new Dictionary<ObjectHash, string>();
-}
 
 /// <summary>
 /// The next Change of an account. If another device was faster, a new draft begins from the newest state, so the other device's change is

@@ -1,3 +1,5 @@
+using Custodian.Vault.Transport;
+
 namespace Custodian.Vault.Accounts;
 
 /// <summary>Tells the former root from the new one while both open the account.</summary>

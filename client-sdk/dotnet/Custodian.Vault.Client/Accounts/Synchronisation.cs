@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Vault.Transport;
 
 namespace Custodian.Vault.Accounts;
 

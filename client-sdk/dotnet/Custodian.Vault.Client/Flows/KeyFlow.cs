@@ -1,3 +1,5 @@
+using Custodian.Vault.Transport;
+
 namespace Custodian.Vault.Flows;
 
 /// <summary>New keys for an account.</summary>

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Custodian.Client;
-using Custodian.Vault.Unlocking;
+using Custodian.Vault.NewKeys;
 
 namespace Custodian.Vault;
 

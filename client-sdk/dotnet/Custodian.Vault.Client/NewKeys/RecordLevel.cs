@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Custodian.Client;
 using Custodian.Client.Secrets;
-using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault.NewKeys;
 

@@ -1,5 +1,4 @@
 using Custodian.Client;
-using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault.NewKeys;
 

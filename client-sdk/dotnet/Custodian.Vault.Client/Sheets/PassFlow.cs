@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Custodian.Client;
-using Custodian.Vault.NewKeys;
 using Custodian.Vault.Transport;
 
 namespace Custodian.Vault.Sheets;

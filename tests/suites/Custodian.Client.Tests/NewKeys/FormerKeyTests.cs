@@ -1,5 +1,5 @@
 using Custodian.Vault;
-using Custodian.Vault.NewKeys;
+using Custodian.Vault.Accounts;
 using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Custodian.Vault;
+using Custodian.Vault.Accounts;
 using Custodian.Vault.NewKeys;
 
 namespace Custodian.Client.Tests.NewKeys;

@@ -1,4 +1,3 @@
-using Custodian.Vault.Accounts;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Tests.Service;
 using Custodian.Vault.Transport;

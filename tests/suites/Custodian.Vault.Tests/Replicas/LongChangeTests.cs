@@ -7,6 +7,7 @@ using Custodian.Vault.Tests.Service;
 using Custodian.Vault.Transport;
 using Google.Protobuf;
 using Xunit.Abstractions;
+using OpenAnswer = Custodian.Vault.Service.Store.OpenAnswer;
 
 namespace Custodian.Vault.Tests.Replicas;
 

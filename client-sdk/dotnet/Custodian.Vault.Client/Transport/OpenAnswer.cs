@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Custodian.Vault.Accounts;
+namespace Custodian.Vault.Transport;
 
 /// <summary>A vault's answer to an Open. Nothing in it is checked yet.</summary>
 internal sealed class OpenAnswer

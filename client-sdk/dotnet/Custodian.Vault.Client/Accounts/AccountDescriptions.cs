@@ -1,6 +1,6 @@
 using Custodian.Client;
 
-namespace Custodian.Vault.Unlocking;
+namespace Custodian.Vault.Accounts;
 
 /// <summary>Interprets the nodes' description of a user's account. Pure.</summary>
 internal static class AccountDescriptions

@@ -1,7 +1,6 @@
 using Custodian.Client;
-using Custodian.Vault.NewKeys;
 
-namespace Custodian.Vault.Unlocking;
+namespace Custodian.Vault.NewKeys;
 
 /// <summary>Saves a record's encrypted owner key in the app's store, and loads it from there (new-key.md, section 7).</summary>
 internal sealed class AppOwnerKeys(OwnerKeyStore store, bool isKeyRandom)

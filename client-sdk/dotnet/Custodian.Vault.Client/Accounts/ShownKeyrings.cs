@@ -1,7 +1,7 @@
 using Custodian.Client;
 using Custodian.Vault.Transport;
 
-namespace Custodian.Vault.NewKeys;
+namespace Custodian.Vault.Accounts;
 
 /// <summary>Whether a key opens any of a group of accounts at the vault.</summary>
 internal enum KeyMatch
