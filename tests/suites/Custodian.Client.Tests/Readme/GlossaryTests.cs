@@ -8,23 +8,31 @@ public sealed partial class GlossaryTests
     /// <summary>These pages speak of the attributes of PKCS #11 and of identity providers.</summary>
     private static readonly string[] s_withForeignAttributes = ["hsm.md", "providers.md", "moving-the-login.md"];
 
-    [Fact]
-    public void Prose_OfThePages_HasNoRetiredWord()
-    {
-        string[] pages =
-        [
-            Repository.PathOf("README.md"),
-            Repository.PathOf("threat-model.md"),
-            .. Directory.GetFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories),
-        ];
+    private static readonly string[] s_pages =
+    [
+        Repository.PathOf("README.md"),
+        Repository.PathOf("threat-model.md"),
+        .. Directory.GetFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories),
+    ];
 
+    [Fact]
+    public void Prose_OfThePages_HasNoRetiredWord() =>
         Assert.Empty(
-            from page in pages
+            from page in s_pages
             from word in Retired().Matches(CodeOrAddress().Replace(File.ReadAllText(page), ""))
             where !(word.Groups["attribute"].Success && s_withForeignAttributes.Contains(Path.GetFileName(page)))
             select $"{page}: {word.Value}"
         );
-    }
+
+    /// <summary>Engineers search for "restore", "interrupt" and "spaces". The reference is left out: it quotes the programs.</summary>
+    [Fact]
+    public void Prose_OfTheWrittenPages_HasTheUsualWords() =>
+        Assert.Empty(
+            from page in s_pages
+            where Path.GetFileName(Path.GetDirectoryName(page)) != "reference"
+            from word in Unusual().Matches(CodeOrAddress().Replace(File.ReadAllText(page), ""))
+            select $"{page}: {word.Value}"
+        );
 
     [Fact]
     public void Texts_OfTheAppInEnglish_HaveNoRetiredWord()
@@ -46,6 +54,9 @@ public sealed partial class GlossaryTests
         RegexOptions.IgnoreCase
     )]
     private static partial Regex Retired();
+
+    [GeneratedRegex(@"\b(put(s|ting)? back|(breaks?|broken?) off|blanks)\b", RegexOptions.IgnoreCase)]
+    private static partial Regex Unusual();
 
     [GeneratedRegex(@"```.*?```|`[^`\n]*`|\]\([^)]*\)", RegexOptions.Singleline)]
     private static partial Regex CodeOrAddress();
