@@ -2,7 +2,7 @@ using Custodian.Vault;
 
 namespace Custodian.Client.Tests.Readme;
 
-/// <summary>Runs the program in C# of docs/apps/account.md.</summary>
+/// <summary>Runs the program in C# of docs/apps/account.md, and compiles the lines of the README.</summary>
 public sealed class AccountPageTests
 {
     private const string ThisFile = "tests/suites/Custodian.Client.Tests/Readme/AccountPageTests.cs";
@@ -25,6 +25,22 @@ public sealed class AccountPageTests
     [Fact]
     public void FromFiles_OnTheAccountPage_IsTheCompiledLine() =>
         Assert.Contains($"```csharp\n{Excerpt.Of(ThisFile, "files")}\n```", Page, StringComparison.Ordinal);
+
+    [Fact]
+    public void FiveLines_InTheReadme_AreTheCompiledOnes() =>
+        Assert.Contains($"```csharp\n{Excerpt.Of(ThisFile, "readme")}\n```", Repository.Read("README.md"), StringComparison.Ordinal);
+
+    internal static async Task UnlockOnANewPhoneAsync()
+    {
+        // readme: begin
+        await using TestCustodians custodians = await TestCustodians.StartAsync();
+        await using CustodianAccount phone = custodians.NewAccount("anna");
+        await using UnlockedAccount created = await phone.CreateAsync("four words make sense");
+        await using CustodianAccount newPhone = custodians.NewAccount("anna");
+        await using UnlockedAccount unlocked = await newPhone.UnlockAsync("four words make sense");
+
+        // readme: end
+    }
 
     internal static async Task MakeAsync(Func<string, CancellationToken, ValueTask<string>> GetTokenAsync, string folderOfUser)
     {
