@@ -7,10 +7,10 @@ import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 
 /**
- * Offers the hybrid key until the person has answered.
- * @param showsAnswer Whether it then shows the answer, with a button to change it.
+ * Offers the hybrid key above its children, until the person has answered.
+ * @param showsAnswer Whether it then shows the answer below them, with a button to change it.
  */
-export function HybridKeyChoice({ showsAnswer }: { showsAnswer: boolean }): ReactNode {
+export function HybridKeyChoice({ showsAnswer, children }: { showsAnswer: boolean; children: ReactNode }): ReactNode {
   const t = useTexts().hybridKey;
   const { data: state } = useQuery(() => engine().hybridKey.state());
   const { run, isRunning, problem } = useAction();
@@ -32,6 +32,8 @@ export function HybridKeyChoice({ showsAnswer }: { showsAnswer: boolean }): Reac
           {t.why} {t.olderPrograms}
         </Notice>
       )}
+      {state === "offered" && <ProblemNotice problem={problem} />}
+      {children}
       {showsAnswer && (state === "on" || state === "off") && (
         <div className="stack tight">
           <p className="muted small">
@@ -40,7 +42,7 @@ export function HybridKeyChoice({ showsAnswer }: { showsAnswer: boolean }): Reac
           <div className="actions">{state === "on" ? button(t.turnOff, false) : button(t.turnOn, true)}</div>
         </div>
       )}
-      <ProblemNotice problem={problem} />
+      {state !== "offered" && <ProblemNotice problem={problem} />}
     </>
   );
 }
