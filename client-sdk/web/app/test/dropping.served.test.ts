@@ -6,7 +6,7 @@ import { VaultFolders } from "../../sdk/src/folders/index.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
-import { choose, chooseFolder, contentsOf, downloaded, drop, eventually, file, open, rowsOf } from "./harness/items.js";
+import { choose, chooseFolder, contentsOf, downloaded, drop, eventually, file, fromMenu, open, rowsOf } from "./harness/items.js";
 
 const app = useApp();
 
@@ -105,12 +105,12 @@ test("Folder_UploadedAgain_SkipsOnlyEqualContentsAndAsksOnceAboutTheOthers", asy
 
   await open(tab, "old");
   await open(tab, "will.txt");
-  await tab.press("Move");
+  await fromMenu(tab, "Move");
   await tab.press("One folder up");
   await tab.press("Move here");
   await tab.sees("Moved. A name was taken, so that item is now “will (2).txt”");
   await tab.inspect("numbered");
-  await tab.press("Delete");
+  await fromMenu(tab, "Delete");
   await choose(tab, "Add files", file("will (2).txt", Buffer.from("c4eee3eee2eef020e0f0e5ede4fb", "hex"), "text/plain"));
   await tab.sees("The file is stored");
   await tab.fill("Search", "will");
@@ -126,7 +126,7 @@ test("Folder_UploadedAgain_SkipsOnlyEqualContentsAndAsksOnceAboutTheOthers", asy
   await tab.page.getByLabel("Encoding").selectOption("windows-1252");
   await tab.sees("Äîãîâîð àðåíäû");
   const name = "Договор аренды ".repeat(8).trim();
-  await tab.press("Rename");
+  await fromMenu(tab, "Rename");
   await tab.fill("Name", name);
   await tab.press("Save");
   await tab.seesHeading(name);

@@ -4,7 +4,7 @@ import { VaultFolders } from "../../sdk/src/folders/index.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
-import { chooseFolder, downloaded, drop, eventually, open, rowsOf } from "./harness/items.js";
+import { chooseFolder, downloaded, drop, eventually, fromMenu, open, rowsOf } from "./harness/items.js";
 
 const app = useApp();
 
@@ -52,7 +52,7 @@ test("Folders_OfScans_AreDroppedSearchedTrashedRestoredRenamedAndMoved", async (
   await tab.fill("Search", "Bills scan 11");
   await eventually(() => rowsOf(tab)).toEqual(["scan 11.txt"]);
   await open(tab, "scan 11.txt");
-  await tab.press("Rename");
+  await fromMenu(tab, "Rename");
   await tab.fill("Name", "Lease");
   await tab.press("Save");
   await tab.seesHeading("Lease");
@@ -60,7 +60,7 @@ test("Folders_OfScans_AreDroppedSearchedTrashedRestoredRenamedAndMoved", async (
   await tab.press("Share");
   await tab.sees("The reader sees its former name: scan 11.txt");
   await tab.press("Cancel");
-  await tab.press("Move");
+  await fromMenu(tab, "Move");
   await tab.press("One folder up");
   await tab.press("New folder");
   await tab.fill("New folder", "Flat");

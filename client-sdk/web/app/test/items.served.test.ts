@@ -9,7 +9,7 @@ import { Person } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { custody, realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
-import { choose, contentsOf, downloaded, drop, eventually, file, open, PASSPORT, rowsOf } from "./harness/items.js";
+import { choose, contentsOf, downloaded, drop, eventually, file, fromMenu, open, PASSPORT, rowsOf } from "./harness/items.js";
 
 const app = useApp();
 
@@ -22,7 +22,7 @@ test("Items_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =>
 
   await choose(tab, "Add files", file("IMG_0042.png", PASSPORT, "image/png"));
   await tab.sees("The file is stored");
-  await tab.press("Add a fact");
+  await fromMenu(tab, "Add a fact");
   await tab.press("Date of birth");
   await tab.fill("Date", "1990-04-17");
   await tab.inspect("add-fact");
@@ -37,7 +37,7 @@ test("Items_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =>
   expect(await readFile(join(home, "back.png"))).toEqual(PASSPORT);
   await command("put", "--text", "Königstraße 1", "--name", "Büro");
 
-  await tab.press("Rename");
+  await fromMenu(tab, "Rename");
   await tab.fill("Name", "Passport");
   await tab.press("Save");
   await tab.seesHeading("Passport");
@@ -45,7 +45,7 @@ test("Items_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =>
   expect(await downloaded(tab, "Download")).toEqual({ name: "Passport.png", content: PASSPORT });
 
   await tab.page.goBack();
-  await tab.press("Add a fact");
+  await fromMenu(tab, "Add a fact");
   expect(await tab.control("Date of birth").count()).toBe(0);
   await tab.fill("What is it?", "Tax number");
   await tab.fill("Details", "12 345");
@@ -59,7 +59,7 @@ test("Items_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =>
 
   await open(tab, "Büro");
   await tab.sees("Königstraße 1");
-  await tab.press("Edit");
+  await fromMenu(tab, "Edit");
   await tab.fill("Details", "Marktplatz 2");
   await tab.press("Save");
   await tab.seesHeading("Earlier versions");
@@ -82,7 +82,7 @@ test("Items_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =>
   await tab.page.goBack();
   await tab.fill("Search", "img");
   await open(tab, "Passport");
-  await tab.press("Delete");
+  await fromMenu(tab, "Delete");
   await eventually(() => rowsOf(tab, "In the trash")).toEqual(["Passport"]);
   expect(await rowsOf(tab)).toEqual([]);
   await tab.inspect("search-trash");
@@ -175,7 +175,7 @@ test("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne", a
 
   // A renaming beside an upload keeps the new name and the new content.
   const rename = async (name: string) => {
-    await tab.press("Rename");
+    await fromMenu(tab, "Rename");
     await tab.fill("Name", name);
     await tab.press("Save");
     await tab.seesHeading(name);
@@ -217,7 +217,7 @@ test("Form_AtAVaultWithoutAnIndexTheLoginEndsAndAnotherTabChangesTheItem_LosesNo
   const headers = { "content-type": "application/grpc-web", "grpc-status": "12", "access-control-expose-headers": "grpc-status" };
   await tab.page.context().route("**/*/GetIndex", (route) => route.fulfill({ headers }));
   await tab.enter(person);
-  await tab.press("Add a fact");
+  await fromMenu(tab, "Add a fact");
   await tab.press("Address");
   await tab.fill("Details", "1 Mill Lane\nYork");
   await tab.page.evaluate(forgetLogin);
@@ -232,8 +232,8 @@ test("Form_AtAVaultWithoutAnIndexTheLoginEndsAndAnotherTabChangesTheItem_LosesNo
   const other = await app.beside(tab);
   await other.page.goto(tab.page.url());
   await other.unlock();
-  await tab.press("Delete");
-  await other.press("Edit");
+  await fromMenu(tab, "Delete");
+  await fromMenu(other, "Edit");
   await other.fill("Details", "2 High Street");
   await other.press("Save");
   await tab.sees("2 High Street");
@@ -244,11 +244,12 @@ test("Form_AtAVaultWithoutAnIndexTheLoginEndsAndAnotherTabChangesTheItem_LosesNo
   await other.page.goto(`${APP}/#/things`);
   await drop(other, { trip: { "notes.txt": "x" } });
   await open(other, "trip/notes.txt");
-  await other.press("Rename");
+  await fromMenu(other, "Rename");
   await other.fill("Name", "Notes");
   await other.press("Save");
   await other.seesHeading("Earlier versions");
-  expect(await other.control("Move").count()).toBe(0);
+  await other.press("More");
+  await eventually(() => other.page.getByRole("menuitem").allInnerTexts()).toEqual(["Rename", "New version", "Delete"]);
   expect(await contentsOf(vault)).toEqual({ Address: "2 High Street", Notes: "x" });
 });
 

@@ -7,7 +7,7 @@ import { headersOf } from "../src/settings/headers.js";
 import { useApp } from "./harness/app.js";
 import { ALL_INK, inkOf, pdfOf, WITH_PASSWORD } from "./harness/pdf.js";
 import type { Tab } from "./harness/tab.js";
-import { eventually, open } from "./harness/items.js";
+import { eventually, fromMenu, open } from "./harness/items.js";
 
 const app = useApp();
 
@@ -176,7 +176,7 @@ test("Phone_APhotoAndAFact_AreTakenAndCopiedWhileTheToastCoversNothing", async (
   const tab = await app.newDevice({ hasTouch: true, isMobile: true, permissions: ["clipboard-read", "clipboard-write"] });
   const { page } = await tab.enter(person);
 
-  const [camera] = await Promise.all([page.waitForEvent("filechooser"), tab.press("Take a photo")]);
+  const [camera] = await Promise.all([page.waitForEvent("filechooser"), fromMenu(tab, "Take a photo")]);
   expect(await camera.element().getAttribute("capture")).toBe("environment");
   await camera.setFiles({ name: "image.heic", mimeType: "image/heic", buffer: Buffer.from("photo") });
   await tab.sees("The file is stored");

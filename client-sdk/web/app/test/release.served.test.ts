@@ -104,7 +104,7 @@ async function useReleasedApp(tab: Tab, person: Person): Promise<void> {
   await tab.fill("Type the secret once more", SECRET);
   await tab.press("Create my vault");
   await tab.sees("Your vault is ready");
-  await choose(tab, "Add files", file("passport.png", PASSPORT, "image/png"));
+  await choose(tab, "Add files", file("passport.png", PASSPORT, "image/png"), { isInMenu: false });
   await tab.sees("The file is stored");
   await tab.press("Protection");
   await tab.press(/^Add a passkey/);

@@ -10,7 +10,7 @@ import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { ownVault } from "./harness/own-vault.js";
 import { BUILT } from "./harness/site.js";
-import { choose, contentsOf, downloaded, file, open } from "./harness/items.js";
+import { choose, contentsOf, downloaded, file, fromMenu, open } from "./harness/items.js";
 
 const app = useApp();
 
@@ -24,7 +24,7 @@ test("TwoTabs_EditOneFactAndLock_TheSecondIsToldAndBothLock", async () => {
   await second.unlock();
 
   for (const [tab, text] of [[first, "one"] as const, [second, "two"] as const]) {
-    await tab.press("Edit");
+    await fromMenu(tab, "Edit");
     await tab.fill("Details", text);
   }
   await first.press("Save");
@@ -69,7 +69,7 @@ test("Draft_UnderTranslationEscapeBackAndAReload_IsNeverDroppedInSilence", async
   await tab.unlock();
 
   await tab.press("My items");
-  await tab.press("Add a fact");
+  await fromMenu(tab, "Add a fact");
   await tab.fill("What is it?", "Tax number");
   await tab.page.keyboard.press("Escape");
   await tab.sees("What you typed is not saved yet");
@@ -82,7 +82,7 @@ test("Draft_UnderTranslationEscapeBackAndAReload_IsNeverDroppedInSilence", async
   expect(await tab.page.locator("font").count()).toBe(0);
 
   // iOS does not ask before a reload.
-  await tab.press("Edit");
+  await fromMenu(tab, "Edit");
   await tab.fill("Details", "67 890");
   await tab.page.reload();
   await tab.unlock();

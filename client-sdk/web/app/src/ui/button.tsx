@@ -6,7 +6,8 @@ interface Look {
   /** A screen has at most one button that is `primary` or `danger`. Default `plain`. */
   readonly look?: "primary" | "danger" | "plain" | "quiet";
   readonly icon?: LucideIcon;
-  readonly children: ReactNode;
+  /** A button without words needs an `aria-label`. */
+  readonly children?: ReactNode;
 }
 
 type Behaviour = Omit<ButtonProps, "children" | "className">;

@@ -35,9 +35,23 @@ export function file(name: string, content: string | Buffer, mimeType = "applica
   return { name, mimeType, buffer: Buffer.from(content) };
 }
 
-/** Presses a button, and answers the browser's dialog with a file or its path. */
-export async function choose(tab: Tab, button: string, chosen: ReturnType<typeof file> | string): Promise<void> {
-  const [chooser] = await Promise.all([tab.page.waitForEvent("filechooser"), tab.press(button)]);
+/** The button that opens the menu with each action. */
+const MENUS: Record<string, string> = Object.fromEntries([
+  ...["Add files", "Take a photo", "Add a fact", "Upload a folder", "New folder"].map((action) => [action, "Add"]),
+  ...["Edit", "Rename", "Move", "New version", "Delete"].map((action) => [action, "More"]),
+]);
+
+/** Opens the menu of the list or of an item, and presses an action in it. */
+export async function fromMenu(tab: Tab, action: string): Promise<void> {
+  await tab.press(MENUS[action]!);
+  await tab.page.getByRole("menuitem", { name: action, exact: true }).click();
+}
+
+type Chosen = ReturnType<typeof file> | string;
+
+/** Presses a button or a menu's action, and answers the browser's dialog with a file or its path. */
+export async function choose(tab: Tab, name: string, chosen: Chosen, { isInMenu = name in MENUS } = {}): Promise<void> {
+  const [chooser] = await Promise.all([tab.page.waitForEvent("filechooser"), isInMenu ? fromMenu(tab, name) : tab.press(name)]);
   await chooser.setFiles(chosen);
 }
 
@@ -52,7 +66,7 @@ export async function drop({ page }: Tab, dropped: Folder): Promise<void> {
   }
 }
 
-/** Writes a folder to the disk, and adds it by the button. */
+/** Writes a folder to the disk, and adds it from the menu. */
 export async function chooseFolder(tab: Tab, name: string, folder: Folder): Promise<void> {
   const place = join(await mkdtemp(join(realm.folder, "chosen-")), name);
   await write(place, folder);

@@ -1,6 +1,5 @@
-import { Camera, type LucideIcon, Upload } from "lucide-react";
+import { Upload } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent, useState, useSyncExternalStore } from "react";
-import { FileTrigger } from "react-aria-components";
 import type { NewFile } from "../../engine/items/transfers.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -8,48 +7,6 @@ import { Store } from "../../page/store.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { filesIn, MOST_FILES, onlyInCloud } from "./dropped.js";
-
-interface FileButtonProps {
-  readonly look?: "primary";
-  readonly icon: LucideIcon;
-  readonly allowsMultiple?: boolean;
-  readonly onChoose: (files: [File, ...File[]]) => void;
-  readonly children: string;
-}
-
-export function FileButton({ allowsMultiple, onChoose, ...button }: FileButtonProps): ReactNode {
-  function choose(files: FileList | null): void {
-    const [first, ...others] = files ?? [];
-    if (first) {
-      onChoose([first, ...others]);
-    }
-  }
-  return (
-    <FileTrigger allowsMultiple={allowsMultiple} onSelect={choose}>
-      <Button {...button} />
-    </FileTrigger>
-  );
-}
-
-/** Opens the camera. A computer would open its dialog for files, so only a device with a touch screen gets this button. */
-export function PhotoButton({ onChoose }: Pick<FileButtonProps, "onChoose">): ReactNode {
-  const t = useTexts().addingFiles;
-  function choose(files: FileList | null): void {
-    const photo = files?.[0];
-    if (photo) {
-      // An iPhone names every photo "image.jpg". Sweden writes times in an order that sorts.
-      const time = new Date().toLocaleString("sv").replaceAll(":", ".");
-      onChoose([new File([photo], `${t.photo} ${time}${/\.\w+$/.exec(photo.name)?.[0] ?? ""}`, { type: photo.type })]);
-    }
-  }
-  return (
-    matchMedia("(pointer: coarse)").matches && (
-      <FileTrigger acceptedFileTypes={["image/*"]} defaultCamera="environment" onSelect={choose}>
-        <Button icon={Camera}>{t.takePhoto}</Button>
-      </FileTrigger>
-    )
-  );
-}
 
 export function addFiles(files: readonly File[], into: string): void {
   void engine().transfers.add(

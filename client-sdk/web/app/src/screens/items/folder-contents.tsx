@@ -1,4 +1,4 @@
-import { ArrowDownUp, FolderInput, FolderOpen, ListChecks, type LucideIcon, Pencil, Search, SearchX, Trash2 } from "lucide-react";
+import { ArrowDownUp, FolderInput, FolderOpen, ListChecks, Pencil, Search, SearchX, Trash2 } from "lucide-react";
 import { type ReactNode, use, useDeferredValue, useMemo, useState } from "react";
 import type { Listing } from "../../engine/items/filing.js";
 import { useFormats } from "../../page/formats.js";
@@ -25,22 +25,10 @@ interface FoundProps extends ListState {
   readonly folders: readonly FolderEntry[];
   readonly path: string;
   readonly filing: Filing;
-  readonly tools: ReactNode;
 }
 
 /** What lies in one folder, or what a search finds in all of them. */
-export function FolderContents({
-  listing,
-  folders,
-  path,
-  filing,
-  tools,
-  search,
-  onSearch,
-  order,
-  onOrder,
-  lastOpened,
-}: FoundProps): ReactNode {
+export function FolderContents({ listing, folders, path, filing, search, onSearch, order, onOrder, lastOpened }: FoundProps): ReactNode {
   const t = useTexts().itemsOverview;
   const ofFolders = useTexts().folders;
   const ofTrash = useTexts().trash;
@@ -56,7 +44,8 @@ export function FolderContents({
   const trashed = useMemo(() => (typed ? sorted(findInTrash(typed), order, locale) : []), [findInTrash, typed, order, locale]);
   const selection = useSelection(found);
   const [firstFocus, setFirstFocus] = useState(lastOpened);
-  const maySelect = !use(IsReadOnly) && listing.canFile && found.length > 0;
+  const isReadOnly = use(IsReadOnly);
+  const maySelect = !isReadOnly && listing.canFile && found.length > 0;
   function detailOf(entry: Entry): string {
     const own = isFolder(entry) ? `${ofFolders.folder} · ${ofFolders.holds(entry.count)}` : words.shortDetailOf(entry);
     // The marks keep the direction of a folder's name to itself.
@@ -64,30 +53,32 @@ export function FolderContents({
   }
   return (
     <div className="stack items">
-      <div className="search">
-        <Search />
-        <input
-          className="input"
-          type="search"
-          aria-label={t.search}
-          placeholder={t.search}
-          autoComplete="off"
-          spellCheck={false}
-          value={search}
-          onFocus={() => setFirstFocus(undefined)}
-          onChange={(event) => onSearch(event.target.value)}
-        />
+      <div className="tools">
+        <div className="search">
+          <Search />
+          <input
+            className="input"
+            type="search"
+            aria-label={t.search}
+            placeholder={t.search}
+            autoComplete="off"
+            spellCheck={false}
+            value={search}
+            onFocus={() => setFirstFocus(undefined)}
+            onChange={(event) => onSearch(event.target.value)}
+          />
+        </div>
+        <OrderChoice order={order} onOrder={onOrder} />
+        {maySelect && !selection.isOn && (
+          <Button look="quiet" icon={ListChecks} onPress={selection.begin}>
+            <span>{ofFolders.select}</span>
+          </Button>
+        )}
       </div>
-      {selection.isOn ? (
+      {selection.isOn && (
         <SelectionBar selection={selection}>
           <Changes chosen={selection.chosen} filing={filing} onDone={selection.end} />
         </SelectionBar>
-      ) : (
-        <div className="tools">
-          <OrderChoice order={order} onOrder={onOrder} />
-          {tools}
-          {maySelect && <ToolButton icon={ListChecks} label={ofFolders.select} onPress={selection.begin} />}
-        </div>
       )}
       <div className="summary muted small">
         <span role="status">{(typed ? t.found : t.count)(formats.number(found.length + trashed.length))}</span>
@@ -103,7 +94,7 @@ export function FolderContents({
         )
       ) : (
         <Empty icon={FolderOpen} title={ofFolders.empty}>
-          {tools && ofFolders.emptyAdvice}
+          {!isReadOnly && ofFolders.emptyAdvice}
         </Empty>
       )}
       {trashed.length > 0 && !selection.isOn && (
@@ -112,15 +103,6 @@ export function FolderContents({
         </Section>
       )}
     </div>
-  );
-}
-
-/** A button of which a phone shows only the icon. */
-export function ToolButton({ icon, label, onPress }: { icon: LucideIcon; label: string; onPress?: () => void }): ReactNode {
-  return (
-    <Button look="quiet" icon={icon} onPress={onPress}>
-      <span>{label}</span>
-    </Button>
   );
 }
 

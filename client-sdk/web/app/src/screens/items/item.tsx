@@ -1,4 +1,4 @@
-import { Download, FileQuestionMark, FolderInput, Pencil, Share2, Trash2, Undo2, Upload } from "lucide-react";
+import { Download, Ellipsis, FileQuestionMark, FolderInput, Pencil, Share2, Trash2, Undo2, Upload } from "lucide-react";
 import { type ReactNode, use, useState } from "react";
 import type { Listing } from "../../engine/items/filing.js";
 import type { Item } from "../../engine/items/items.js";
@@ -11,12 +11,14 @@ import { Preview } from "../../parts/items/preview.js";
 import { MOST_IN_MEMORY, save } from "../../parts/items/saving.js";
 import { Button } from "../../ui/button.js";
 import { FormDialog } from "../../ui/dialog.js";
+import { Menu, MenuItem } from "../../ui/menu.js";
 import { Notice } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { Empty, Screen } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
-import { DropArea, FileButton } from "./adding-files.js";
+import { DropArea } from "./adding-files.js";
 import { EditFactDialog } from "./edit-dialogs.js";
+import { useFilePicker } from "./file-picker.js";
 import { type Filing, useFiling } from "./filing.js";
 import { isFact } from "./search.js";
 import { ShareDialog } from "./share-dialog.js";
@@ -88,35 +90,37 @@ function Details(props: DetailsProps): ReactNode {
   return (
     <>
       {isInTrash && <Notice>{ofTrash.isHere}</Notice>}
-      <div className="actions item-actions">
-        {isReadOnly ? (
-          download
-        ) : isInTrash ? (
-          <>
-            <Button look="primary" icon={Undo2} isPending={filing.isRunning} onPress={() => filing.restore([newest])}>
-              {ofTrash.restore}
-            </Button>
-            {download}
-            <Button icon={Trash2} onPress={() => filing.deleteForGood([newest], onGone)}>
-              {ofTrash.forGood}
-            </Button>
-          </>
-        ) : (
-          <>
-            <Button look="primary" icon={Share2} onPress={() => onAsk("share")}>
-              {t.share}
-            </Button>
-            {download}
-            <Changes {...props} />
-          </>
-        )}
+      <div>
+        <Preview key={version} name={name} type={card.type} file={card.file} size={size} read={() => engine().items.read(id, version)} />
+        <div className="actions item-actions">
+          {isReadOnly ? (
+            download
+          ) : isInTrash ? (
+            <>
+              <Button look="primary" icon={Undo2} isPending={filing.isRunning} onPress={() => filing.restore([newest])}>
+                {ofTrash.restore}
+              </Button>
+              {download}
+              <Button icon={Trash2} onPress={() => filing.deleteForGood([newest], onGone)}>
+                {ofTrash.forGood}
+              </Button>
+            </>
+          ) : (
+            <>
+              <Button look="primary" icon={Share2} onPress={() => onAsk("share")}>
+                {t.share}
+              </Button>
+              {download}
+              <Changes {...props} />
+            </>
+          )}
+        </div>
       </div>
       {sharedVersions.length > 0 && (
         <Notice>
           {sharedVersions.every((shared) => shared === version) ? t.shared : t.sharedOld} <a href="#/shared">{t.seeShares}</a>
         </Notice>
       )}
-      <Preview key={version} name={name} type={card.type} file={card.file} size={size} read={() => engine().items.read(id, version)} />
       <Versions {...item} />
     </>
   );
@@ -125,32 +129,21 @@ function Details(props: DetailsProps): ReactNode {
 function Changes({ item: { newest }, canFile, filing, onAsk, onGone }: DetailsProps): ReactNode {
   const t = useTexts().item;
   const ofFolders = useTexts().folders;
+  const [picker, pick] = useFilePicker();
+  const isEditable = isFact(newest) && displayOf(newest.card.type, newest.size) !== "tooLarge";
+  const canRename = !isEditable && (canFile || newest.size <= MOST_IN_MEMORY);
+  const addVersion = (): void => pick({}, ([file]) => file && void engine().transfers.addVersion(newest, file));
+  const remove = (): void => (canFile ? filing.trash([newest], onGone) : onAsk("delete"));
   return (
     <>
-      {isFact(newest) && displayOf(newest.card.type, newest.size) !== "tooLarge" ? (
-        <Button icon={Pencil} onPress={() => onAsk("edit")}>
-          {t.edit}
-        </Button>
-      ) : (
-        <>
-          <FileButton icon={Upload} onChoose={([file]) => void engine().transfers.addVersion(newest, file)}>
-            {t.newVersion}
-          </FileButton>
-          {(canFile || newest.size <= MOST_IN_MEMORY) && (
-            <Button icon={Pencil} onPress={() => filing.rename(newest)}>
-              {t.rename}
-            </Button>
-          )}
-        </>
-      )}
-      {canFile && (
-        <Button icon={FolderInput} onPress={() => filing.move([newest])}>
-          {ofFolders.move}
-        </Button>
-      )}
-      <Button icon={Trash2} isPending={filing.isRunning} onPress={() => (canFile ? filing.trash([newest], onGone) : onAsk("delete"))}>
-        {t.delete}
-      </Button>
+      {picker}
+      <Menu button={<Button icon={Ellipsis} aria-label={t.more} isPending={filing.isRunning} />}>
+        {isEditable && <MenuItem icon={Pencil} label={t.edit} onAction={() => onAsk("edit")} />}
+        {canRename && <MenuItem icon={Pencil} label={t.rename} onAction={() => filing.rename(newest)} />}
+        {canFile && <MenuItem icon={FolderInput} label={ofFolders.move} onAction={() => filing.move([newest])} />}
+        {!isEditable && <MenuItem icon={Upload} label={t.newVersion} onAction={addVersion} />}
+        <MenuItem icon={Trash2} label={t.delete} tone="danger" onAction={remove} />
+      </Menu>
     </>
   );
 }

@@ -1,7 +1,6 @@
 import type { VaultQuota } from "@custodian/client/vault";
-import { ChevronRight, FolderInput, FolderLock, FolderPlus, FolderUp, Pencil, Plus, Trash2, Upload } from "lucide-react";
+import { ChevronRight, FolderInput, FolderLock, Pencil, Trash2, Upload } from "lucide-react";
 import { type ReactNode, use, useMemo, useState } from "react";
-import { FileTrigger } from "react-aria-components";
 import type { Listing } from "../../engine/items/filing.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
@@ -10,12 +9,13 @@ import { Button, IconButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { Empty, Screen } from "../../ui/screen.js";
-import { addFiles, addMany, DropArea, FileButton, PhotoButton } from "./adding-files.js";
-import { filesOfFolder } from "./dropped.js";
+import { AddMenu } from "./add-menu.js";
+import { addFiles, DropArea } from "./adding-files.js";
 import { AddFactDialog } from "./edit-dialogs.js";
 import { type FolderEntry, folderEntries, isWithin } from "./entries.js";
+import { useFilePicker } from "./file-picker.js";
 import { type Filing, useFiling } from "./filing.js";
-import { FolderContents, type ListState, ToolButton } from "./folder-contents.js";
+import { FolderContents, type ListState } from "./folder-contents.js";
 import { IsReadOnly, useItemLabels } from "./labels.js";
 
 interface OverviewProps extends ListState {
@@ -36,45 +36,34 @@ export function Overview({ query, folderId, ...looking }: OverviewProps): ReactN
   const isReadOnly = use(IsReadOnly);
   const { empty, emptyAdvice } = { ...t, ...(isReadOnly && ofSheet) };
   const hasAny = listing !== undefined && listing.items.length + folders.length + listing.trash.length > 0;
-  const actions = !isReadOnly && (
-    <>
-      <FileButton look="primary" icon={Upload} allowsMultiple onChoose={(files) => addFiles(files, into)}>
-        {t.addFiles}
-      </FileButton>
-      <PhotoButton onChoose={(files) => addFiles(files, into)} />
-      <Button icon={Plus} onPress={() => setIsAdding(true)}>
-        {t.addFact}
-      </Button>
-    </>
+  const [picker, pick] = useFilePicker();
+  const onFiles = (): void => pick({ multiple: true }, (files) => addFiles(files, into));
+  const onFolder = listing?.canFile ? filing.makeFolder : undefined;
+  const actions = !isReadOnly && listing && (
+    <AddMenu look={hasAny ? "primary" : "plain"} {...{ into, pick, onFiles, onFolder }} onFact={() => setIsAdding(true)} />
   );
-  const tools = !isReadOnly && listing && <FolderTools into={into} filing={listing.canFile ? filing : undefined} />;
+  const firstStep = !isReadOnly && (
+    <Button look="primary" icon={Upload} onPress={onFiles}>
+      {t.addFiles}
+    </Button>
+  );
   return (
-    <div className="stack tight">
+    <div className="stack tight overview">
       {folder && <Way folder={folder} folders={folders} filing={isReadOnly ? undefined : filing} />}
-      <Screen title={useItemLabels().title} heading={folder && <bdi>{folder.name}</bdi>} actions={hasAny && actions}>
+      <Screen title={useItemLabels().title} heading={folder && <bdi>{folder.name}</bdi>} actions={actions}>
         {!isReadOnly && <DropArea into={into} />}
         {listing && <IndexNotice {...listing} />}
         {filing.shown}
+        {picker}
         <Loaded query={query}>
           {(loaded) =>
             hasAny ? (
               <>
-                <FolderContents {...looking} listing={loaded} folders={folders} path={into} filing={filing} tools={tools} />
+                <FolderContents {...looking} listing={loaded} folders={folders} path={into} filing={filing} />
                 {!isReadOnly && loaded.room && <StorageUse {...loaded.room} />}
               </>
             ) : (
-              <Empty
-                icon={FolderLock}
-                title={empty}
-                actions={
-                  actions && (
-                    <>
-                      {actions}
-                      <div className="first-tools">{tools}</div>
-                    </>
-                  )
-                }
-              >
+              <Empty icon={FolderLock} title={empty} actions={firstStep}>
                 {emptyAdvice}
               </Empty>
             )
@@ -83,18 +72,6 @@ export function Overview({ query, folderId, ...looking }: OverviewProps): ReactN
         {isAdding && <AddFactDialog items={listing?.items ?? []} into={into} onClose={() => setIsAdding(false)} />}
       </Screen>
     </div>
-  );
-}
-
-function FolderTools({ into, filing }: { into: string; filing: Filing | undefined }): ReactNode {
-  const t = useTexts().folders;
-  return (
-    <>
-      {filing && <ToolButton icon={FolderPlus} label={t.newFolder} onPress={() => filing.makeFolder(into)} />}
-      <FileTrigger acceptDirectory onSelect={(files) => addMany(filesOfFolder(files ?? []), into)}>
-        <ToolButton icon={FolderUp} label={t.addFolder} />
-      </FileTrigger>
-    </>
   );
 }
 

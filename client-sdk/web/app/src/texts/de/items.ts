@@ -3,11 +3,11 @@ import type * as english from "../en/items.js";
 export const items: typeof english.items = { title: "Ablage", unnamed: "Ohne Namen", saved: "Gespeichert am" };
 
 export const itemsOverview: typeof english.itemsOverview = {
+  add: "Hinzufügen",
   addFiles: "Dateien hinzufügen",
   addFact: "Angabe hinzufügen",
   empty: "Ihr Tresor ist bereit",
-  emptyAdvice:
-    "Fügen Sie eine Datei hinzu, etwa ein Foto Ihres Passes, oder eine Angabe wie Ihre Anschrift. Dieses Gerät verschlüsselt alles vor dem Senden.",
+  emptyAdvice: "Beginnen Sie mit einem Foto Ihres Passes. Dieses Gerät verschlüsselt es zuerst.",
   search: "Suchen",
   count: (count: string) => (count === "1" ? "1 Eintrag" : `${count} Einträge`),
   found: (count: string) => `${count} gefunden`,
@@ -82,6 +82,7 @@ export const item: typeof english.item = {
   goneAdvice: "Vielleicht wurde es auf einem anderen Gerät gelöscht.",
   share: "Teilen",
   download: "Herunterladen",
+  more: "Mehr",
   edit: "Bearbeiten",
   rename: "Umbenennen",
   newVersion: "Neue Version",

@@ -3,10 +3,11 @@
 export const items = { title: "My items", unnamed: "Without a name", saved: "Saved on" };
 
 export const itemsOverview = {
+  add: "Add",
   addFiles: "Add files",
   addFact: "Add a fact",
   empty: "Your vault is ready",
-  emptyAdvice: "Add a file, such as a photo of your passport, or a fact, such as your address. This device encrypts it before it is sent.",
+  emptyAdvice: "Start with a photo of your passport. This device encrypts it first.",
   search: "Search",
   count: (count: string) => (count === "1" ? "1 item" : `${count} items`),
   found: (count: string) => `${count} found`,
@@ -82,6 +83,7 @@ export const item = {
   goneAdvice: "It may have been deleted on another device.",
   share: "Share",
   download: "Download",
+  more: "More",
   edit: "Edit",
   rename: "Rename",
   newVersion: "New version",

@@ -1,0 +1,53 @@
+// Stage: web-rest
+/** The items on a usual phone, in each language. */
+import type { Locator } from "playwright-core";
+import { expect, test } from "vitest";
+import { Person } from "../../sdk/test/harness/person.js";
+import { loadCatalogue } from "../src/texts/catalogues.js";
+import { useApp } from "./harness/app.js";
+import { violations } from "./harness/inspection.js";
+import { choose, eventually, file, open, PASSPORT } from "./harness/items.js";
+
+const viewport = { width: 390, height: 844 };
+
+const app = useApp();
+
+const topOf = async (part: Locator) => (await part.boundingBox())!.y;
+
+test.each(["en", "de"] as const)("Items_OnAPhoneIn_%s_ComeBeforeTheirButtons", async (language) => {
+  const [person, t] = [new Person(), await loadCatalogue(language, true)];
+  await person.settleIn();
+  const tab = await (await app.newDevice({ viewport, hasTouch: true })).enter(person);
+  const { page } = tab;
+  await page.locator(".language select").selectOption(language);
+  await tab.sees(t.itemsOverview.empty);
+  expect((await page.locator("body").innerText()).match(/\S+/g)!.length).toBeLessThanOrEqual(50);
+
+  await choose(tab, t.itemsOverview.addFiles, file("passport.png", PASSPORT, "image/png"), { isInMenu: false });
+  await page.getByRole("main").locator("a[href^='#/protection/']").first().waitFor();
+  const firstItemTop = await topOf(page.locator(".long-list li"));
+
+  await open(tab, "passport.png", t.items.title);
+  expect(await topOf(page.getByAltText("passport.png"))).toBeLessThan(await topOf(tab.control(t.item.share)));
+  await tab.control(t.item.more).press("Enter");
+  await eventually(() => page.getByRole("menuitem").allInnerTexts()).toEqual([
+    t.item.rename,
+    t.folders.move,
+    t.item.newVersion,
+    t.item.delete,
+  ]);
+  expect(await violations(page)).toEqual([]);
+  await page.keyboard.press("Enter");
+  await page.getByRole("dialog", { name: t.editDialogs.rename }).getByRole("textbox").and(page.locator(":focus")).waitFor();
+  await page.keyboard.press("Escape");
+  await tab.control(t.item.more).and(page.locator(":focus")).waitFor();
+  expect(firstItemTop, "the first item, below the reminder").toBeLessThan(viewport.height / 2);
+});
+
+test("Item_ALongText_KeepsItsButtonsInView", async () => {
+  const person = new Person();
+  const { id } = await (await person.settleIn()).put("A line\n".repeat(200), { name: "Diary", type: "text/plain" });
+  const tab = await (await app.newDevice({ viewport })).enter(person, `#/things/${id}`);
+  await tab.sees("A line");
+  expect(await topOf(tab.control("Download"))).toBeLessThan(await topOf(tab.page.getByRole("navigation")));
+});
