@@ -90,6 +90,11 @@ function Details(props: DetailsProps): ReactNode {
   return (
     <>
       {isInTrash && <Notice>{ofTrash.isHere}</Notice>}
+      {sharedVersions.length > 0 && (
+        <Notice>
+          {sharedVersions.every((shared) => shared === version) ? t.shared : t.sharedOld} <a href="#/shared">{t.seeShares}</a>
+        </Notice>
+      )}
       <div>
         <Preview key={version} name={name} type={card.type} file={card.file} size={size} read={() => engine().items.read(id, version)} />
         <div className="actions item-actions">
@@ -116,11 +121,6 @@ function Details(props: DetailsProps): ReactNode {
           )}
         </div>
       </div>
-      {sharedVersions.length > 0 && (
-        <Notice>
-          {sharedVersions.every((shared) => shared === version) ? t.shared : t.sharedOld} <a href="#/shared">{t.seeShares}</a>
-        </Notice>
-      )}
       <Versions {...item} />
     </>
   );
