@@ -24,7 +24,7 @@ test.each(["en", "de"] as const)("Items_OnAPhoneIn_%s_ComeBeforeTheirButtons", a
   expect((await page.locator("body").innerText()).match(/\S+/g)!.length).toBeLessThanOrEqual(50);
 
   await choose(tab, t.itemsOverview.addFiles, file("passport.png", PASSPORT, "image/png"), { isInMenu: false });
-  await page.getByRole("main").locator("a[href^='#/protection/']").first().waitFor();
+  await page.getByRole("region", { name: t.safety.label }).waitFor();
   const firstItemTop = await topOf(page.locator(".long-list li"));
 
   await open(tab, "passport.png", t.items.title);
@@ -50,4 +50,14 @@ test("Item_ALongText_KeepsItsButtonsInView", async () => {
   const tab = await (await app.newDevice({ viewport })).enter(person, `#/things/${id}`);
   await tab.sees("A line");
   expect(await topOf(tab.control("Download"))).toBeLessThan(await topOf(tab.page.getByRole("navigation")));
+});
+
+test("Banners_TheVaultHoldsBackTheFolders_ComeWithoutTheList", async () => {
+  const person = new Person();
+  await person.settleIn();
+  const tab = await app.newDevice({ viewport });
+  await tab.page.context().route("**/*/GetIndex", () => undefined);
+  await tab.enter(person);
+  await tab.page.locator(".level-line").waitFor();
+  expect(await tab.page.getByRole("main").innerText()).toMatch(/My items\s+One moment…$/);
 });

@@ -1,4 +1,3 @@
-import { useMemo } from "react";
 import { useLocale } from "./language.js";
 
 export interface Formats {
@@ -50,7 +49,12 @@ export function formatsOf(locale: string): Formats {
   };
 }
 
+/** A set of formats is slow to make, so all components share one for each locale. */
+const byLocale = new Map<string, Formats>();
+
 export function useFormats(): Formats {
   const locale = useLocale();
-  return useMemo(() => formatsOf(locale), [locale]);
+  const formats = byLocale.get(locale) ?? formatsOf(locale);
+  byLocale.set(locale, formats);
+  return formats;
 }

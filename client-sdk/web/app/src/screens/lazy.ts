@@ -1,5 +1,5 @@
 /** The screens that load only when they are needed, so that the first one comes quickly. */
-import { createElement, type FunctionComponent, lazy, type ReactNode, useState } from "react";
+import { createElement, type FunctionComponent, lazy, memo, type ReactNode, useState } from "react";
 import { engine } from "../page/engine.js";
 import { loadInsideTexts } from "../page/language.js";
 
@@ -7,7 +7,8 @@ let loaded: FunctionComponent | undefined;
 
 async function loadVaultScreens(): Promise<{ default: FunctionComponent }> {
   const [screens] = await Promise.all([import("./frame/vault-screens.js"), loadInsideTexts()]);
-  loaded = screens.VaultScreens;
+  // The app is drawn again whenever work begins or ends. Without `memo`, the whole open vault would be drawn with it.
+  loaded = memo(screens.VaultScreens);
   return { default: loaded };
 }
 

@@ -33,9 +33,9 @@ export class Items {
   }
 
   /** The same for the page, which would stand still while it copies and sorts a long list. So the items come sorted, as slices of JSON. */
-  async listInSlices(): Promise<Omit<Listing, "items"> & { room: VaultQuota | undefined; slices: string[] }> {
+  async listInSlices(language: string): Promise<Omit<Listing, "items"> & { room: VaultQuota | undefined; slices: string[] }> {
     const { items, ...rest } = await this.list();
-    const { compare } = new Intl.Collator(undefined, { numeric: true });
+    const { compare } = new Intl.Collator(language, { numeric: true });
     const all = items.map((item) => ({ ...item, changed: item.changed.getTime() })).sort((one, other) => compare(one.name, other.name));
     const starts = Array.from({ length: Math.ceil(all.length / SLICE) }, (_, at) => at * SLICE);
     return { ...rest, slices: starts.map((start) => JSON.stringify(all.slice(start, start + SLICE))) };

@@ -1,5 +1,5 @@
 import { Lock } from "lucide-react";
-import { type ReactNode, useDeferredValue, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { countUnkept, lockAllTabs, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
@@ -7,6 +7,7 @@ import { Brand, LanguageChoice } from "../../ui/brand.js";
 import { Button } from "../../ui/button.js";
 import { FormDialog } from "../../ui/dialog.js";
 import { HelpLink } from "../../ui/help-link.js";
+import { WithListing } from "../items/listing.js";
 import "./frame.css";
 import { type Place, PLACES } from "./places.js";
 
@@ -14,8 +15,6 @@ import { type Place, PLACES } from "./places.js";
 export function Frame({ place, children }: { place: Place; children: ReactNode }): ReactNode {
   const t = useTexts().frame;
   const { login, user } = useSite();
-  // The navigation and the first screen together would hold up the page for too long.
-  const isDrawn = useDeferredValue(true, false);
   return (
     <div className="frame">
       <header>
@@ -30,7 +29,9 @@ export function Frame({ place, children }: { place: Place; children: ReactNode }
         </nav>
         <LockButton onLock={lockAllTabs} />
       </header>
-      <main className="stack">{isDrawn && children}</main>
+      <main className="stack">
+        <WithListing isWanted={place === "things"}>{children}</WithListing>
+      </main>
       <footer>
         <bdi>{user?.name}</bdi>
         <HelpLink />

@@ -14,6 +14,7 @@ import { SaveKey, SheetHolder } from "../sheet-holder/sheet-holder.js";
 import { Items } from "../items/items.js";
 import { Transfers } from "../items/transfers.js";
 import { IsReadOnly } from "../items/labels.js";
+import { WithListing } from "../items/listing.js";
 import { LockButton } from "./frame.js";
 
 /** Everything behind "I have a recovery sheet". */
@@ -59,7 +60,9 @@ function ReadOnlyVault(): ReactNode {
               </div>
             </Screen>
           ) : (
-            <Items />
+            <WithListing>
+              <Items />
+            </WithListing>
           )}
           <Transfers />
         </main>

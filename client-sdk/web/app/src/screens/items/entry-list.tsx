@@ -24,7 +24,7 @@ export interface Selection<T extends Entry> {
 export function useSelection<T extends Entry>(entries: readonly T[]): Selection<T> {
   const [state, setState] = useState<{ ids: ReadonlySet<string>; last?: string }>();
   const has = (id: string): boolean => state?.ids.has(id) ?? false;
-  const chosen = entries.filter(({ id }) => has(id));
+  const chosen = state ? entries.filter(({ id }) => has(id)) : [];
   const isAll = chosen.length > 0 && chosen.length === entries.length;
   function toggle(id: string, isRange: boolean): void {
     const [at = 0, last = -1] = [id, state?.last].map((wanted) => entries.findIndex((entry) => entry.id === wanted));

@@ -34,12 +34,13 @@ export function FolderContents({ listing, folders, path, filing, search, onSearc
   const ofTrash = useTexts().trash;
   const [words, formats, locale] = [useItemLabels(), useFormats(), useLocale()];
   const typed = useDeferredValue(search).trim();
-  const all = useMemo(() => [...folders, ...listing.items], [folders, listing]);
+  const all = useMemo(() => sorted<Entry>(folders, "name", locale).concat(listing.items), [folders, listing, locale]);
   const find = useMemo(() => searchIn(all), [all]);
-  const found = useMemo(
-    () => sorted(typed ? find(typed) : all.filter(({ folder }) => folder === path), order, locale),
-    [all, find, typed, path, order, locale],
-  );
+  const found = useMemo(() => {
+    // The items arrive sorted by name. Sorting thousands again would freeze the page.
+    const byName = typed ? find(typed) : all.filter(({ folder }) => folder === path);
+    return order === "name" ? byName : sorted(byName, order, locale);
+  }, [all, find, typed, path, order, locale]);
   const findInTrash = useMemo(() => searchIn(listing.trash), [listing]);
   const trashed = useMemo(() => (typed ? sorted(findInTrash(typed), order, locale) : []), [findInTrash, typed, order, locale]);
   const selection = useSelection(found);

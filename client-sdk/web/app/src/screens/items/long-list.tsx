@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { type KeyboardEvent, type ReactNode, useDeferredValue, useEffect, useLayoutEffect, useRef, useState } from "react";
 
 /** As in items.css. */
 const ROW_REM = 4.25;
@@ -19,7 +19,8 @@ interface LongListProps<Item> {
 export function LongList<Item extends { id: string }>({ label, items, firstFocus, children }: LongListProps<Item>): ReactNode {
   const list = useRef<HTMLUListElement>(null);
   const [top, setTop] = useState(0);
-  const [count, setCount] = useState(0);
+  // With a right first guess, the browser lays out the rows only once.
+  const [count, setCount] = useState(() => Math.ceil(innerHeight / (ROW_REM * 16)));
   const [focused, setFocused] = useState(firstFocus);
   const shouldFocus = useRef(firstFocus !== undefined);
 
@@ -53,7 +54,9 @@ export function LongList<Item extends { id: string }>({ label, items, firstFocus
     }
   }
 
-  const near = Array.from({ length: count + 2 * SPARE }, (_, at) => top - SPARE + at);
+  // The rows beyond the window come in a later frame.
+  const spare = useDeferredValue(SPARE, 0);
+  const near = Array.from({ length: count + 2 * spare }, (_, at) => top - spare + at);
   const drawn = [...new Set([...near, focus - 1, focus, focus + 1])].sort((one, other) => one - other);
   return (
     <ul ref={list} className="card rows long-list" aria-label={label} style={{ height: `${items.length * ROW_REM}rem` }} onKeyDown={move}>
