@@ -1,4 +1,6 @@
 /** Steps that several benchmarks of the app share. */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { onTestFinished } from "vitest";
 import { makeRoot } from "../../../sdk/src/new-key/index.js";
@@ -7,12 +9,13 @@ import { Person, SECRET } from "../../../sdk/test/harness/person.js";
 import { APP, startVault } from "../../../sdk/test/harness/servers.js";
 import { realm } from "../../../sdk/test/harness/user.js";
 import type { useApp } from "../harness/app.js";
+import { BUILT } from "../harness/site.js";
 import type { Tab } from "../harness/tab.js";
 import { storeMany } from "./many-items.js";
 
 type App = ReturnType<typeof useApp>;
 
-export const USUAL_COST = { memoryKib: 65536, iterations: 3, parallelism: 4 };
+const USUAL_COST = { memoryKib: 65536, iterations: 3, parallelism: 4 };
 export const HOUR_MS = 3_600_000;
 
 /** For the vault that the app uses now. */
@@ -48,6 +51,20 @@ export async function timeUnlock(tab: Tab): Promise<number> {
         new MutationObserver(check).observe(document.body, { childList: true, subtree: true });
         document.querySelector("form")!.requestSubmit();
       }),
+  );
+}
+
+/** The app's own worker for Argon2id, with its start. */
+export async function timeArgon2id(page: Page, built = BUILT): Promise<number> {
+  const file = readdirSync(join(built, "assets")).find((name) => name.startsWith("argon2id.worker"));
+  return page.evaluate(
+    ({ file, cost }) =>
+      new Promise<number>((resolve) => {
+        const [started, worker] = [performance.now(), new Worker(`assets/${file}`, { type: "module" })];
+        worker.onmessage = () => (resolve(performance.now() - started), worker.terminate());
+        worker.postMessage({ ...cost, secret: new Uint8Array(20).fill(1), salt: new Uint8Array(16) });
+      }),
+    { file, cost: USUAL_COST },
   );
 }
 

@@ -1,31 +1,13 @@
 /** How much a browser loads before a person can unlock, and how long unlocking takes. */
-import { readdirSync } from "node:fs";
-import { join } from "node:path";
-import type { Page } from "playwright-core";
 import { test } from "vitest";
 import { useApp } from "../harness/app.js";
 import { firstScreens } from "../harness/first-screens.js";
-import { BUILT } from "../harness/site.js";
-import { arrive, HOUR_MS, personWith, timeUnlock, USUAL_COST } from "./measuring.js";
+import { arrive, HOUR_MS, personWith, timeArgon2id, timeUnlock } from "./measuring.js";
 import { compare, state } from "./rows.js";
 
 const ROUNDS = 7;
 
 const app = useApp();
-
-/** The app's own worker for Argon2id, with its start. */
-async function timeArgon2id(page: Page): Promise<number> {
-  const file = readdirSync(join(BUILT, "assets")).find((name) => name.startsWith("argon2id.worker"));
-  return page.evaluate(
-    ({ file, cost }) =>
-      new Promise<number>((resolve) => {
-        const [started, worker] = [performance.now(), new Worker(`assets/${file}`, { type: "module" })];
-        worker.onmessage = () => (resolve(performance.now() - started), worker.terminate());
-        worker.postMessage({ ...cost, secret: new Uint8Array(20).fill(1), salt: new Uint8Array(16) });
-      }),
-    { file, cost: USUAL_COST },
-  );
-}
 
 test("first screens", async () => {
   const { signIn, unlock } = await firstScreens(app);
