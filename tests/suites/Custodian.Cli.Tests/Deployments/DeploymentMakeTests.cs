@@ -111,6 +111,9 @@ public sealed class DeploymentMakeTests : IDisposable
     [InlineData("app.name", "null", "app.name should be")]
     [InlineData("app.name", "' '", "app.name should be")]
     [InlineData("app.accent", "'red'", "app.accent should be")]
+    [InlineData("app.contact", "' '", "app.contact should be one line of 1 to 120 characters")]
+    [InlineData("app.contact", "'Acme\\nLondon'", "app.contact should be one line")]
+    [InlineData("app.contact", "{ 'email': 'help@acme.example' }", "app.contact should be one line")]
     [InlineData("app.help", "'javascript:x'", "app.help should be")]
     [InlineData("app.levels", "['service']", "app.service should be there")]
     [InlineData("app.service", "{ 'nodes': ['node-4.json'] }", "app.service.set_id should be another")]
@@ -143,6 +146,21 @@ public sealed class DeploymentMakeTests : IDisposable
         _desk.Set(field, json, card);
 
         await _desk.MustRefuseAsync(why);
+    }
+
+    [Fact]
+    public async Task Make_WithAContact_WritesItOnlyForAnAppThatAcceptsIt()
+    {
+        _desk.Set("app.contact", "'help@acme.example'");
+        await _desk.MustRefuseAsync("app.contact should be left out");
+        _desk.WriteExtension("1.4.0");
+        await _desk.MustRefuseAsync("app.contact should be left out");
+        _desk.WriteExtension();
+
+        await _desk.MustMakeAsync();
+
+        Assert.Equal("help@acme.example", (string?)_desk.MadeJson("site/public/settings.json")["contact"]);
+        Assert.Equal("help@acme.example", (string?)_desk.MadeJson("published/app.json")["contact"]);
     }
 
     [Fact]

@@ -61,14 +61,14 @@ internal sealed class OperatorsDesk : IDisposable
     }
 
     /// <summary>Makes the app one of a release with the extension.</summary>
-    internal void WriteExtension()
+    internal void WriteExtension(string release = "1.5.0")
     {
         Directory.CreateDirectory(Folder["custodian-app/extension"]);
         WriteListed(
             "custodian-app/extension",
             [
                 ("background.js", "// rules"),
-                ("chromium.json", """{ "policy": "connect-src @ORIGINS@" }"""),
+                ("chromium.json", $$"""{ "policy": "connect-src @ORIGINS@", "description": "Built from Custodian {{release}}." }"""),
                 ("firefox.json", """{ "policy": "connect-src @ORIGINS@", "browser_specific_settings": { "gecko": {} } }"""),
             ]
         );

@@ -12,6 +12,7 @@ const whole = (least: number, most: number): v.GenericSchema<number> =>
 const text = (isRight: (text: string) => boolean, expected: string): v.GenericSchema<string> =>
   v.custom((value) => typeof value === "string" && isRight(value), expected);
 const isHttps = (address: string): boolean => v.is(v.pipe(v.string(), v.url()), address) && new URL(address).protocol === "https:";
+const isContact = (line: string): boolean => line.trim() !== "" && line.length <= 120 && !/\p{Cc}/u.test(line);
 
 const Address = text(isHttps, "an https address");
 
@@ -24,6 +25,7 @@ const Settings = v.strictObject({
     text((colour) => /^#[0-9a-f]{6}$/i.test(colour), "a colour such as #2f5fd0"),
     "#2f5fd0",
   ),
+  contact: v.optional(text(isContact, "one line of 1 to 120 characters")),
   help: v.optional(Address),
   setup: v.optional(Address),
   extension: v.optional(v.strictObject({ chromium: v.optional(Address), firefox: v.optional(Address) })),

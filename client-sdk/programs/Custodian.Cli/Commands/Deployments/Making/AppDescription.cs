@@ -8,7 +8,7 @@ namespace Custodian.Cli.Commands.Deployments.Making;
 internal sealed record AppDescription(WebHost Host, ImmutableArray<FormerAddress> Former, JsonObject Settings, SetDescription? Service)
 {
     internal static ImmutableArray<string> SettingNames { get; } =
-    ["name", "accent", "help", "setup", "extension", "levels", "login_origins", "stretching", "timeout_s"];
+    ["name", "accent", "contact", "help", "setup", "extension", "levels", "login_origins", "stretching", "timeout_s"];
 
     /// <inheritdoc cref="AppFile.FirefoxId"/>
     internal string? FirefoxId { get; private init; }
@@ -54,8 +54,9 @@ internal sealed record AppDescription(WebHost Host, ImmutableArray<FormerAddress
     /// <summary>The app makes these checks when it starts, in <c>settings.ts</c>. A mistake would stop it for everybody.</summary>
     internal static JsonObject ReadSettings(Section app)
     {
-        app.RequiredText("name", "a text of 1 to 40 characters", name =>
-            name.Length <= 40 && name.Any(c => c != '\uFEFF' && !char.IsWhiteSpace(c))
+        app.RequiredText("name", "a text of 1 to 40 characters", name => name.Length <= 40 && !IsBlank(name));
+        app.Text("contact", "one line of 1 to 120 characters, such as an email address and a phone number", line =>
+            line.Length <= 120 && !IsBlank(line) && !line.Any(char.IsControl)
         );
         app.Text("accent", "a colour such as #2f5fd0", text => text is ['#', .. { Length: 6 } digits] && digits.All(char.IsAsciiHexDigit));
         app.Text("help", WebOrigin.Form, text => WebOrigin.Of(text) is not null);
@@ -85,6 +86,8 @@ internal sealed record AppDescription(WebHost Host, ImmutableArray<FormerAddress
 
         return app.Copy([.. SettingNames]);
     }
+
+    private static bool IsBlank(string text) => text.All(c => c == '\uFEFF' || char.IsWhiteSpace(c));
 
     private static void CheckLevels(Section app, bool hasVault)
     {
