@@ -14,6 +14,9 @@ test.each<[object, string]>([
   [{ name: " " }, "name should be a text"],
   [{ name: undefined }, "name should be"],
   [{ accent: "blue" }, "accent should be a colour"],
+  [{ contact: " " }, "contact should be one line"],
+  [{ contact: "Acme\nLondon" }, "contact should be one line"],
+  [{ contact: "a".repeat(121) }, "contact should be one line of 1 to 120 characters"],
   [{ help: "javascript:alert(1)" }, "help should be an https address"],
   [{ stretching: { memory_kib: 8, iterations: 1, parallelism: 1 } }, "stretching.memory_kib should be a whole number from 19456"],
   [{ levels: [] }, "levels should be a list with at least one level"],
@@ -73,6 +76,14 @@ test("Entries_AfterNewKeysPutEveryVersionAgain_ShowOnlyWhatThePersonStored", () 
     event(1, "put", 1),
   ];
   expect(entriesOf([], newestFirst, new Map()).map(({ time }) => time.getTime())).toEqual([5, 3, 2, 1]);
+});
+
+test("Entries_OfNewKeys_SayCreatedOnlyForTheFirstEventOfAWholeHistory", () => {
+  const events = [2, 1].map((time): any => ({ time: new Date(time), event: "keysChanged", grants: [] }));
+  const kindsOf = (isWhole: boolean) => entriesOf([], events, new Map(), false, isWhole).map(({ kind }) => kind);
+
+  expect(kindsOf(true)).toEqual(["vault.keysChanged", "vault.created"]);
+  expect(kindsOf(false)).toEqual(["vault.keysChanged", "vault.keysChanged"]);
 });
 
 test("Activity_BeforeTheOldestAttemptThatTheBrowserRemembers_DoesNotClaimAnotherDevice", () => {

@@ -49,7 +49,7 @@ export class Activity {
     const { nodes, participants } = client?.custodians ?? { nodes: [], participants: [] };
     const operatorsThatAre = (...conditions: (NodeCondition | undefined)[]): string[] =>
       nodes.filter(({ id }) => conditions.includes(ofKey?.nodes.get(id)?.condition)).map(({ operator }) => operator);
-    const entries = entriesOf(ofKey?.events ?? [], events, new Map(domains), key.level === "service");
+    const entries = entriesOf(ofKey?.events ?? [], events, new Map(domains), key.level === "service", !ofVault?.isCutOff);
     return {
       entries: withSheets(entries, ofSheets?.events ?? [], this.labels),
       sheets: keepers && { all: keepers.length, isSigned: keepers.every(({ id }) => hasVouched(id)) },

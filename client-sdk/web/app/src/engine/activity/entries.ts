@@ -16,6 +16,7 @@ export type EntryKind =
   | `key.${Exclude<HistoryEventKind, (typeof UNTOLD)[number]>}`
   | "key.storedAgain"
   | `vault.${Exclude<VaultEvent, "keyringChanged">}`
+  | "vault.created"
   | "vault.readByMe"
   | "vault.passkey"
   | `operator.${OperatorAct}`
@@ -54,17 +55,22 @@ export function withSheets(entries: readonly Entry[], events: readonly SheetEven
 /**
  * The newest first.
  * @param domains The business of each grant that answers a request.
+ * @param isVaultWhole Whether the vault's history reaches back to its first event.
  */
 export function entriesOf(
   key: readonly HistoryEvent[],
   vault: readonly VaultHistoryEvent[],
   domains: ReadonlyMap<string, string>,
   isOfService = false,
+  isVaultWhole = false,
 ): Entry[] {
   const firstOwn = key.reduce((first, { time, isFromThisDevice }) => (isFromThisDevice ? Math.min(first, Number(time)) : first), Infinity);
+  const creation = isVaultWhole && vault.at(-1)?.event === "keysChanged" ? vault.at(-1) : undefined;
   return [
     ...key.flatMap((event) => ofKey(event, kindOf(event, key), deviceOf(event, firstOwn), isOfService)),
-    ...withoutWrapping(vault).flatMap((event) => ofVault(event, domains)),
+    ...withoutWrapping(vault).flatMap((event): Entry[] =>
+      event === creation ? [{ time: event.time, kind: "vault.created" }] : ofVault(event, domains),
+    ),
   ].sort((a, b) => b.time.getTime() - a.time.getTime());
 }
 

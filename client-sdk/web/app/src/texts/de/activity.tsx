@@ -64,6 +64,7 @@ export const activityEntries: typeof english.activityEntries = {
       </>
     ),
     "vault.readByMe": "Sie haben etwas gelesen, das mit Ihnen geteilt wurde",
+    "vault.created": "Ihr Tresor wurde angelegt",
     "vault.keysChanged": "Ihr Tresor bekam neue Schlüssel",
     "vault.passkey": (name) => <>Ein Passkey wurde hinzugefügt oder umbenannt: {name}</>,
     "sheet.made": (_, sheet) => <>Erstellt: {sheet}</>,

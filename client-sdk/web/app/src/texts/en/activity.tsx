@@ -66,6 +66,7 @@ export const activityEntries = {
       </>
     ),
     "vault.readByMe": "You read something that was shared with you",
+    "vault.created": "Your vault was created",
     "vault.keysChanged": "Your vault got new keys",
     "vault.passkey": (name) => <>A passkey was added or renamed: {name}</>,
     "sheet.made": (_, sheet) => <>Made: {sheet}</>,
