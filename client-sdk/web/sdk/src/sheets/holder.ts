@@ -1,7 +1,7 @@
 import { throwIfAborted } from "../base/aborting.js";
 import { Arrivals } from "../base/arrivals.js";
 import { equalBytes } from "../base/bytes.js";
-import { within } from "../base/time.js";
+import { pause, within } from "../base/time.js";
 import { openEnvelope, zeroPayload } from "../cryptography/envelope.js";
 import { accountIdOf, CHEAPEST, MOST_ATTEMPTS } from "../cryptography/header.js";
 import { sheetNameOf } from "../cryptography/set-names.js";
@@ -9,6 +9,7 @@ import { shortage } from "../custody/account/description.js";
 import { MemoryAttemptStore } from "../custody/attempt-store.js";
 import type { CustodianClient } from "../custody/client.js";
 import { Attempt } from "../custody/flows/attempt.js";
+import { readLog } from "../custody/flows/history.js";
 import { Operation, type Settings } from "../custody/flows/operation.js";
 import type { CallOptions } from "../custody/options.js";
 import type { CustodianSet, NodeId } from "../custody/set.js";
@@ -20,12 +21,14 @@ import { SheetError } from "./errors.js";
 import { absenceOf, heldSheet, opensByLogin, standingOf, toClaim, wouldAnswer } from "./holder-view.js";
 import { KeyTokens } from "./key-tokens.js";
 import { CodeKeys } from "./keys.js";
-import { dateOf, type NodeSheets, readHeld, readStatus, type SheetHeader, termsOf } from "./node-sheets.js";
+import { dateOf, type NodeSheets, readHeld, readStatus, type SheetHeader, type SheetReport, termsOf } from "./node-sheets.js";
 import { OpenedSheet } from "./opened-sheet.js";
 import type { SheetHolderOptions } from "./options.js";
 import type { HeldSheet } from "./results.js";
 import { type Answers, inState, marginOf, type ShownSheet, shownIn } from "./shown-sheets.js";
+import { claimIdOf, openingIdOf, whoOpened } from "./uses.js";
 
+const CHECKPOINT_PAUSE_MS = 500;
 const UNKNOWN_NODE: NodeOutcome = { condition: "outdatedSet", explanation: "the set lacks this node; the set may be out of date" };
 
 /** What one Describe at all nodes has found. */
@@ -53,6 +56,7 @@ export class SheetHolder {
   readonly #keys: CodeKeys;
   readonly #settings: Settings;
   readonly #login: CustodianClient | undefined;
+  readonly #claimIds: string[] = [];
   #running = 0;
   #isDisposed = false;
 
@@ -89,6 +93,8 @@ export class SheetHolder {
       );
       throwIfAborted(options.signal);
       const after = { ...found, sheet: { ...sheet, reports } };
+      const started = inState(after.sheet, "waiting").filter(({ node }) => nodes.includes(node));
+      this.#claimIds.push(...started.map(claimIdOf));
       const held = heldOf(after);
       if (held.state === "stopped" || held.state === "idle") {
         const claimed = inState(after.sheet, "waiting", "open").length;
@@ -115,6 +121,44 @@ export class SheetHolder {
       const key = secret.slice();
       zeroPayload(payload);
       return new OpenedSheet({ key, number, issuer, subject, isOwn: held.isOwn }, this.#keys.passFor(key));
+    });
+  }
+
+  /** The `claimIds` of the owner's list for the waits that this holder has started. */
+  get claimIds(): readonly string[] {
+    return [...this.#claimIds];
+  }
+
+  /**
+   * The `openingIds` of the owner's list for the nodes whose logs show that only this holder has opened the sheet. It is empty without the
+   * owner's login. It waits up to `patienceMs` for the logs.
+   */
+  async openingIds(options: CallOptions = {}): Promise<string[]> {
+    return this.#using(async () => {
+      const digests = new Set(await this.#settings.attemptStore.all());
+      if (digests.size === 0) {
+        return [];
+      }
+      const { sheet, own } = await this.#find(options);
+      const ids: string[] = [];
+      let isOver = false;
+      const ask = async (report: SheetReport): Promise<void> => {
+        while (own && !isOver) {
+          const log = await readLog(own, report.node);
+          const who = log && whoOpened(report, log, digests);
+          if (who === "holder") {
+            ids.push(openingIdOf(report));
+          }
+          if (who !== "unlogged") {
+            return;
+          }
+          await pause(CHECKPOINT_PAUSE_MS);
+        }
+      };
+      await within(this.#settings.patienceMs, Promise.allSettled(sheet.reports.filter(({ byTokenMs }) => byTokenMs > 0).map(ask)));
+      isOver = true;
+      throwIfAborted(options.signal);
+      return [...ids];
     });
   }
 

@@ -6,6 +6,7 @@ import { holdsKey } from "./recovery-key.js";
 import type { OwnSheet, SheetState } from "./results.js";
 import { type Answers, inState, marginOf, nodesIn, notStopped, type ShownSheet, shownIn } from "./shown-sheets.js";
 import { successorOf } from "./successor-rule.js";
+import { claimIdOf, openingIdOf } from "./uses.js";
 
 const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
@@ -45,6 +46,7 @@ export function ownSheet(sheet: ShownSheet, answers: Answers, key?: Uint8Array):
     until: state === "waiting" ? earliest(times) : state === "open" ? dateOf(Math.max(...times)) : undefined,
     ...evaluations([...reports, ...tombstonesIn(answers).filter((tombstone) => isOf(tombstone, { ...header, number }))]),
     hasUnusedClaim: hasUnusedClaim(sheet),
+    claimIds: inState(sheet, "waiting", "open").map(claimIdOf),
     holdsKey: key && holdsKey(header, key),
     label: key && labelIn(header.kdf.salt, key, header.recordId),
     stoppedAt: nodesIn(stopped),
@@ -98,8 +100,9 @@ function deletedSheet(first: Tombstone, tombstones: readonly Tombstone[], key: U
   };
 }
 
-function evaluations(words: readonly (SheetReport | Tombstone)[]): Pick<OwnSheet, "evaluatedByToken" | "evaluatedByLogin"> {
+function evaluations(words: readonly (SheetReport | Tombstone)[]): Pick<OwnSheet, "evaluatedByToken" | "evaluatedByLogin" | "openingIds"> {
   return {
+    openingIds: words.filter(({ byTokenMs }) => byTokenMs > 0).map(openingIdOf),
     evaluatedByToken: dateOf(Math.max(...words.map(({ byTokenMs }) => byTokenMs))),
     evaluatedByLogin: dateOf(Math.max(...words.map(({ byLoginMs }) => byLoginMs))),
   };

@@ -25,6 +25,10 @@ export interface OwnSheet {
   readonly evaluatedByToken: Date | undefined;
   /** Whether a node waits, or is open for a claim from after that opening. Warn of it also if the user knows who opened the sheet. */
   readonly hasUnusedClaim?: boolean;
+  /** One id for each node that shows a claim. A new claim has new ids. */
+  readonly claimIds?: readonly string[];
+  /** One id for each node that shows an opening after the wait. Warn unless the user knows them all. */
+  readonly openingIds?: readonly string[];
   /** When somebody last opened it at once, with the owner's login. */
   readonly evaluatedByLogin: Date | undefined;
   /** Undefined if no key was given. A sheet of another key may be the only way to a former vault, so never stop it unasked. */

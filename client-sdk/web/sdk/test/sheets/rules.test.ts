@@ -7,6 +7,7 @@ import { readSheets, type SheetHeader } from "../../src/sheets/node-sheets.js";
 import { freeNumber, ownSheets } from "../../src/sheets/owner-view.js";
 import { marginOf, nodesIn, shownIn } from "../../src/sheets/shown-sheets.js";
 import { deservesPass, isVoid, missingPasses, passOf, unfinishedSheets, withoutPass } from "../../src/sheets/tidy-rule.js";
+import { whoOpened } from "../../src/sheets/uses.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 import { headerOf, holderAnswers, keyOf, OWNER, ownerAnswers, setOf, sheetsResponseOf } from "./made-up.js";
@@ -56,6 +57,19 @@ test.each([
   const answers = ownerAnswers(setOf(rules.usual_set), { a: [used], b: [{ sheet: "S", until: 500, ...other }] }, headers);
 
   expect(ownSheets(answers, KEY)).toMatchObject([{ state: "open", hasUnusedClaim }]);
+});
+
+test.each([
+  ["only the holder's opening", { own: 51 }, false, "holder"],
+  ["an earlier opening", { own: 51, thief: 20 }, false, "anybody"],
+  ["another opening at the same time", { thief: 50, own: 50 }, false, "anybody"],
+  ["older entries that did not come", { own: 51 }, true, "anybody"],
+  ["no entry for the last opening yet", { own: 49 }, false, "unlogged"],
+  ["no opening", {}, false, "unlogged"],
+])("WhoOpened_ByOneNodesLog_NamesTheHolderOnlyWithoutDoubt: it has %s", (_, times, isCutOff, who) => {
+  const entries = Object.entries(times).map(([blinded, ms]) => ({ event: "evaluatedByToken", record: headers.S!.id, blinded, ms }));
+
+  expect(whoOpened({ header: headers.S, byTokenMs: 50 } as any, { entries, isCutOff } as any, new Set(["own"]))).toBe(who);
 });
 
 test.each<any>(rules.without_pass)("WithoutPass_SharedScenario_NamesTheseSheets: $name", (scenario) => {
