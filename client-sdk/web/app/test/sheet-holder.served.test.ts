@@ -8,10 +8,12 @@ import { VaultClient } from "../../sdk/src/vault/index.js";
 import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
+import { holderOf } from "../../sdk/test/harness/sheet-owner.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, keyFile } from "./harness/levels.js";
 import { downloadPlain, exportAll, giveCode, START } from "./harness/sheet-holder.js";
+import { seesInActivity } from "./harness/sheets.js";
 import type { Tab } from "./harness/tab.js";
 import { choose, contentsOf, downloaded, eventually, open, rowsOf } from "./harness/items.js";
 
@@ -154,6 +156,11 @@ test("Holder_MistypesAndMeetsCustodiansThatAreDown_GetsTheNextStepEachTime", asy
   await tab.press(START);
   await tab.sees("No answer from Trust 1 and Trust 2");
   await tab.inspect("holder-waiting");
+  const event = String((await downloaded(tab, "Download a calendar entry")).content).replaceAll("\r\n ", "");
+  const { until } = await holderOf({ code }).check();
+  expect(event).toContain(`DTSTART:${until!.toISOString().slice(0, 19).replace(/[-:]/g, "")}Z`);
+  expect(event).toContain(`${APP}/#/sheet\r\n`);
+  expect(event.replaceAll("-", "").toUpperCase()).not.toContain(code.replaceAll("-", ""));
 
   const later = await atCodeForm();
   await giveCode(later, code);
@@ -199,6 +206,62 @@ test("Owner_WithAStoppedSheetFromTheDrawer_SignsInResumesItAndChoosesANewSecret"
   expect((await storedBy(tab)).replaceAll("-", "")).not.toContain(code.replaceAll("-", ""));
   await tab.press("Lock");
   await tab.unlock(NEW_SECRET);
+});
+
+const OPENED = "Somebody has opened your vault";
+
+/** The owner starts the wait, comes back after it, and chooses a new secret. A thief with the same code may take one step. */
+async function getInAfterTheWait(theft?: "claims first" | "opens first" | "opens next") {
+  const { person, code } = await ownerWithSheet("trusted", 1000);
+  const [tab, thief] = [await app.newDevice(), holderOf({ code })];
+  await tab.visit("#/sheet");
+  await tab.signIn(person, "Sign in first");
+  await giveCode(tab, code);
+  await tab.seesHeading("This sheet works");
+  await (theft === "claims first" ? thief.claim() : undefined);
+  await tab.press(START);
+  await tab.seesHeading("This is your own sheet");
+  await tab.page.reload();
+  await giveCode(tab, code);
+  await (theft === "opens first" ? thief.open() : undefined);
+  await tab.press("Open the sheet");
+  await tab.page.getByLabel("New secret").waitFor();
+  await (theft === "opens next" ? thief.open() : undefined);
+  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await eventually(() => rowsOf(tab)).toEqual(["Address"]);
+  return { tab, thief };
+}
+
+test("Owner_OpensTheirSheetAfterTheWait_IsWarnedOnlyOfEachLaterOpening", async () => {
+  const { tab, thief } = await getInAfterTheWait();
+  await tab.inspect("holder-back-in");
+  await seesInActivity(tab, "Your vault was created");
+  await tab.inspect("holder-activity");
+  expect(await tab.page.getByText("got new keys").count()).toBe(0);
+  await tab.visit("#/protection/sheets");
+  await tab.sees("Whoever has it can open it until");
+  expect(await tab.page.locator(".notice.danger").allInnerTexts()).toEqual([]);
+
+  await thief.open();
+  await tab.comeBack();
+  await tab.press("I know who it was");
+  await thief.open();
+  await tab.press("Lock");
+  await tab.seesHeading("Unlock your vault");
+  await tab.sees(OPENED);
+});
+
+test.each([
+  ["claims first", "Somebody is using your recovery sheet"],
+  ["opens first", OPENED],
+  ["opens next", OPENED],
+] as const)("Owner_OpensTheirSheetAfterTheWait_IsWarnedOfAThief: who %s", async (theft, warning) => {
+  const { tab } = await getInAfterTheWait(theft);
+
+  await tab.visit("#/protection/sheets");
+  await tab.control("Delete: Sheet 1").waitFor();
+
+  await tab.sees(warning);
 });
 
 test("Holder_SignedInWithAVaultOfTheirOwn_OnlyReadsTheSheetsVaultAndKeepsTheirs", async () => {

@@ -1,7 +1,11 @@
 import { expect, test } from "vitest";
+import { ownSheets } from "../../sdk/src/sheets/owner-view.js";
+import { readJson } from "../../sdk/test/harness/repository.js";
+import { headerOf, keyOf, ownerAnswers, setOf } from "../../sdk/test/sheets/made-up.js";
 import { bannerOf, DAY_MS, firstWait, needsCare, waitsFrom } from "../src/bridge/sheets.js";
 import { entriesOf, withSheets } from "../src/engine/activity/entries.js";
 import { overviewOf, sheetsLeftOf, withUnanswered } from "../src/engine/sheets/overview.js";
+import { calendarOf } from "../src/screens/sheet-holder/calendar.js";
 
 const NODES: any[] = ["Alder", "Birch", "Cedar"].map((operator) => ({ id: operator[0], operator }));
 
@@ -73,6 +77,29 @@ test.each([
   expect(bannerOf(shown(changes), known)).toBe(banner);
 });
 
+const RULES = readJson("tests/Custodian.Client.Tests/vectors/sheet-rules-v1.json");
+const HEADERS = { S: headerOf(RULES.sheets.S) };
+
+test.each([
+  ["nothing new", {}, undefined],
+  ["a later opening", { by_token: 60 }, "opened"],
+  ["an earlier opening", { by_token: 40 }, "opened"],
+  ["an opening at the liar's time", { by_token: 9000 }, "opened"],
+  ["an opening, and then a deletion", { state: "deleted", by_token: 60 }, "opened"],
+  ["an earlier claim", { claimed: 5 }, "claim"],
+  ["a later claim", { claimed: 90 }, "claim"],
+  ["a running wait", { state: "waiting" }, "claim"],
+])("SheetBanner_AfterAKnownUseThatALiarDatesInTheFuture_FollowsOneHonestNode: it shows %s", (_, news, banner) => {
+  const used = { sheet: "S", state: "open", claimed: 10, until: 500, by_token: 50 };
+  function sheetWith(changes: object) {
+    const reports = { a: [{ ...used, by_token: 9000 }], b: [used], c: [{ ...used, ...changes }] };
+    return shown(ownSheets(ownerAnswers(setOf(RULES.usual_set), reports, HEADERS), keyOf("own"))[0]!);
+  }
+  const { claimIds, openingIds } = sheetWith({});
+
+  expect(bannerOf(sheetWith(news), [...claimIds!, ...openingIds!])).toBe(banner);
+});
+
 test.each([
   ["all agree", {}, [], [], false],
   ["all have stopped it", { state: "stopped", stoppedAt: ["A", "B", "C"] }, [], [], false],
@@ -105,4 +132,17 @@ test("Entries_OfASheetsPass_NameTheSheetAndNeverSayReadByMe", () => {
     { kind: "sheet.opened", sheet: 2 },
     { kind: "sheet.made", sheet: 2, label: "For Erik", custodians: 2 },
   ]);
+});
+
+test("Calendar_WithMarkupAndLongText_HasOneEventInLinesOf75Bytes", () => {
+  const [title, description] = ["a,b;c\\\r\nATTENDEE:x\u2028y", "ä🔑".repeat(60)];
+
+  const file = calendarOf(title, description, new Date("2030-02-03T04:05:06.789+01:00"));
+
+  const lines = String(Buffer.from(file)).replaceAll("\r\n ", "").split("\r\n");
+  expect(lines).toEqual(
+    expect.arrayContaining(["DTSTART:20300203T030506Z", "SUMMARY:a\\,b\\;c\\\\ ATTENDEE:x y", `DESCRIPTION:${description}`]),
+  );
+  expect(lines.slice(-3)).toEqual(["END:VEVENT", "END:VCALENDAR", ""]);
+  expect(Math.max(...file.split("\r\n").map((line) => Buffer.byteLength(line)))).toBeLessThanOrEqual(75);
 });

@@ -21,8 +21,12 @@ import { choose, eventually, file } from "./harness/items.js";
 
 const OPERATORS = ["Alder Trust", "Birch Notaries", "Cedar Bank", "Dogwood Cooperative", "Elm University"];
 
+const CONTACT = "help@acme.example, +44 20 7946 0000, Acme <b>Vault</b> Limited, Customer Care, 100 Long Example Street, London EC1A 1AA";
+
 const app = useApp({
   // The printed page must have room for these.
+  contact: CONTACT,
+  help: "https://support.acme.example/vault",
   extension: {
     chromium: `https://chromewebstore.google.com/detail/${"a".repeat(32)}`,
     firefox: "https://addons.mozilla.org/firefox/addon/acme-vault/",
@@ -81,7 +85,8 @@ async function atPage(): Promise<{ tab: Tab; code: string }> {
   return { tab, code: await printSheet(tab, "drawer") };
 }
 
-test("Sheet_InABrowserThatAddsItsOwnMargins_PrintsOnOnePage", async () => {
+test.each(["with", "without"])("Sheet_InABrowserThatAddsItsOwnMargins_PrintsOnOnePage: %s an extension", async (how) => {
+  app.settings.extension = how === "with" ? app.settings.extension : undefined;
   const { page } = (await atPage()).tab;
   // Safari before 18.2 ignores @page, and prints a pixel as 0.8 pt instead of 0.75 pt.
   await page.evaluate(() => {
@@ -150,7 +155,14 @@ test("MakeSheet_AfterTheFirstItem_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGrou
   const code = (await tab.page.locator(".sheet-code").textContent())!;
   await tab.inspect("sheet-print");
   const paper = await tab.page.locator(".sheet-page").innerText();
-  for (const words of ["In the <b>red</b> folder", "own drawer", realm.set.set_id, `--from ${APP}/setup/custodians.json`]) {
+  for (const words of [
+    "In the <b>red</b> folder",
+    "own drawer",
+    CONTACT,
+    "Never tell them the code",
+    realm.set.set_id,
+    `--from ${APP}/setup/custodians.json`,
+  ]) {
     expect(paper).toContain(words);
   }
   expect(await printAndScan(tab)).toBe(`${APP}/#sheet=${code.replaceAll("-", "")}`);
@@ -217,8 +229,8 @@ test("Claim_BeforeUnlocking_ShowsAfterOneCallAndIsStoppedEverywhereAndThenDelete
 
   await profile.route(`${ELM}/**`, (route) => route.abort());
   await tab.press("Stop it");
-  await tab.sees("Still missing: Elm University");
-  await tab.sees("Sheet 1 is stopped, unless a custodian cheats");
+  await tab.sees("Keep this page open until the app has reached Elm University");
+  await tab.sees("Sheet 1 is almost stopped");
   await tab.inspect("sheet-claim-partly");
   await profile.unrouteAll();
   await tab.sees("Nobody can use it now");
@@ -390,11 +402,11 @@ test("List_OfAnotherKeyAndPartlyStopped_ShowsThatAndRepairsOnlyWhenAsked", async
   expect(await tab.control("Delete: Sheet 2").count()).toBe(0);
   await tab.page.context().route(`${ELM}/*/Stop`, (route) => route.abort());
   await tab.press("Stop: Sheet 1");
-  await tab.sees("Still missing: Elm University");
+  await tab.sees("Keep this page open until the app has reached Elm University");
   await tab.page.reload();
   await tab.page.context().unrouteAll();
   await tab.unlock();
-  await tab.sees("Only these custodians show it as stopped");
+  await tab.sees("It is not stopped at Elm University");
   await tab.inspect("sheets");
 
   await tab.press("Stop everywhere: Sheet 1");
@@ -414,7 +426,7 @@ test("WornSheet_WhileARetiredCustodianIsDead_GetsASuccessorAndStaysUntilThatIsHa
   const tab = await app.newDevice();
   await tab.page.context().route(`${ELM}/**`, (route) => route.abort());
   await tab.enter(person, "#/protection/sheets");
-  await tab.sees("It can lose 2 more custodians");
+  await tab.sees("It may stop working. Print a successor.");
   await tab.inspect("sheet-worn");
 
   await tab.press("Print a successor: Sheet 1");
@@ -434,14 +446,14 @@ test("WornSheet_WhileARetiredCustodianIsDead_GetsASuccessorAndStaysUntilThatIsHa
   expect(await passes()).toBe(1);
 });
 
-test("Holder_AsCustodiansClose_SeesTheMarginAndThenThatTheSheetNoLongerWorks", async () => {
+test("Holder_AsCustodiansClose_IsWarnedAndThenToldThatTheSheetNoLongerWorks", async () => {
   const { code } = await (await settle()).print();
   leave({ 3: "gone", 4: "gone" });
   const tab = await app.newDevice();
   await tab.visit();
   await tab.press("I have a recovery sheet");
   await giveCode(tab, code);
-  await tab.sees("The sheet cannot lose another of the custodians");
+  await tab.sees("This sheet may stop working");
   await tab.inspect("sheet-holder-margin");
 
   leave({ 2: "gone" }, ["new-1", "new-2"]);

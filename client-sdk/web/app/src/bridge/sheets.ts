@@ -62,17 +62,19 @@ export function needsCare({ lacksPass, lackingAt, onlyStoppedAt, unknownNodes, c
   return lacksPass || lackingAt.length + onlyStoppedAt.length + unknownNodes.length > 0 || !canBeHeld || shouldBeReplaced;
 }
 
-/**
- * The one banner that a sheet gets in the open vault.
- * @param known The times of the openings of which the person knows who it was.
- */
-export function bannerOf(sheet: Sheet, known: readonly number[]): "opened" | "claim" | undefined {
-  const { holdsKey, evaluatedByToken: opened, hasUnusedClaim, state, stop } = sheet;
-  const isKnown = opened !== undefined && known.includes(opened.getTime());
+/** The ids of the claims and openings that this device made, or that the person knows. A number is the time of such an opening. */
+export type KnownUses = readonly (string | number)[];
+
+/** The one banner that a sheet gets. One custodian's report of an unknown claim or opening is enough. */
+export function bannerOf(sheet: Sheet, known: KnownUses): "opened" | "claim" | undefined {
+  const { holdsKey, evaluatedByToken: opened, claimIds, openingIds, hasUnusedClaim, state, stop } = sheet;
+  const areKnown = (ids: KnownUses = []): boolean => ids.length > 0 && ids.every((id) => known.includes(id));
+  const isKnownByTime = opened !== undefined && known.includes(opened.getTime());
+  const isKnown = isKnownByTime || areKnown(openingIds);
   if (holdsKey && opened && !isKnown) {
     return "opened";
   }
-  const isOpenForKnown = isKnown && state === "open" && !hasUnusedClaim;
+  const isOpenForKnown = isKnown && state === "open" && !hasUnusedClaim && (isKnownByTime || areKnown(claimIds));
   return stop || (isClaimed(sheet) && !isOpenForKnown) ? "claim" : undefined;
 }
 

@@ -95,7 +95,7 @@ function startEntrance(account: Account): SignedIn {
   withPasskey.look().catch(() => undefined);
   const [waysIn, rescue] = [new WaysIn(account, entrance), new Rescue(account, entrance)];
   Object.assign(engine, { entrance, withPasskey, waysIn, rescue, sheetWatch });
-  return { account, waysIn, rescue };
+  return { account, waysIn, rescue, sheetWatch };
 }
 
 export function serve(port: MessagePort): void {

@@ -7,7 +7,9 @@ interface Notes extends AccountNotes, SafetyNotes {
   readonly secretTyped?: number;
   /** When the person last put off the question for the secret, in Unix ms. */
   readonly practicePutOff?: number;
-  /** When recovery sheets were opened by somebody whom the person knows, in Unix ms. */
+  /** The ids of the claims and openings of recovery sheets that this device made, or that the person knows. */
+  readonly sheetUses?: readonly string[];
+  /** Versions before 1.5 noted a known opening by its time, in Unix ms. */
   readonly sheetOpenings?: readonly number[];
   /** Whether the person had a recovery sheet that works when the custodians last said so. */
   readonly hasSheets?: boolean;

@@ -19,6 +19,7 @@ import type { Account } from "../account/account.js";
 import { fileOf } from "../account/key-file.js";
 import type { Rescue } from "../entrance/rescue.js";
 import type { WaysIn } from "../entrance/ways-in.js";
+import type { SheetWatch } from "../sheets/watch.js";
 import { ReadOnlyVault } from "./read-only-vault.js";
 
 /** The ways into the vault of the person who is signed in. */
@@ -26,9 +27,10 @@ export interface SignedIn {
   readonly account: Account;
   readonly rescue: Rescue;
   readonly waysIn: WaysIn;
+  readonly sheetWatch: SheetWatch;
 }
 
-/** The way from the code of a recovery sheet to its key. It stores nothing in the browser. */
+/** The way from the code of a recovery sheet to its key. It stores nothing in the browser, unless the owner is signed in. */
 export class HeldSheet {
   readonly #servers: Servers;
   readonly #transport: { readonly attemptTimeoutMs: number };
@@ -74,7 +76,13 @@ export class HeldSheet {
 
   /** Starts the wait at each custodian that has not started it. They tell the owner. */
   async claim(): Promise<void> {
-    return this.#inTurn(async (holder) => this.#standingOf(await holder.claim()));
+    return this.#inTurn(async (holder) => {
+      const found = await holder.claim();
+      if (found.isOwn) {
+        await this.signedIn?.sheetWatch.noteUses(holder.claimIds).catch(() => undefined);
+      }
+      return this.#standingOf(found);
+    });
   }
 
   /**
@@ -133,12 +141,14 @@ export class HeldSheet {
   /** Gives the owner's key a new secret, and unlocks. The number is that of a fresh start. */
   async chooseSecret(secret: string, number: number | undefined): Promise<void> {
     const [{ rescue }, { key }] = [this.#owner, this.#sheet];
+    await this.#noteOpening().catch(() => undefined);
     await (number === undefined ? rescue.changeSecret(key, secret) : rescue.keep(key, secret, number));
     this.forget();
   }
 
   /** Opens the vault of an owner who has no secret. */
   async enter(): Promise<void> {
+    await this.#noteOpening().catch(() => undefined);
     await this.#owner.waysIn.openWithFile(this.#sheet.key);
     this.forget();
   }
@@ -165,6 +175,16 @@ export class HeldSheet {
       throw ProblemError.of("vault.wrongRoot");
     }
     return this.signedIn;
+  }
+
+  /** The vault must not warn the owner of their own opening. If this fails, the warning stays. */
+  async #noteOpening(): Promise<void> {
+    const { sheetWatch } = this.#owner;
+    const ids = await this.#holder?.openingIds();
+    if (ids?.length) {
+      await sheetWatch.noteUses(ids);
+      await sheetWatch.look();
+    }
   }
 
   #levelOf(typed: string): SheetHolder {

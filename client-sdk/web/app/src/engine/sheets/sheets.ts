@@ -12,8 +12,6 @@ export interface SheetChangeOutcome {
   readonly retryAfterMs: number | undefined;
 }
 
-const MOST_OPENINGS = 20;
-
 /** What a person can do with their recovery sheets once the vault is open. */
 export class Sheets {
   constructor(
@@ -36,15 +34,6 @@ export class Sheets {
 
   async delete({ number, id }: SheetName): Promise<SheetChangeOutcome> {
     return this.#change(id, (sheets) => sheets.delete({ number, id }));
-  }
-
-  /** The times at which the person says that they opened a sheet themselves, in Unix ms. */
-  async ownOpenings(): Promise<readonly number[]> {
-    return (await this.session.account.device.read()).sheetOpenings ?? [];
-  }
-
-  async noteOwnOpening(time: number): Promise<void> {
-    return this.session.account.device.note({ sheetOpenings: [...(await this.ownOpenings()), time].slice(-MOST_OPENINGS) });
   }
 
   async #change(id: string, work: (sheets: AccountSheets) => Promise<SheetChange>): Promise<SheetChangeOutcome> {

@@ -1,6 +1,6 @@
 import type { CustodianClient } from "@custodian/client/custody";
 import { listSheets, type SheetChange, type SheetList, type SheetName, stopSheet, type TidiedSheets } from "@custodian/client/sheets";
-import { isClaimed } from "../../bridge/sheets.js";
+import { isClaimed, type KnownUses } from "../../bridge/sheets.js";
 import type { Account } from "../account/account.js";
 import type { HeldKey } from "../account/session.js";
 import { overviewOf, withUnanswered } from "./overview.js";
@@ -8,6 +8,7 @@ import { overviewOf, withUnanswered } from "./overview.js";
 const FIRST_PAUSE_MS = 2000;
 const LONGEST_PAUSE_MS = 60_000;
 const MOST_LABELS = 50;
+const MOST_USES = 500;
 
 /** Tells the page of the person's recovery sheets, and stops them. It needs only the login. */
 export class SheetWatch {
@@ -73,6 +74,17 @@ export class SheetWatch {
     this.#timers.delete(id);
     this.#stops.delete(id);
     this.#publish();
+  }
+
+  /** It is empty if the browser cannot keep notes, so that every claim shows. */
+  async knownUses(): Promise<KnownUses> {
+    const notes = await this.account.device.read().catch(() => undefined);
+    return [...(notes?.sheetUses ?? []), ...(notes?.sheetOpenings ?? [])];
+  }
+
+  async noteUses(ids: readonly string[]): Promise<void> {
+    const { sheetUses = [] } = await this.account.device.read();
+    await this.account.device.note({ sheetUses: [...new Set([...sheetUses, ...ids])].slice(-MOST_USES) });
   }
 
   async #round(sheet: SheetName, pauseMs: number): Promise<void> {

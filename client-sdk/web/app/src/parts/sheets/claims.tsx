@@ -1,10 +1,10 @@
 /** Claims of the person's recovery sheets. They show on every screen after the sign-in, also before the vault is open. */
 import type { ReactNode } from "react";
-import { isClaimed, type Sheet } from "../../bridge/sheets.js";
+import { bannerOf, isClaimed, type Sheet } from "../../bridge/sheets.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
-import { useAction } from "../../page/work.js";
+import { useAction, useOnce } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
@@ -12,8 +12,9 @@ import { useSheetTitle } from "./use-sheet-title.js";
 
 /** Before the vault is open. */
 export function SheetClaims(): ReactNode {
+  const known = useOnce(() => engine().sheetWatch.knownUses()).data;
   return useTopic("sheets")
-    ?.sheets.filter((sheet) => isClaimed(sheet) || sheet.stop)
+    ?.sheets.filter((sheet) => known && (isClaimed(sheet) || sheet.stop) && bannerOf(sheet, known))
     .map((sheet) => <Claim key={sheet.id} sheet={sheet} />);
 }
 

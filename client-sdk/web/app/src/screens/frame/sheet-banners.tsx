@@ -19,7 +19,7 @@ export function SheetBanners(): ReactNode {
   const [place, task] = useRoute();
   const isAt = (...tasks: string[]): boolean => place === "protection" && tasks.includes(task ?? "");
   const [toDelete, setToDelete] = useState<Sheet>();
-  const { data, problem, retry } = useOnce(() => engine().sheets.ownOpenings());
+  const { data, problem, retry } = useOnce(() => engine().sheetWatch.knownUses());
   useOnce(() => engine().sheets.tidy());
   const known = problem ? [] : data;
   const sheets = useTopic("sheets")?.sheets ?? [];
@@ -64,13 +64,14 @@ function Stopped({ sheet, onDelete }: { sheet: Sheet; onDelete: (sheet: Sheet) =
 function KeyTaken({ sheet, onKnown }: { sheet: Sheet; onKnown: () => void }): ReactNode {
   const t = useTexts().sheetBanners;
   const { run } = useAction();
-  const time = Number(sheet.evaluatedByToken);
+  const { claimIds = [], openingIds = [], hasUnusedClaim } = sheet;
+  const uses = hasUnusedClaim ? openingIds : [...claimIds, ...openingIds];
   return (
     <Opened sheet={sheet} advice={t.openedAdvice}>
       <LinkButton look="danger" href="#/protection/stolen">
         {t.replaceKey}
       </LinkButton>
-      <Button onPress={() => run(() => engine().sheets.noteOwnOpening(time).then(onKnown))}>{t.known}</Button>
+      <Button onPress={() => run(() => engine().sheetWatch.noteUses(uses).then(onKnown))}>{t.known}</Button>
     </Opened>
   );
 }
@@ -96,41 +97,20 @@ function NeedsCare({ sheets, isShown }: { sheets: readonly Sheet[]; isShown: boo
   const { isUnwatched, vaultProblem } = useTopic("sheets") ?? {};
   const working = sheets.find(({ state }) => state !== "stopped");
   const sheet = sheets.find(({ lacksPass }) => lacksPass) ?? sheets.find(needsCare) ?? (vaultProblem && working);
-  const later = <Button onPress={() => setIsPutOff(true)}>{t.later}</Button>;
+  const orLater = (label: string, href: string, target?: string): ReactNode => (
+    <>
+      <LinkButton href={href} target={target}>
+        {label}
+      </LinkButton>
+      <Button onPress={() => setIsPutOff(true)}>{t.later}</Button>
+    </>
+  );
   if (isPutOff || !isShown) {
     return null;
   }
   if (isUnwatched) {
-    const signIn = (
-      <LinkButton href={FOR_OTHER_TAB} target="_blank">
-        {problemNotice.signIn}
-      </LinkButton>
-    );
-    return (
-      <Notice
-        title={t.unwatched}
-        actions={
-          <>
-            {signIn}
-            {later}
-          </>
-        }
-      />
-    );
+    return <Notice title={t.unwatched} actions={orLater(problemNotice.signIn, FOR_OTHER_TAB, "_blank")} />;
   }
-  const see = <LinkButton href="#/protection/sheets">{t.see}</LinkButton>;
-  return (
-    sheet && (
-      <Notice
-        tone="warning"
-        title={(sheet.lacksPass ? t.noPass : t.care)(which(sheet))}
-        actions={
-          <>
-            {see}
-            {later}
-          </>
-        }
-      />
-    )
-  );
+  const title = sheet && (sheet.lacksPass ? t.noPass : t.care)(which(sheet));
+  return title && <Notice tone="warning" title={title} actions={orLater(t.see, "#/protection/sheets")} />;
 }

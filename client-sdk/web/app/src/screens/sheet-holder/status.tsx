@@ -1,18 +1,21 @@
 /** The screens of a sheet whose key is not back yet. */
-import { BellRing, CalendarCheck, CircleCheck, DoorOpen, Eye, Hourglass, MonitorOff, OctagonPause, ScrollText, Users } from "lucide-react";
+import { BellRing, CalendarPlus, CircleCheck, DoorOpen, Eye, Hourglass, MonitorOff, OctagonPause, ScrollText } from "lucide-react";
 import { type ReactNode, useEffect, useState } from "react";
 import type { HeldSheetStatus } from "../../bridge/held-sheet.js";
 import { type Problem, problemOf } from "../../bridge/problem.js";
+import { download } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
+import { appAddress } from "../../page/login.js";
+import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import { useSite } from "../../page/site.js";
-import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Gate, Points } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { LeaveButton, ActionButton } from "./buttons.js";
+import { calendarOf } from "./calendar.js";
 import { SignInFirst } from "./sign-in-first.js";
 
 /** The shortest and the longest pause between two looks at a waiting sheet. */
@@ -20,7 +23,7 @@ const PAUSE_MS = { least: 3000, most: 60_000 };
 
 export function Idle({ sheet: { kind, waitMs, created, margin, silent } }: { sheet: HeldSheetStatus }): ReactNode {
   const t = useTexts().sheetIdle;
-  const { date, duration, list } = useFormats();
+  const { date, duration } = useFormats();
   const { name, vault } = useSite().settings;
   return (
     <Gate icon={CircleCheck} tone="good" title={t.title} lead={`${t.what(name, !!vault)} ${created ? t.made[kind](date(created)) : ""}`}>
@@ -29,9 +32,9 @@ export function Idle({ sheet: { kind, waitMs, created, margin, silent } }: { she
           [Hourglass, t.wait(duration(waitMs))],
           [BellRing, t.told],
           [Eye, vault ? t.read : t.key],
-          [Users, `${t.margin(margin)} ${silent.length > 0 ? t.silent(list(silent)) : ""}`],
         ]}
       />
+      {margin <= silent.length && <Notice tone="warning">{t.worn}</Notice>}
       <ActionButton label={t.start} work={() => engine().heldSheet.claim()} />
       <p className="muted small centred">{t.nothingYet}</p>
       {kind === "drawer" && <SignInFirst why={t.own} />}
@@ -41,11 +44,10 @@ export function Idle({ sheet: { kind, waitMs, created, margin, silent } }: { she
 }
 
 export function Waiting({ sheet: { kind, until, unclaimed, silent } }: { sheet: HeldSheetStatus }): ReactNode {
-  const t = useTexts().sheetWaiting;
-  const { own } = useTexts().sheetIdle;
+  const { sheetWaiting: t, sheetIdle } = useTexts();
   const { dateAndTime, list } = useFormats();
   const problem = useLooking(until?.getTime() ?? 0);
-  const claiming = useAction();
+  const claimAgain = <ActionButton look="plain" label={t.claimAgain} work={() => engine().heldSheet.claim()} />;
   return (
     <Gate icon={Hourglass} title={t.title} lead={t.lead}>
       {until && (
@@ -53,41 +55,46 @@ export function Waiting({ sheet: { kind, until, unclaimed, silent } }: { sheet: 
           <span className="muted small">{t.opens}</span> <strong>{dateAndTime(until)}</strong>
         </p>
       )}
+      {until && <AddToCalendar start={until} />}
       <Points
         points={[
           [MonitorOff, t.close],
           [ScrollText, t.comeBack],
-          [CalendarCheck, t.staysOpen],
         ]}
       />
       {unclaimed.length > 0 && (
-        <Notice
-          tone="warning"
-          title={t.unclaimed(list(unclaimed))}
-          actions={
-            <Button isPending={claiming.isRunning} onPress={() => claiming.run(() => engine().heldSheet.claim())}>
-              {t.claimAgain}
-            </Button>
-          }
-        >
+        <Notice tone="warning" title={t.unclaimed(list(unclaimed))} actions={claimAgain}>
           {t.unclaimedAdvice}
         </Notice>
       )}
       {silent.length > 0 && <Notice title={t.silent(list(silent))}>{t.silentAdvice}</Notice>}
-      <ProblemNotice problem={claiming.problem ?? problem} />
-      {kind === "drawer" && <SignInFirst why={own} />}
+      <ProblemNotice problem={problem} />
+      {kind === "drawer" && <SignInFirst why={sheetIdle.own} />}
       <LeaveButton />
     </Gate>
   );
 }
 
-export function Ready({ sheet: { name, until, isOwn, margin } }: { sheet: HeldSheetStatus }): ReactNode {
-  const { sheetReady: t, sheetIdle } = useTexts();
+function AddToCalendar({ start }: { start: Date }): ReactNode {
+  const t = useTexts().sheetWaiting;
+  const { settings } = useSite();
+  const address = appAddress(settings) + SHEET_ROUTE;
+  const save = (): void => download(calendarOf(t.event(settings.name), t.eventAdvice(address), start), t.eventFile);
+  return (
+    <Button look="primary" icon={CalendarPlus} onPress={save}>
+      {t.calendar}
+    </Button>
+  );
+}
+
+export function Ready({ sheet: { name, until, isOwn, margin, silent } }: { sheet: HeldSheetStatus }): ReactNode {
+  const t = useTexts().sheetReady;
   const { dateAndTime } = useFormats();
   const { vault } = useSite().settings;
   return (
     <Gate icon={DoorOpen} tone="good" title={isOwn ? t.own : t.title} lead={isOwn ? t.ownLead : vault ? t.read : t.key}>
-      <p>{name === "open" && until ? t.until(dateAndTime(until)) : sheetIdle.margin(margin)}</p>
+      {name === "open" && until && <p>{t.until(dateAndTime(until))}</p>}
+      {isOwn && margin <= silent.length && <Notice tone="warning">{t.worn}</Notice>}
       <ActionButton label={t.open} work={() => engine().heldSheet.open()} />
       <p className="muted small centred">{isOwn ? t.ownTold : t.told}</p>
       {vault && <SignInFirst why={t.signIn} />}
@@ -97,12 +104,12 @@ export function Ready({ sheet: { name, until, isOwn, margin } }: { sheet: HeldSh
 }
 
 export function Stopped({ sheet: { isOwn } }: { sheet: HeldSheetStatus }): ReactNode {
-  const t = useTexts().sheetStopped;
+  const { sheetStopped: t, sheets } = useTexts();
   const { duration } = useFormats();
   const [delayMs, setDelayMs] = useState<number>();
   return (
     <Gate icon={OctagonPause} tone="warning" title={t.title} lead={isOwn ? t.own : t.lead}>
-      {delayMs !== undefined && <Notice tone="warning">{t.onceADay(duration(delayMs))}</Notice>}
+      {delayMs !== undefined && <Notice tone="warning">{sheets.onceADay(duration(delayMs))}</Notice>}
       {isOwn ? (
         <ActionButton label={t.resume} work={() => engine().heldSheet.resume().then(setDelayMs)} />
       ) : (

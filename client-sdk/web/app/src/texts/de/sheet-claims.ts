@@ -18,9 +18,9 @@ export const sheetClaims: typeof english.sheetClaims = {
   opened: (which, isFormer) => `Jemand hat Ihren Tresor mit ${isFormer ? "dem früheren " : ""}Blatt ${which} geöffnet`,
   unlockFirst: "Wollten Sie das nicht, entsperren Sie Ihren Tresor, und ersetzen Sie Ihren Schlüssel.",
   stop: "Stoppen",
-  inEffect: (which) => `Blatt ${which} ist gestoppt, sofern kein Verwahrer betrügt`,
-  partly: (which) => `Blatt ${which} ist noch nicht überall gestoppt`,
-  missing: (names) => `Es fehlt noch: ${names}. Lassen Sie diese Seite offen. Sie versucht es weiter.`,
+  inEffect: (which) => `Blatt ${which} ist fast gestoppt`,
+  partly: (which) => `Blatt ${which} ist noch nicht gestoppt`,
+  missing: (names) => `Lassen Sie diese Seite offen, bis die App ${names} erreicht hat.`,
   stopped: (which) => `Blatt ${which} ist gestoppt`,
   safe: "Niemand kann es jetzt verwenden.",
 };

@@ -39,11 +39,7 @@ export const sheetIdle: typeof english.sheetIdle = {
   told: "Der Besitzer wird benachrichtigt, wenn Sie sie starten, und kann sie stoppen.",
   read: "Stoppt sie niemand, können Sie danach alles lesen und herunterladen.",
   key: "Stoppt sie niemand, können Sie danach den Schlüssel herunterladen.",
-  margin: (count) =>
-    count > 0
-      ? `Das Blatt kann noch ${count === 1 ? "einen" : count} der Verwahrer verlieren, die es hüten.`
-      : "Das Blatt darf keinen weiteren der Verwahrer verlieren, die es hüten. Bitten Sie den Besitzer um ein neues, wenn Sie können.",
-  silent: (names) => `Mitgezählt sind die, die gerade nicht antworten: ${names}.`,
+  worn: "Dieses Blatt könnte ungültig werden. Wenn Sie es brauchen, starten Sie jetzt. Sonst bitten Sie den Besitzer um ein neues.",
   start: "Wartezeit starten und Besitzer benachrichtigen",
   nothingYet: "Noch ist nichts gestartet. Wollten Sie das Blatt nur testen, schließen Sie diese Seite.",
   own: "Melden Sie sich an, und geben Sie den Code noch einmal ein. Dann müssen Sie nicht warten. Haben Sie Ihre Anmeldung verloren, warten Sie wie alle anderen.",
@@ -53,13 +49,14 @@ export const sheetWaiting: typeof english.sheetWaiting = {
   title: "Die Wartezeit läuft",
   lead: "Bis sie vorbei ist, kann der Besitzer sie stoppen.",
   opens: "Das Blatt öffnet sich am",
-  close: "Sie können diese Seite schließen. Bleibt sie offen, merkt sie, wenn die Zeit um ist.",
-  comeBack:
-    "Bewahren Sie das Blatt gut auf. Kommen Sie mit demselben Code wieder, auf einem beliebigen Gerät. Wir erinnern Sie nicht: Notieren Sie das Datum.",
-  staysOpen: "Ab diesem Datum haben Sie 30 Tage Zeit, es zu öffnen.",
+  close: "Sie können diese Seite schließen. Wir erinnern Sie nicht.",
+  comeBack: "Bewahren Sie das Blatt gut auf. Kommen Sie damit binnen 30 Tagen nach diesem Datum wieder, auf einem beliebigen Gerät.",
+  calendar: "Termin herunterladen",
+  event: (name) => `Wiederherstellungsblatt für ${name} öffnen`,
+  eventAdvice: (address) => `Ab diesem Datum haben Sie 30 Tage Zeit. Geben Sie den Code vom gedruckten Blatt hier ein: ${address}`,
+  eventFile: "Erinnerung.ics",
   silent: (names) => `Keine Antwort von ${names}`,
-  silentAdvice:
-    "Mehrere Organisationen hüten dieses Blatt, und genug von ihnen antworten. Kommen Sie in einem Tag wieder, um auch die anderen einzubeziehen.",
+  silentAdvice: "Ihr Datum bleibt gleich. Prüfen Sie das Blatt zur Sicherheit morgen noch einmal.",
   unclaimed: (names) => `Bei ${names} läuft die Wartezeit noch nicht`,
   unclaimedAdvice: "Starten Sie sie auch dort, falls später einer der anderen ausfällt. Ihr Datum bleibt gleich.",
   claimAgain: "Auch dort starten",
@@ -73,6 +70,7 @@ export const sheetReady: typeof english.sheetReady = {
   told: "Der Besitzer erfährt es, wenn Sie es öffnen.",
   own: "Das ist Ihr eigenes Blatt",
   ownLead: "Es ist gültig, und Sie können es jetzt öffnen.",
+  worn: "Dieses Blatt könnte ungültig werden. Drucken Sie unter „Schutz“ ein neues.",
   ownTold: "Wollten Sie das Blatt nur testen, schließen Sie diese Seite.",
   open: "Blatt öffnen",
   signIn:
@@ -84,7 +82,6 @@ export const sheetStopped: typeof english.sheetStopped = {
   lead: "Jemand mit der Anmeldung des Besitzers hat es gestoppt. Bitten Sie den Besitzer, es in der App unter „Schutz“ wieder freizugeben. Starten Sie dann die Wartezeit neu.",
   own: "Es wurde mit Ihrer Anmeldung gestoppt. Geben Sie es wieder frei, um es zu verwenden. Haben Sie es nicht gestoppt, ändern Sie das Passwort Ihrer Anmeldung.",
   resume: "Blatt wieder freigeben",
-  onceADay: (time) => `Ein Blatt lässt sich nur einmal am Tag freigeben. Noch zu warten: ${time}.`,
   signIn: "Melden Sie sich an, und geben Sie den Code noch einmal ein. Dann können Sie es hier freigeben.",
   keep: "Behalten Sie das Blatt. Nach der Freigabe gilt derselbe Code wieder.",
   again: "Noch einmal prüfen",

@@ -18,7 +18,7 @@ export const sheets: typeof english.sheets = {
   retry: "Erneut versuchen",
   states: { idle: "Bereit", waiting: "Wartezeit läuft", open: "Offen", stopped: "Gestoppt", deleted: "Gelöscht" },
   partly: "Teilweise gestoppt",
-  inEffect: "Gestoppt, sofern kein Verwahrer betrügt",
+  inEffect: "Fast gestoppt",
   broken: "Unbrauchbar",
   former: (which) => `Früheres Blatt ${which}`,
   noPass: "Öffnet keine Einträge",
@@ -33,14 +33,12 @@ export const sheets: typeof english.sheets = {
   openedByLogin: (time) => `Am ${time} mit Ihrer Anmeldung geöffnet.`,
   otherKey:
     "Dieses Blatt gehört zu einem anderen Schlüssel. Es kann der einzige Weg zu einem früheren Tresor sein. Nur jener Schlüssel kann es löschen.",
-  onlyStoppedAt: (names) =>
-    `Nur diese Verwahrer zeigen es als gestoppt: ${names}. Stoppen Sie es bei allen, oder geben Sie es wieder frei.`,
+  notStoppedAt: (names) => `Drücken Sie „Überall stoppen“, oder geben Sie es wieder frei. Bei ${names} ist es nicht gestoppt.`,
   lackingAt: (names) => `Es fehlt bei: ${names}.`,
-  margin: (count) =>
-    count > 0 ? `Es kann noch ${count === 1 ? "einen" : count} Verwahrer verlieren.` : "Es darf keinen weiteren Verwahrer verlieren.",
+  noMargin: "Schließt noch ein Verwahrer, gilt es nicht mehr. Sorgen Sie für einen weiteren Weg in Ihren Tresor.",
   unknownNodes: (names) => `Diese App kennt einige seiner Verwahrer nicht: ${names}. Fragen Sie den Support, ob es noch gilt.`,
-  replace: "Es sollte ersetzt werden, weil es Verwahrer verliert.",
-  tooFew: "Es gilt nicht mehr, weil zu wenige Verwahrer es haben.",
+  replace: "Es könnte ungültig werden. Drucken Sie einen Nachfolger.",
+  tooFew: "Zu wenige Verwahrer haben es. Erstellen Sie ein neues Blatt.",
   printSuccessor: "Nachfolger drucken",
   handOverFirst: (number) => `Blatt ${number} ist neuer. Behalten Sie dieses, bis die neue Seite an seiner Stelle liegt.`,
   handedOver: "Das neue ist übergeben",
@@ -172,17 +170,19 @@ export const sheetPage: typeof english.sheetPage = {
   steps: (wait) => [
     "Scannen Sie das Quadrat mit der Kamera eines Telefons. Oder öffnen Sie die Adresse im Browser, drücken Sie „Ich habe ein Wiederherstellungsblatt“, und geben Sie den Code ein. Sie brauchen kein Konto.",
     `Starten Sie die Wartezeit. Sie dauert ${wait}. Die Person, der der Tresor gehört, kann das sehen und stoppen.`,
-    "Sie können den Browser so lange schließen. Der Bildschirm sagt Ihnen, wann Sie wiederkommen können.",
-    "Kommen Sie danach binnen 30 Tagen wieder, und geben Sie denselben Code ein. Dann können Sie alles lesen und herunterladen.",
+    "Kommen Sie nach der Wartezeit binnen 30 Tagen wieder, und geben Sie denselben Code ein. Dann können Sie alles lesen und herunterladen.",
   ],
   owner:
     "Gehört der Tresor Ihnen, und können Sie sich noch anmelden, tun Sie das zuerst. Das Blatt öffnet dann sofort, und Sie wählen ein neues Geheimnis.",
-  noAddress: "Wenn die Adresse nicht mehr funktioniert",
-  ask: (service, help) => `Fragen Sie ${service}${help ? ` (${help})` : ""} oder einen der Verwahrer unten.`,
-  askFor: "Fragen Sie nach der heutigen Adresse der Gruppe",
-  parts: (threshold, all) => `Jeder Verwahrer hat einen Teil des Schlüssels. Das Blatt braucht ${threshold} der ${all}.`,
-  command: "Das Programm „custody“ arbeitet ohne die App. Geben Sie ihm den Code, und drücken Sie bei anderen Fragen die Eingabetaste:",
-  safe: "Hüten Sie diese Seite wie einen Schlüssel. Schicken Sie den Code niemandem, auch nicht dem Support.",
+  noAddress: "Wenn Sie Hilfe brauchen oder die Adresse nicht mehr funktioniert",
+  ask: (service) => `Fragen Sie ${service}`,
+  neverTell: "Nennen Sie dabei nie den Code.",
+  custodians: "Nach der neuen Adresse können Sie auch einen Verwahrer des Schlüssels fragen:",
+  helper: "Für technische Helfer:",
+  command: (set, threshold, all) =>
+    `Das Blatt braucht ${threshold} der ${all} Verwahrer der Gruppe „${set}“. Dieser Befehl arbeitet ohne die App. ` +
+    "Geben Sie ihm den Code, und drücken Sie bei anderen Fragen die Eingabetaste.",
+  safe: "Hüten Sie diese Seite wie einen Schlüssel. Schicken Sie den Code niemandem.",
 };
 
 export const sheetActivity: typeof english.sheetActivity = {

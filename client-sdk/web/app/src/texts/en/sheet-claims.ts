@@ -18,9 +18,9 @@ export const sheetClaims = {
   opened: (which: string, isFormer: boolean) => `Somebody has opened your vault with ${isFormer ? "the former " : ""}sheet ${which}`,
   unlockFirst: "If you did not want that, unlock your vault, and replace your key.",
   stop: "Stop it",
-  inEffect: (which: string) => `Sheet ${which} is stopped, unless a custodian cheats`,
-  partly: (which: string) => `Sheet ${which} is not stopped everywhere yet`,
-  missing: (names: string) => `Still missing: ${names}. Keep this page open. It goes on trying.`,
+  inEffect: (which: string) => `Sheet ${which} is almost stopped`,
+  partly: (which: string) => `Sheet ${which} is not stopped yet`,
+  missing: (names: string) => `Keep this page open until the app has reached ${names}.`,
   stopped: (which: string) => `Sheet ${which} is stopped`,
   safe: "Nobody can use it now.",
 };

@@ -14,7 +14,7 @@ export const sheets = {
   retry: "Try again",
   states: { idle: "Ready", waiting: "In use", open: "Open", stopped: "Stopped", deleted: "Deleted" },
   partly: "Partly stopped",
-  inEffect: "Stopped, unless a custodian cheats",
+  inEffect: "Almost stopped",
   broken: "Does not work",
   former: (which: string) => `Former sheet ${which}`,
   noPass: "Opens no items",
@@ -28,13 +28,12 @@ export const sheets = {
   opened: (time: string) => `Opened without your sign-in on ${time}.`,
   openedByLogin: (time: string) => `Opened with your sign-in on ${time}.`,
   otherKey: "This sheet is for another key. It may be the only way to a former vault. Only that key can delete it.",
-  onlyStoppedAt: (names: string) => `Only these custodians show it as stopped: ${names}. Stop it at all of them, or resume it.`,
+  notStoppedAt: (names: string) => `Press “Stop everywhere”, or resume it. It is not stopped at ${names}.`,
   lackingAt: (names: string) => `It is missing at: ${names}.`,
-  margin: (count: number): string =>
-    count > 0 ? `It can lose ${count} more ${count === 1 ? "custodian" : "custodians"}.` : "It cannot lose another custodian.",
+  noMargin: "It stops working if one more custodian closes. Keep another way into your vault.",
   unknownNodes: (names: string) => `This app does not know some of its custodians: ${names}. Ask support whether it still works.`,
-  replace: "It should be replaced, because it is losing custodians.",
-  tooFew: "It no longer works, because too few custodians keep it.",
+  replace: "It may stop working. Print a successor.",
+  tooFew: "Too few custodians keep it. Make a new sheet.",
   printSuccessor: "Print a successor",
   handOverFirst: (number: number) => `Sheet ${number} is newer. Keep this one until the new page has taken its place.`,
   handedOver: "The new one is handed over",
@@ -165,16 +164,18 @@ export const sheetPage = {
   steps: (wait: string) => [
     "Scan the square with a phone's camera. Or open the address in a browser, press “I\u00a0have a recovery sheet”, and type the code. You need no account.",
     `Start the waiting time. It lasts ${wait}. The owner can see that you have started it, and can stop it.`,
-    "You can close the browser meanwhile. The screen tells you when to come back.",
-    "Come back within 30 days of that time, and give the same code again. You can then read and download everything.",
+    "Come back within 30 days after the waiting time, and give the same code again. You can then read and download everything.",
   ],
   owner: "If you are the owner and can still sign in, do that first. This sheet then opens at once, and you choose a new secret.",
-  noAddress: "If the address no longer works",
-  ask: (service: string, help: string | undefined) => `Ask ${service}${help ? ` (${help})` : ""}, or one of the custodians below.`,
-  askFor: "Ask for today's address of the set",
-  parts: (threshold: number, all: number) => `Each custodian keeps a part of the key. The sheet needs ${threshold} of the ${all}.`,
-  command: "The program “custody” works without the app. Give it the code, and press Enter at any other question:",
-  safe: "Keep this page as safe as a key. Never send the code to anybody, not even to support.",
+  noAddress: "If you need help, or the address no longer works",
+  ask: (service: string) => `Ask ${service}`,
+  neverTell: "Never tell them the code.",
+  custodians: "You can also ask a custodian of the key for the new address:",
+  helper: "For a technical helper:",
+  command: (set: string, threshold: number, all: number) =>
+    `The sheet needs ${threshold} of the ${all} custodians of the set “${set}”. This command works without the app. ` +
+    "Give it the code, and press Enter at any other question.",
+  safe: "Keep this page as safe as a key. Never send the code to anybody.",
 };
 
 export const sheetActivity = {

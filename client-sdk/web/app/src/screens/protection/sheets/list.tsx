@@ -138,7 +138,7 @@ function Remarks({ sheet }: { sheet: Sheet }): ReactNode {
   const t = useTexts().sheets;
   const { dateAndTime, list } = useFormats();
   const { state, until, evaluatedByToken, evaluatedByLogin, holdsKey, onlyStoppedAt, lackingAt, canBeHeld, shouldBeReplaced } = sheet;
-  const { notStoppedAt, unknownNodes, margin = 0, successor } = sheet;
+  const { notStoppedAt, unknownNodes, margin, successor } = sheet;
   const isLive = state !== "deleted";
   const remarks = [
     isClaimed(sheet) && until && (state === "waiting" ? t.opens : t.closes)(dateAndTime(until)),
@@ -146,11 +146,11 @@ function Remarks({ sheet }: { sheet: Sheet }): ReactNode {
     evaluatedByLogin && t.openedByLogin(dateAndTime(evaluatedByLogin)),
     sheet.lacksPass && t.noPassWhy,
     isLive && holdsKey === false && t.otherKey,
-    isLive && onlyStoppedAt.length > 0 && t.onlyStoppedAt(list(onlyStoppedAt)),
-    sheet.isStoppedInEffect && notStoppedAt.length > 0 && t.missing(list(notStoppedAt)),
+    isLive && onlyStoppedAt.length > 0 && notStoppedAt.length > 0 && t.notStoppedAt(list(notStoppedAt)),
     isLive && lackingAt.length > 0 && t.lackingAt(list(lackingAt)),
-    unknownNodes.length > 0 ? t.unknownNodes(list(unknownNodes)) : isLive && (canBeHeld ? t.margin(margin) : t.tooFew),
-    holdsKey && shouldBeReplaced && (successor ? t.handOverFirst(successor) : t.replace),
+    unknownNodes.length > 0 ? t.unknownNodes(list(unknownNodes)) : isLive && !canBeHeld && t.tooFew,
+    margin === 0 && !(holdsKey && shouldBeReplaced) && t.noMargin,
+    holdsKey && shouldBeReplaced && (successor ? t.handOverFirst(successor) : canBeHeld && t.replace),
   ];
   return remarks.map(
     (remark) =>

@@ -16,6 +16,7 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
   const { date } = useFormats();
   const waitName = useWaitName();
   const sources = extensionSources(settings);
+  const contact = [settings.contact, settings.help].filter(Boolean).join(" · ");
   const { number, created, address, code, link, kind, waitMs, label, set, threshold, custodians } = draft;
   return (
     <article className="sheet-page">
@@ -66,8 +67,12 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
       <div className="sheet-fallback">
         <h3>{t.noAddress}</h3>
         <p>
-          {t.ask(settings.name, settings.help)} {t.askFor} <span className="code">{set}</span>. {t.parts(threshold, custodians.length)}
+          {t.ask(settings.name)}
+          {contact ? ": " : "."}
+          <bdi>{contact}</bdi>
         </p>
+        <strong>{t.neverTell}</strong>
+        <p>{t.custodians}</p>
         <ul>
           {custodians.map(({ operator, region }, at) => (
             <li key={at}>
@@ -75,14 +80,15 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
             </li>
           ))}
         </ul>
-        <p>
-          {t.command}{" "}
-          <span className="code" translate="no">
-            custody sheet claim recovered --from {setupAddressOf(settings, address)}
-          </span>
-        </p>
       </div>
       <strong>{t.safe}</strong>
+      <p className="sheet-helper">
+        <strong>{t.helper}</strong> {t.command(set, threshold, custodians.length)}
+        <br />
+        <span className="code" translate="no">
+          custody sheet claim recovered --from {setupAddressOf(settings, address)}
+        </span>
+      </p>
     </article>
   );
 }
