@@ -21,6 +21,8 @@ test("Help_FromTheOpenVault_OpensInAnotherTabWithItsPictures_AndTheVaultStaysOpe
 
   expect(await help.getByRole("img").evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(0);
   expect(await violations(help)).toEqual([]);
+  await help.getByRole("link", { name: "Back to the app" }).click();
+  await help.getByRole("heading", { name: "Unlock your vault" }).waitFor();
   await tab.page.bringToFront();
   await open(tab, "Tax number");
 });

@@ -9,7 +9,7 @@ export function renderHelp(read: Sources["read"]): Files {
     read: (path) => (/^docs\/(help|images)\//.test(path) ? read(path) : undefined),
     addressOf: (path) => posix.basename(path).replace("README", "index").replace(/\.md$/, ".html"),
   });
-  const site = { name: "Help", parts: [{ name: "All pages", pages }], hasSearch: false };
+  const site = { name: "Help", parts: [{ name: "All pages", pages }], hasSearch: false, app: "../index.html" };
   return new Map([
     ...pages.map((page) => [page.address, layOut(site, page.address, "All pages", page)] as const),
     ...images,

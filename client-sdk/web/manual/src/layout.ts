@@ -12,6 +12,8 @@ export interface Site {
   readonly name: string;
   readonly parts: readonly Part[];
   readonly hasSearch: boolean;
+  /** The address of the app that carries these pages. */
+  readonly app?: string;
 }
 
 /** With fewer headings, a reader sees them all anyway. */
@@ -41,7 +43,7 @@ export function layOut(site: Site, address: string, part: string, article: Artic
 <header>
 <a class="name" href="${to("index.html")}">${escapeHtml(site.name)}</a>
 <a class="to-contents" href="#all-pages">All pages</a>
-${site.hasSearch ? search : ""}
+${site.app ? `<a href="${escapeHtml(site.app)}">Back to the app</a>` : ""}${site.hasSearch ? search : ""}
 </header>
 <main>
 ${withHeadings(article)}
