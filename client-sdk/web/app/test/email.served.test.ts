@@ -174,7 +174,7 @@ test("Theft_TheThiefHasPutHisAddressInPlaceOfTheOwners_TheOwnerSeesAndCorrectsTh
   await tab.enter(person, "#/protection/stolen");
   await typeSecret(tab, SECRET);
   await tab.chooseSecret(NEW_SECRET, "Replace my key");
-  await tab.sees("The thief may have changed your addresses");
+  await tab.sees("Somebody may have changed your addresses");
   await tab.inspect("email-after-theft");
 
   await tab.press("Check my addresses");

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { manifestsFor } from "../src/extension/manifests.js";
 import { namedOrigins, rulesFor } from "../src/extension/rules.js";
@@ -33,6 +33,16 @@ test.each([
   );
 
   expect(matching.sort((one, other) => other.priority! - one.priority!)[0]?.action.type).toBe(action);
+});
+
+test("Rules_ForEachPageOfTheHelp_LeadToTheExtensionsCopy", () => {
+  const rules = rulesFor(PACKAGED, new URL("moz-extension://id/index.html"), ["https://old.example"], []);
+  const pages = readdirSync(new URL("../../../../docs/help", import.meta.url));
+  const paths = pages.map((name) => `/help/${name.replace("README", "index").replace(/md$/, "html")}`);
+
+  const found = paths.map((path) => rules.find(({ condition }) => condition.urlFilter === `|https://old.example${path}`));
+
+  expect(found.map((rule) => rule?.action.redirect?.transform?.path)).toEqual(paths);
 });
 
 test("Manifest_ForTheChromeWebStore_HasAnIconOf128Pixels", () => {

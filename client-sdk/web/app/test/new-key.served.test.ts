@@ -62,7 +62,7 @@ test("Theft_WithTwoCustodiansDown_LocksTheThiefsTabOutBeforeAnySecretAndEndsLate
   await tab.press("Finish now");
   await typeSecret(tab, SECRET);
   await tab.fill("New secret", SECRET);
-  await tab.sees("The thief may know this secret");
+  await tab.sees("Somebody else may know this secret");
   await beginAgain(tab);
   await tab.control("Go to my items").waitFor();
   expect(await tab.page.locator(".card.task").locator("a:visible, button:visible").allInnerTexts()).toEqual(["Go to my items"]);

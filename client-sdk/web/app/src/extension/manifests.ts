@@ -20,8 +20,8 @@ export function manifestsFor(origins: string, release: string): Record<"chromium
     icons: { 128: "icon-128.png", 192: "icon-192.png" },
     action: { default_icon: "icon-192.png" },
     permissions: ["browsingData", "declarativeNetRequest"],
-    // A link on any site may lead to the app.
-    web_accessible_resources: [{ resources: ["index.html"], matches: ["<all_urls>"] }],
+    // A link on any site may lead to the app, or to its help, which has no script.
+    web_accessible_resources: [{ resources: ["index.html", "help/*.html"], matches: ["<all_urls>"] }],
   };
   return {
     chromium: {

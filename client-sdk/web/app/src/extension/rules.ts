@@ -11,7 +11,12 @@ export function hostOrigins({ address, former_addresses: former }: Packaged): st
 }
 
 /** Of the rules that match a request, the browser takes the one with the highest priority. */
-const PRIORITY = { ofHostName: 1, ofNamedOrigin: 2, ofApp: 3 };
+const PRIORITY = { ofHostName: 1, ofNamedOrigin: 2, ofApp: 3, ofHelp: 4, ofHelpPage: 5 };
+
+const HELP_TOPICS = ["index", "get-back-in", "items", "protection", "rare-cases", "sharing", "sheets", "somebody-has-died"];
+
+/** Each has a rule with a fixed target, so no link can choose another file of the extension. */
+const HELP_PAGES = HELP_TOPICS.map((topic) => `help/${topic}.html`);
 
 /** An origin without and with a dot at the end of its name. The browser takes one certificate for both. An IP address has one spelling. */
 export function spellingsOf(origin: string): URL[] {
@@ -38,7 +43,18 @@ export function rulesFor(packaged: Packaged, page: URL, permitted: readonly stri
     rulesOfHost(new URL(origin), permitted.includes(origin) ? redirectTo(page) : BLOCK),
   );
   const ofApp = [...ofHost, originRule(packaged, page)].map((rule) => ({ ...rule, priority: PRIORITY.ofApp }));
-  return [...ofApp, ...rulesOfHostNames(packaged, named)].map((rule, at) => ({ ...rule, id: at + 1 }));
+  const ofHelp = permitted.flatMap((origin) => rulesOfHelp(origin, page));
+  return [...ofApp, ...ofHelp, ...rulesOfHostNames(packaged, named)].map((rule, at) => ({ ...rule, id: at + 1 }));
+}
+
+/** A link to the host's help opens the extension's own copy. */
+function rulesOfHelp(origin: string, page: URL): Omit<Rule, "id">[] {
+  const rule = (from: string, to: string, priority: number): Omit<Rule, "id"> => ({
+    condition: { urlFilter: `|${origin}/${from}`, resourceTypes: ["main_frame"] },
+    action: redirectTo(new URL(to, page)),
+    priority,
+  });
+  return [rule("help^", "help/index.html", PRIORITY.ofHelp), ...HELP_PAGES.map((path) => rule(path, path, PRIORITY.ofHelpPage))];
 }
 
 /** The host could ask for the secret at any port, and at its name with a last dot. A person would take that page for the app. */

@@ -67,7 +67,7 @@ export class Computer {
     }
     await this.browser.press("Continue");
     await this.browser.sees("Extension");
-    await this.#untilRedirects(6);
+    await this.#untilRedirects(24);
   }
 
   /** The person takes all sites from the extension, in Chromium's settings. The tab must be in the extension. */

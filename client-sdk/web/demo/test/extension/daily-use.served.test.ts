@@ -74,6 +74,8 @@ test.each(BROWSERS)("Extension_NewUser_StoresSharesPrintsAndStaysUnlockedWithout
   await computer.until("sessionStorage.getItem('stay') !== null").toBe(true);
   await browser.command("refresh");
   await browser.sees("You are using the extension");
+  await browser.press("Get a new key");
+  await computer.until("document.querySelector('h1')?.textContent").toBe("Get a new key");
 
   const { page, code } = await computer.makeSheet();
   for (const address of [`${APP}/`, `${APP}/setup/custodians.json`, ...Object.values(SOURCES)]) {
@@ -86,6 +88,25 @@ test.each(BROWSERS)("Extension_NewUser_StoresSharesPrintsAndStaysUnlockedWithout
   await browser.sees("Choose a new secret");
 
   expect(await browser.evaluate(`fetch("${EVIL}/loot", { mode: "no-cors" }).then(() => "sent", () => "refused")`)).toBe("refused");
+  expect(acme.host.seen).toEqual([]);
+});
+
+test.each(BROWSERS)("Extension_LinkToTheHostsHelp_ShowsItsOwnCopyWhichLeadsToTheApp: %s", async (name) => {
+  const computer = await atSignIn(name, true);
+  const { browser } = computer;
+
+  for (const [link, shown] of [
+    ["/help", "/help/index.html"],
+    ["/help/..%2Fpdf.html", "/help/index.html"],
+    ["/help/sheets.html#make-a-sheet", "/help/sheets.html#make-a-sheet"],
+  ]) {
+    await browser.visit(BANK);
+    await browser.evaluate(`void setTimeout(() => location.assign("${APP}${link}"))`);
+    await computer.until("location.pathname + location.hash").toBe(shown);
+  }
+  await browser.press("Back to the app");
+
+  await browser.sees("Signed in as");
   expect(acme.host.seen).toEqual([]);
 });
 

@@ -15,7 +15,7 @@ export function UnfinishedBanner(): ReactNode {
   const t = useTexts().unfinishedBanner;
   const level = useTopic("level");
   const { levels } = useSite().settings;
-  const isAtWalk = ["protection/stolen", "protection/lost-file", "protection/move"].includes(useRoute().join("/"));
+  const isAtWalk = ["protection/stolen", "protection/lost-file", "protection/move"].includes(useRoute().slice(0, 2).join("/"));
   const { data: found } = useQuery(async () => (isAtWalk ? undefined : engine().unfinishedWalks.unfinished()), String(isAtWalk));
   if (found?.isAbandoned) {
     return <ProblemNotice problem={{ kind: "abandonedKeyFile", detail: "" }} />;

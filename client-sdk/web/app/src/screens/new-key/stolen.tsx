@@ -5,6 +5,7 @@ import type { Problem } from "../../bridge/problem.js";
 import type { WalkStatus, WalkRequest } from "../../bridge/walk.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
+import { useRoute } from "../../page/route.js";
 import { useSite } from "../../page/site.js";
 import { useAddresses } from "../../parts/email/use-addresses.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
@@ -22,7 +23,7 @@ import { Walk } from "./walk.js";
 
 /** @param isFileLost Somebody may find a lost key file, so it counts as stolen. */
 export function Stolen({ isFileLost = false }: { isFileLost?: boolean }): ReactNode {
-  const { stolen: t, passkeys } = useTexts();
+  const [t, { passkeys }] = [useWording(), useTexts()];
   const level = useTopic("level");
   const { levels } = useSite().settings;
   const [phase, setPhase] = useState<WalkRequest | Level>();
@@ -56,8 +57,14 @@ export function Stolen({ isFileLost = false }: { isFileLost?: boolean }): ReactN
   );
 }
 
+/** A person who distrusts the website takes the same steps, but has lost no device. */
+function useWording(): ReturnType<typeof useTexts>["stolen"] {
+  const { stolen, extension } = useTexts();
+  return useRoute()[2] === "website" ? { ...stolen, ...extension.replacement } : stolen;
+}
+
 function Afterwards({ lockOut, sheetsLeft, ...status }: WalkStatus): ReactNode {
-  const t = useTexts().stolen;
+  const t = useWording();
   const level = useTopic("level");
   const addresses = useAddresses();
   const isLockedOut = [lockOut?.vault, ...(lockOut?.nodes.values() ?? [])].every((result) => result === "ended");

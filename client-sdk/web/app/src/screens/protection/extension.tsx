@@ -18,7 +18,7 @@ export function ExtensionSection(): ReactNode {
           {t.inside} {t.button}
         </p>
         <p className="muted">
-          {t.earlier} <a href="#/protection/stolen">{t.newKey}</a>
+          {t.earlier} <a href="#/protection/stolen/website">{t.newKey}</a>
         </p>
       </Section>
     );

@@ -15,6 +15,12 @@ export const extension: typeof english.extension = {
     "So wissen Sie sicher, dass Sie in der Erweiterung sind.",
   earlier: "Wenn Sie früher die Website verwendet haben, hat sie Ihren Schlüssel gesehen.",
   newKey: "Neuen Schlüssel holen",
+  replacement: {
+    title: "Neuen Schlüssel holen",
+    lead: "Die Website könnte Ihren Schlüssel gesehen haben. Ersetzen Sie ihn hier, und verwenden Sie danach nur die Erweiterung.",
+    done: "Sie haben einen neuen Schlüssel",
+    left: "Der frühere gilt nicht mehr. Was die Website gesehen hat, lässt sich nicht zurückholen.",
+  },
   newPasskey: "Fügen Sie einen Passkey für die Erweiterung hinzu",
   newPasskeyWhy:
     "Sie haben diesen Passkey auf der Website erstellt. Sie kann also auch danach fragen. " +

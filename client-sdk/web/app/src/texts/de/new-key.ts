@@ -12,7 +12,7 @@ export const stolen: typeof english.stolen = {
   left: "Was der Dieb gelesen hat, lässt sich nicht zurückholen.",
   next: {
     addresses: [
-      "Der Dieb könnte Ihre Adressen für Warnungen geändert haben. Entfernen Sie alle, die Sie nicht kennen.",
+      "Jemand könnte Ihre Adressen für Warnungen geändert haben. Entfernen Sie alle, die Sie nicht kennen.",
       "Meine Adressen prüfen",
     ],
     items: ["Über Ihrer Ablage zeigt die App Schritt für Schritt, was noch zu tun ist.", "Zu meiner Ablage"],
@@ -21,8 +21,8 @@ export const stolen: typeof english.stolen = {
   repeat: "Bis dahin kann der Dieb auch Ihren neuen Schlüssel holen. Wiederholen Sie all dies also nach dieser Zeit.",
   toldLater:
     "Ein Verwahrer war nicht erreichbar. Die App meldet den Dieb dort später ab. Entsperren Sie dazu in ein bis zwei Tagen wieder in diesem Browser.",
-  changes: "Sehen Sie unter „Verlauf“ nach, ob der Dieb Einträge geändert oder hinzugefügt hat.",
-  contacts: "Bestätigen Sie jeden Kontakt neu, denn der Dieb könnte sie verändert haben. Bis dahin können Sie nichts mit ihnen teilen.",
+  changes: "Sehen Sie unter „Verlauf“ nach, ob jemand Einträge geändert oder hinzugefügt hat.",
+  contacts: "Bestätigen Sie jeden Kontakt neu, denn jemand könnte sie verändert haben. Bis dahin können Sie nichts mit ihnen teilen.",
   devices: {
     service: "Melden Sie sich auf Ihren anderen Geräten neu an. Ein alter Ersatzschlüssel gilt nicht mehr: Sichern Sie einen neuen.",
     custodians:
@@ -88,8 +88,8 @@ export const walkQuestions: typeof english.walkQuestions = {
   agree: "Ich nutze diesen anderen Schlüssel für nichts sonst.",
   destroy: "Weiter und ihn vernichten",
   choose: "Wählen Sie ein neues Geheimnis",
-  why: "Der Dieb könnte das jetzige auf Ihrem Gerät gefunden haben. Behalten Sie beide, bis alles abgeschlossen ist.",
-  same: "Der Dieb könnte dieses Geheimnis kennen. Wählen Sie ein anderes.",
+  why: "Jemand anderes könnte das jetzige kennen. Behalten Sie beide, bis alles abgeschlossen ist.",
+  same: "Jemand anderes könnte dieses Geheimnis kennen. Wählen Sie ein anderes.",
   replace: "Schlüssel ersetzen",
   chooseFirst: "Wählen Sie Ihr Geheimnis",
   whyFirst: "Mit Ihrer Anmeldung und diesem Geheimnis geben die Verwahrer Ihren Schlüssel auf jedem Gerät zurück.",

@@ -13,6 +13,12 @@ export const extension = {
   button: "To be sure that you are in the extension, always open the app with the extension's button in your browser's toolbar.",
   earlier: "If you have used the website before, it has seen your key.",
   newKey: "Get a new key",
+  replacement: {
+    title: "Get a new key",
+    lead: "The website may have seen your key. Replace the key here, and then use only the extension.",
+    done: "You have a new key",
+    left: "The former key no longer works. This cannot take back what the website has seen.",
+  },
   newPasskey: "Add a passkey for the extension",
   newPasskeyWhy:
     "You made this passkey at the website, so the website can ask for it too. Add a new one here. " +
