@@ -74,7 +74,10 @@ export const problems: typeof english.problems = {
   "secret.tooShort": ["Das ist zu kurz", "Nehmen Sie mindestens 6 Zeichen. Am besten sind fünf Wörter."],
   "secret.sequence": ["Das ist leicht zu erraten", "Vermeiden Sie Folgen und Tastaturreihen."],
   "secret.common": ["Das ist eines der häufigsten Passwörter", "Wählen Sie etwas, das nur Sie verwenden würden."],
-  "custody.wrongSecret": ["Das ist nicht Ihr Geheimnis", "Prüfen Sie Ihre Eingabe. Haben Sie es geändert, nehmen Sie das neue."],
+  "custody.wrongSecret": [
+    "Das ist nicht Ihr Geheimnis",
+    "Großschreibung und Leerzeichen zählen. Haben Sie Ihr Geheimnis geändert, nehmen Sie das neue.",
+  ],
   "custody.locked": ["Im Moment ist kein Versuch möglich", "Es gab zu viele falsche Eingaben. Dieser Versuch wurde nicht gezählt."],
   "custody.tooFew": [
     "Zu wenige Verwahrer antworten",

@@ -55,7 +55,7 @@ export const problems: Record<ProblemKind, Pair> = {
   "secret.tooShort": ["That is too short", "Use at least 6 characters. Five words are best."],
   "secret.sequence": ["That is easy to guess", "Avoid sequences and rows of the keyboard."],
   "secret.common": ["That is one of the most common passwords", "Choose something that only you would use."],
-  "custody.wrongSecret": ["That is not your secret", "Check what you typed. If you have changed it, use the new one."],
+  "custody.wrongSecret": ["That is not your secret", "Capitals and spaces count. If you have changed your secret, use the new one."],
   "custody.locked": ["You cannot try right now", "There were too many wrong secrets. This try was not counted."],
   "custody.tooFew": ["Too few custodians answer", "Nothing is lost. Check your connection, and try again in a few minutes."],
   "custody.tooFewForChange": ["Too few custodians answer", "This needs more of them than unlocking does. Try again later."],
