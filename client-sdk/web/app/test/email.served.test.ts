@@ -4,11 +4,11 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { expect, test } from "vitest";
 import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
-import { refusal, ScriptedNotices } from "../../sdk/test/harness/scripted-notices.js";
-import { APP } from "../../sdk/test/harness/servers.js";
+import { refusal } from "../../sdk/test/harness/scripted-notices.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, chooseLevel, keyFile, saveNewKey } from "./harness/levels.js";
+import { scriptMail } from "./harness/mail.js";
 import type { Tab } from "./harness/tab.js";
 import { typeSecret } from "./harness/theft.js";
 import { choose } from "./harness/items.js";
@@ -21,14 +21,8 @@ const app = useApp({ custodians: { ...realm.set, nodes: realm.set.nodes.map((nod
 
 /** A browser for which all servers send mail. */
 async function setUp() {
-  const [scripted, tab] = [new ScriptedNotices(), await app.newDevice()];
-  await tab.page.context().route(/\/(GetNotices|SetAddresses|SendTestMail)$/, async (route) => {
-    const call = route.request();
-    const sending = scripted.fetch(call.url(), { method: "POST", headers: call.headers(), body: new Uint8Array(call.postDataBuffer()!) });
-    const answer = await sending.catch(() => undefined);
-    const headers = { ...Object.fromEntries(answer?.headers ?? []), "access-control-allow-origin": APP };
-    await (answer ? route.fulfill({ headers, body: Buffer.from(await answer.arrayBuffer()) }) : route.abort());
-  });
+  const tab = await app.newDevice();
+  const scripted = await scriptMail(tab);
   const [nodes, vault] = [realm.set.nodes.map(({ address }) => scripted.at(address)), scripted.at(realm.vault.address)];
   return { tab, nodes, vault, all: [...nodes, vault] };
 }
@@ -62,14 +56,13 @@ test("FirstUse_ATypoAndThenServersThatFail_NamesThemRepeatsAndLeadsOn", async ()
   nodes[1]!.isDown = nodes[2]!.isDown = false;
   vault.onSet = undefined;
   await tab.press("Try again");
-  await tab.sees("The address is saved");
-  await tab.press("Send me a test email");
-  await tab.sees("6 servers send you a test email");
-  await tab.inspect("email-first-test");
-  await tab.press("Continue");
 
   await tab.seesHeading("My items");
   expect(all.map(({ present }) => present)).toEqual(Array(6).fill([ANNA]));
+  await tab.openTopic("Email alerts");
+  await tab.press("Send me a test email");
+  await tab.sees("6 servers send you a test email");
+  await tab.inspect("email-first-test");
 });
 
 test("FirstUse_NoServerAnswersOrOneHangs_LeadsIn", async () => {
@@ -94,6 +87,7 @@ test("FirstUse_WithAKeyFile_GivesTheAddressOnlyToTheVault", async () => {
   await arrive(tab);
   await saveNewKey(tab);
   await giveAddress(tab, ANNA);
+  await tab.openTopic("Email alerts");
   await tab.sees("Servers that send warnings: 1 of 1");
 
   expect(all.map(({ present }) => present)).toEqual([[], [], [], [], [], [ANNA]]);
@@ -113,6 +107,7 @@ test("FirstUse_WithoutAVaultAndWithAnAddressFromBefore_ShowsItAndOffersItBehindT
   await tab.press("Email alerts");
   await tab.press("Add an address");
   await giveAddress(tab, ANNA);
+  await tab.sees("The address is saved");
   await tab.sees("You can have two addresses");
   await tab.inspect("email-key-only");
   await tab.press("Back");
@@ -126,9 +121,9 @@ test("Move_FromTheServiceToCustodians_PointsToTheAddressThatTheyLack", async () 
   await tab.press(/^Acme Vault keeps my key/);
   await tab.press("Create my vault");
   await giveAddress(tab, ANNA);
+  await tab.openTopic("Email alerts");
   await tab.sees("Servers that send warnings: 4 of 4");
-  await tab.press("Continue");
-  await tab.press("Protection");
+  await tab.openTopic("Who keeps my key");
   await tab.press(/^Change who keeps my key/);
   await chooseLevel(tab, "Custodians keep my key");
   await tab.chooseSecret(SECRET, "Move my key");
@@ -139,7 +134,7 @@ test("Move_FromTheServiceToCustodians_PointsToTheAddressThatTheyLack", async () 
   await tab.sees("Servers that send warnings: 6 of 6");
   expect(all.map(({ present }) => present)).toEqual(Array(6).fill([ANNA]));
   await tab.visit("#/protection");
-  await tab.page.getByRole("listitem").filter({ hasText: "Alerts" }).getByLabel("Done:").waitFor();
+  await tab.control("Email alerts Ready").waitFor();
 });
 
 test("TestMail_ServersOfEveryKind_NamesThoseThatWriteAndWhyTheOthersDoNot", async () => {

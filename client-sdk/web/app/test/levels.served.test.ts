@@ -6,11 +6,11 @@ import { VaultClient } from "../../sdk/src/vault/index.js";
 import { Owner } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";
-import { ALL_LEVELS, chooseLevel, enterAs, finishMove, keyFile, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
+import { ALL_LEVELS, chooseLevel, DEMO_CUSTODIANS, enterAs, finishMove, keyFile, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
 import { dieAt, SETTLE } from "./harness/theft.js";
 import { choose, downloaded, file, open } from "./harness/items.js";
 
-const app = useApp(ALL_LEVELS);
+const app = useApp({ ...ALL_LEVELS, ...DEMO_CUSTODIANS });
 
 test("OwnKey_OnlyAfterItsFileCameBack_BeginsAVaultThatAnEditedCopyOpens", async () => {
   const [person, tab] = [new Person(), await app.newDevice()];
@@ -20,7 +20,7 @@ test("OwnKey_OnlyAfterItsFileCameBack_BeginsAVaultThatAnEditedCopyOpens", async 
   await tab.inspect("levels");
   expect(await tab.page.getByRole("button", { name: /Recommended/ }).innerText()).toMatch(/^Custodians keep my key/);
   expect(await tab.page.locator("main").innerText()).not.toMatch(/thief|conspire/);
-  await tab.page.getByText("Details").click();
+  await tab.page.getByText("Risks").click();
   await tab.sees("A thief of your sign-in can block the secret");
   await tab.inspect("levels-details");
   await tab.press(/^Only I keep my key/);
@@ -77,7 +77,7 @@ test("Browser_ThatSawTheMoveToAKeyFile_IgnoresARecordThatTheServiceBringsBack", 
   const mover = await Owner.at("service");
   const vault = await mover.open();
   await (await VaultFolders.open(vault)).edit([{ kind: "move", items: [vault.list()[0]!.id], to: "Personal" }]);
-  const tab = await enterAs(mover, await app.newDevice(), "#/protection");
+  const tab = await enterAs(mover, await app.newDevice(), "#/protection/key");
   await tab.press(/^Change who keeps my key/);
   await tab.press(/^Only I keep my key/);
   await tab.sees("Acme Vault could have copied what you have stored until now");

@@ -27,7 +27,7 @@ test("Person_FromTheServiceToCustodiansAndALostPasskey_HasThePassportInAppAndCom
     custody(home, ["vault", ...words, "--vault", join(realm.folder, "vault.json")], "", program);
   expect(await command(["list", "--service", join(realm.folder, "service.json")])).toContain("passport.png");
 
-  await tab.press("Protection");
+  await tab.openTopic("Who keeps my key");
   await tab.press(/^Change who keeps my key/);
   await chooseLevel(tab, "Custodians keep my key");
   await tab.chooseSecret(SECRET, "Move my key");

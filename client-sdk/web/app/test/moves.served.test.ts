@@ -179,6 +179,11 @@ test("MoveToAFile_AbandonedAndUnlockedWithThatFile_SendsThePersonBackToTheSecret
   await choose(tab, "Choose the key file", keyFile(root));
 
   await tab.sees("This key file may be from a move that you did not finish");
+  await tab.openTopic("Who keeps my key");
+  await tab.seesHeading("Who keeps my key");
+  await tab.inspect("abandoned-file");
+  expect(await tab.page.getByText(/Only (you|I) keep/).count()).toBe(0);
+  await tab.press("My items");
   await tab.press("Lock");
   await tab.trySecret(SECRET);
   await tab.sees("Date of birth");
@@ -242,9 +247,11 @@ test.each(["service", "own"] as const)("Delete_AtTheLevel %s_LeavesNeitherVaultN
 test("Service_AsTheOnlyLevel_NeedsNoCustodiansAndItsSpareOpensWhileItIsDown", async () => {
   Object.assign(app.settings, { levels: ["service"], custodians: undefined });
   const tab = await signedIn(new Person());
-  await tab.page.getByLabel("Also download my key").check();
+  await tab.sees("Acme Vault can open your vault. So can a thief of your sign-in");
   await tab.inspect("service-first-time");
-  const { content } = await downloaded(tab, "Create my vault");
+  await tab.press("Create my vault");
+  await tab.openTopic("Keep a spare key");
+  const { content } = await downloaded(tab, "Download my key");
   await tab.press("Activity");
   await tab.sees("The service that keeps your key confirms this list");
 

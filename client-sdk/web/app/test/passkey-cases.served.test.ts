@@ -58,7 +58,7 @@ test("Passkeys_TwoAreAddedRenamedAndRemoved_EachHasItsOwnUserAndOnePromptServesB
     await tab.page.getByText("This list is genuine", { exact: true }).waitFor();
   } while ((await tab.page.getByText("A passkey was added or renamed: New phone").count()) === 0);
 
-  await tab.press("Protection");
+  await tab.openTopic("Passkeys");
   await tab.press("Remove New phone");
   await tab.sees("First type your secret");
   await tab.inspect("remove-passkey-secret");
@@ -155,7 +155,7 @@ test("Theft_OfSomebodyWithAPasskey_EndsItsSlotAndTellsTheBrowser", async () => {
   await tab.press("Lock");
   await unlockWithPasskey(tab);
 
-  await tab.press(/^My device was stolen/);
+  await tab.openTopic("My device was stolen");
   await typeSecret(tab, SECRET);
   await tab.chooseSecret(NEW_SECRET, "Replace my key");
 
@@ -196,7 +196,7 @@ test("Unlock_TheCustodiansHang_OpensAndStaysOpenWhenTheyAnswer", async () => {
   await unlockWithPasskey(tab);
   release();
 
-  await tab.press(/^Change the secret/);
+  await tab.openTopic("Change the secret");
   await tab.trySecret(SECRET, "Continue");
   await tab.page.getByLabel("New secret", { exact: true }).waitFor();
 });

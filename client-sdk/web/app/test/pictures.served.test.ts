@@ -11,11 +11,11 @@ import { ROOT } from "../../sdk/test/harness/repository.js";
 import { opened } from "../../sdk/test/vault/opened.js";
 import { contactFileBy, DAY_MS, linkBy } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
-import { ALL_LEVELS } from "./harness/levels.js";
+import { ALL_LEVELS, DEMO_CUSTODIANS } from "./harness/levels.js";
 import type { Tab } from "./harness/tab.js";
 import { open } from "./harness/items.js";
 
-const app = useApp(ALL_LEVELS);
+const app = useApp({ ...ALL_LEVELS, ...DEMO_CUSTODIANS });
 
 test("Manual_ItsMainPath_LeadsToTheScreenOfEachPicture", async () => {
   const person = new Person("", "anna@acme.example");
@@ -31,7 +31,6 @@ test("Manual_ItsMainPath_LeadsToTheScreenOfEachPicture", async () => {
   await tab.page.getByLabel("Your suggested secret").filter({ hasText: /\w/ }).waitFor();
   await picture("choose-secret", main);
   const secret = await tab.page.getByLabel("Your suggested secret").innerText();
-  await tab.press("Continue");
   await tab.fill("Type the secret once more", secret);
   await tab.press("Create my vault");
   await tab.sees("Your vault is ready");

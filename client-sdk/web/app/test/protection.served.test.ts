@@ -26,6 +26,9 @@ test("Protection_RenewalSecretAndSpareKey_KeepTheSameKey", async () => {
   await (await person.custody({}, { ...realm.set, nodes: realm.set.nodes.slice(0, -1) })).enroll(root, SECRET);
   await VaultClient.open(root, await person.vaultOptions());
   const tab = await (await app.newDevice()).enter(person, "#/protection");
+  await tab.sees("Your key is split among 5 custodians");
+  await tab.inspect("protection-status");
+  await tab.press("Who keeps my key");
   await tab.sees("Keeps a part");
   expect((await (await person.custody()).describe()).missingAt).toEqual([]);
   await tab.inspect("protection");

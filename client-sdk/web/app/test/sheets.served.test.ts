@@ -185,12 +185,12 @@ test("MakeSheet_AfterTheFirstItem_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGrou
   await tab.sees("Sheet 1 “In the <b>red</b> folder”");
 
   await tab.press("My items");
-  await tab.page.getByRole("listitem").filter({ hasText: "Sheet" }).getByLabel("Done:").waitFor();
   await tab.sees("Set up a passkey");
   await tab.press("Hide");
   await tab.seesNoMore("Set up a passkey");
   await tab.press("Protection");
-  await tab.sees("Set up a passkey");
+  await tab.control("Recovery sheets Ready").waitFor();
+  await tab.control("Passkeys Still to do").waitFor();
   await tab.inspect("safety-card");
 });
 

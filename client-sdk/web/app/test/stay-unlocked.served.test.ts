@@ -26,7 +26,7 @@ const dropFromMemory = async (tab: Tab) => leaveWith(tab, await storageOf(tab));
 async function stayUnlocked(): Promise<{ tab: Tab; hasHalf: () => Promise<boolean> }> {
   const person = new Person();
   await person.settleIn();
-  const tab = await (await app.newDevice()).enter(person, "#/protection");
+  const tab = await (await app.newDevice()).enter(person, "#/protection/browser");
   await tab.page.getByLabel("Stay unlocked in this tab").check();
   const record = String(await (await tab.page.waitForFunction(() => sessionStorage.getItem("stay"))).jsonValue());
   const keys = new TabKeys(await person.vaultOptions());
@@ -69,7 +69,7 @@ test("StayUnlocked_OnceChosen_OutlastsAReloadButNoLockAndNotItsTime", async () =
 
   // The key has not come from the custodians, so removing a passkey takes the secret.
   const slot = await vault.slots.add(root, drawPasskey()(), "Phone");
-  await tab.visit("#/protection");
+  await tab.visit("#/protection/passkeys");
   await page.reload();
   await tab.press("Remove Phone");
   await page.getByLabel("Your secret", { exact: true }).waitFor();
@@ -91,7 +91,7 @@ test("StayUnlocked_OnceChosen_OutlastsAReloadButNoLockAndNotItsTime", async () =
   const second = await kept();
   await dropFromMemory(tab);
   expect(await extend(second, 1)).toBe(true);
-  await tab.visit("#/protection");
+  await tab.visit("#/protection/browser");
   await tab.seesHeading("Unlock your vault");
 
   await page.waitForFunction(() => sessionStorage.getItem("stay") === null);
@@ -142,7 +142,7 @@ test("StayUnlocked_ReloadedWithoutInput_LocksFifteenMinutesAfterTheLastInput", a
   await advanceNextPages(8);
 
   await tab.page.reload();
-  await tab.seesHeading("Protection");
+  await tab.seesHeading("This browser");
   await tab.page.getByLabel("Stay unlocked in this tab").focus();
   await dropFromMemory(tab);
   await advanceNextPages(8);

@@ -5,12 +5,12 @@ import { NEW_SECRET, Owner, THIRD_SECRET } from "../../sdk/test/harness/owner.js
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { useApp } from "./harness/app.js";
-import { ALL_LEVELS, chooseLevel, keyFile, saveNewKey } from "./harness/levels.js";
+import { ALL_LEVELS, chooseLevel, DEMO_CUSTODIANS, keyFile, saveNewKey } from "./harness/levels.js";
 import { ownVault } from "./harness/own-vault.js";
 import { ADD_ROOT, beginAgain, breakWalk, goOn, REPLACE_KEYS, SETTLE, typeSecret } from "./harness/theft.js";
 import { choose, file } from "./harness/items.js";
 
-const app = useApp();
+const app = useApp(DEMO_CUSTODIANS);
 
 const CHANGING = [ADD_ROOT, "Deposit", "Activate", "Evaluate", SETTLE, REPLACE_KEYS, "Retire"];
 

@@ -38,6 +38,7 @@ test("Years_CustodiansAreDownRetireAndClose_ThePersonKeepsTheKeyAndIsToldTheTrut
   await tab.signIn(person);
   await tab.chooseSecret(SECRET, "Create my vault");
   await addPasskey(tab);
+  await tab.openTopic("Who keeps my key");
   await tab.sees("Enough custodians answer to unlock");
   await tab.sees(`(${fifth.region}) did not get a part of your key. For now, you can lose only 1 of the other custodians`);
   await tab.inspect("small-margin");
@@ -81,7 +82,7 @@ test("Years_CustodiansAreDownRetireAndClose_ThePersonKeepsTheKeyAndIsToldTheTrut
   await tab.inspect("activity-after-renewal");
 
   // The operator drops a name.
-  await tab.press("Protection");
+  await tab.openTopic("Who keeps my key");
   await comeBack(tab, second, third, fourth, fifth);
   await unlockWithPasskey(tab);
   await tab.sees("This app's list of custodians is out of date");

@@ -53,7 +53,6 @@ test.each(["Firefox", "WebKit"] as const)(
     await first.press("Anna Lindqvist");
     await first.press("Recommended");
     await first.fill("New secret", SECRET);
-    await first.press("Continue");
     await first.fill("Type the secret once more", SECRET);
     await first.press("Create my vault");
     await first.press("Not now");

@@ -59,7 +59,7 @@ test("Demo_NewUser_MakesAVaultAndOpensItAgainWithoutTwoCustodians", async () => 
   await phone.press(/^Acme Vault keeps my key/);
   await phone.press("Create my vault");
   await phone.press("Not now");
-  await phone.press("Protection");
+  await phone.openTopic("Who keeps my key");
   await phone.press(/^Change who keeps my key/);
   await chooseLevel(phone, "Custodians keep my key");
   await phone.chooseSecret(SECRET, "Move my key");

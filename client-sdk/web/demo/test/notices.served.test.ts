@@ -74,7 +74,6 @@ test.concurrent.for(PEOPLE)(
     const owner = await signIn();
     await owner.press(words.level);
     await owner.fill(words.secret, SECRET);
-    await owner.press(t.email.next);
     await owner.fill(words.again, SECRET);
     await owner.press(t.firstTime.create);
     await owner.fill(t.email.address, address);
@@ -82,10 +81,8 @@ test.concurrent.for(PEOPLE)(
     const inspect = async (screen: string) => language === "en" && owner.inspect(screen);
     await inspect("email-ask");
     await owner.press(t.email.save);
-    await owner.sees(t.email.telling(6, 6));
-    await inspect("email-saved");
-    await owner.press(t.email.next);
-    await owner.page.goto(`${demo.app}/#/protection`);
+    await owner.page.getByRole("navigation").waitFor();
+    await owner.page.goto(`${demo.app}/#/protection/email`);
     await owner.page.getByText(t.email.telling(6, 6)).click();
     await inspect("email-protection");
     await getsMails(subjects.added, 6);

@@ -99,8 +99,9 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
   await first.chooseSecret(SECRET, "Create my vault");
   await first.fill("Email address", "anna@example.com");
   await first.press("Save the address");
+  await first.openTopic("Email alerts");
   await first.sees("Servers that send warnings: 6 of 6");
-  await first.press("Continue");
+  await first.press("My items");
   await choose(first, "Add files", file("passport.txt", PASSPORT, "text/plain"));
   await first.sees("The file is stored");
   const drawer = await makeSheet(first, "drawer");

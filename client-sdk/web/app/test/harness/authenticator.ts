@@ -60,7 +60,7 @@ export class Authenticator {
 
 /** From any screen of an open vault. It gives the secret, or else the key file. */
 export async function addPasskey(tab: Tab, name = "My phone", proof: string | ReturnType<typeof file> = SECRET): Promise<void> {
-  await tab.page.getByRole("navigation").getByRole("link", { name: "Protection" }).click();
+  await tab.openTopic("Passkeys");
   await tab.press(/^Add a passkey/);
   await (typeof proof === "string" ? tab.trySecret(proof, "Continue") : choose(tab, "Choose the key file", proof));
   await tab.fill("Name of the passkey", name);

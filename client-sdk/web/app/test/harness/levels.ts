@@ -8,6 +8,13 @@ import { choose, downloaded, file } from "./items.js";
 
 export const ALL_LEVELS = { levels: ["service", "custodians", "own"], service: realm.service };
 
+const OPERATORS = ["Alder Trust", "Birch & Sons", "Cedar Cooperative", "Dogwood Notaries", "Elm Foundation"];
+
+/** Settings whose custodians have the names of the demo. */
+export const DEMO_CUSTODIANS = {
+  custodians: { ...realm.set, nodes: realm.set.nodes.map((node, at) => ({ ...node, operator: OPERATORS[at], region: `Land ${at + 1}` })) },
+};
+
 export const SERVICE_LINE = "Acme Vault keeps your key, and can open your vault";
 
 export const keyFile = (root: Uint8Array) => file("key.txt", Buffer.from(root));

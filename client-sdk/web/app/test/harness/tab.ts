@@ -44,10 +44,9 @@ export class Tab {
     await this.page.waitForURL((address) => address.origin === APP);
   }
 
-  /** Goes through both steps of choosing a secret. */
+  /** Types a new secret twice. */
   async chooseSecret(secret: string, lastButton: string): Promise<void> {
     await this.fill("New secret", secret);
-    await this.press("Continue");
     await this.fill("Type the secret once more", secret);
     await this.press(lastButton);
   }
@@ -80,6 +79,12 @@ export class Tab {
     await (await page.context().newCDPSession(page)).send("Storage.clearDataForOrigin", { origin: APP, storageTypes: "all" });
     await page.context().clearCookies();
     await this.visit();
+  }
+
+  /** From any screen of an open vault to a row of "Protection". */
+  async openTopic(title: string): Promise<void> {
+    await this.page.getByRole("navigation").getByRole("link", { name: "Protection" }).click();
+    await this.press(new RegExp(`^${title}`));
   }
 
   /** The person comes back to this window from another one. */

@@ -16,7 +16,7 @@ const ENGLISH = {
   storeHow: "Sign in with a trial account, and let Acme Vault keep your key. Then add your passport: any picture will do.",
   move: "Trust Acme less",
   moveHow:
-    "Under “Protection”, hand your key to the custodians, and choose a secret. There you can also add a passkey, if your device has one, or move on to a key file of your own.",
+    "Under “Protection” and “Who keeps my key”, hand your key to the custodians, and choose a secret. Later you can also add a passkey, if your device has one, or move on to a key file of your own.",
   answer: "Answer the bank",
   answerHow:
     "Open an account there. Choose “Open my app”, because a phone cannot reach this trial. Afterwards, the app shows what the bank has read.",
@@ -71,7 +71,7 @@ const GERMAN: Words = {
     "Melden Sie sich mit einem Testkonto an und lassen Sie Acme Vault Ihren Schlüssel hüten. Fügen Sie dann Ihren Pass hinzu: Ein beliebiges Bild genügt.",
   move: "Acme weniger vertrauen",
   moveHow:
-    "Übergeben Sie Ihren Schlüssel unter „Schutz“ den Verwahrern, und wählen Sie ein Geheimnis. Dort können Sie auch einen Passkey hinzufügen, wenn Ihr Gerät das kann, oder zu einer eigenen Schlüsseldatei wechseln.",
+    "Übergeben Sie Ihren Schlüssel unter „Schutz“ und „Wer meinen Schlüssel hütet“ den Verwahrern, und wählen Sie ein Geheimnis. Später können Sie auch einen Passkey hinzufügen, wenn Ihr Gerät das kann, oder zu einer eigenen Schlüsseldatei wechseln.",
   answer: "Der Bank antworten",
   answerHow:
     "Eröffnen Sie dort ein Konto. Wählen Sie „Open my app“, denn ein Telefon erreicht diesen Test nicht. Danach zeigt die App, was die Bank gelesen hat.",

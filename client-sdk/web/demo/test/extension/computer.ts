@@ -119,13 +119,13 @@ export class Computer {
 
   async chooseSecret(button: string): Promise<void> {
     await this.browser.fill("New secret", SECRET);
-    await this.browser.press("Continue");
     await this.browser.fill("Type the secret once more", SECRET);
     await this.browser.press(button);
   }
 
   async addPasskey(name: string): Promise<void> {
     await this.browser.press("Protection");
+    await this.browser.press("Passkeys");
     await this.browser.press("Add a passkey");
     await this.createPasskey(name);
   }

@@ -69,6 +69,7 @@ test.each(BROWSERS)("Extension_NewUser_StoresSharesPrintsAndStaysUnlockedWithout
   await computer.until("window.copied").toContain(`${APP}/#/contacts/add/`);
 
   await browser.press("Protection");
+  await browser.press("This browser");
   await browser.sees("You are using the extension");
   await browser.tick("Stay unlocked in this tab");
   await computer.until("sessionStorage.getItem('stay') !== null").toBe(true);
@@ -119,6 +120,7 @@ test.each(BROWSERS)("Extension_AtTheServicesLevel_MovesUpToAKeyFile: %s", async 
   await computer.store("note.txt", "The safe is behind the picture.");
 
   await browser.press("Protection");
+  await browser.press("Who keeps my key");
   await browser.press("Change who keeps my key");
   await browser.press("Only I keep my key");
   await browser.press("Continue");
@@ -146,6 +148,8 @@ test.each(BROWSERS)("Extension_InstalledLater_TakesThePasskeyOfTheHostAndOffersI
   await computer.chooseSecret("Create my vault");
   await browser.sees("Your vault is ready");
   await computer.addPasskey("From the website");
+  await browser.press("Protection");
+  await browser.press("This browser");
   await browser.sees("Get it for Firefox");
   expect(await browser.evaluate("[...document.links].map(({ href }) => href)")).toEqual(expect.arrayContaining(Object.values(SOURCES)));
 
@@ -153,6 +157,8 @@ test.each(BROWSERS)("Extension_InstalledLater_TakesThePasskeyOfTheHostAndOffersI
   await computer.signIn();
   await browser.press("Unlock with a passkey");
   await browser.sees("Add a passkey for the extension");
+  await browser.press("Protection");
+  await browser.press("Passkeys");
   await browser.sees("Made at the website");
   await browser.press("Add it now");
   await computer.createPasskey("From the extension");

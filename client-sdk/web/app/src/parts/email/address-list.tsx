@@ -1,12 +1,12 @@
 /** The addresses for email alerts, with all that a person can do with them. */
 import type { AddressChange } from "@custodian/client/custody";
-import { Mail, MailQuestionMark, MailX, Plus } from "lucide-react";
+import { Mail, MailQuestionMark, MailX, Plus, Trash2 } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import type { EmailView, PresentAddress } from "../../engine/protection/email-view.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
-import { Button } from "../../ui/button.js";
+import { Button, IconButton } from "../../ui/button.js";
 import { FormDialog } from "../../ui/dialog.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
@@ -97,11 +97,7 @@ function PresentRow({ addresses, present, onRemove }: { addresses: Addresses; pr
   const t = useTexts().email;
   const namesOf = useServerNames();
   const { address, at, missingAt } = present;
-  const remove = (
-    <Button aria-label={`${t.remove}: ${address}`} onPress={onRemove}>
-      {t.remove}
-    </Button>
-  );
+  const remove = <IconButton icon={Trash2} label={`${t.remove}: ${address}`} onPress={onRemove} />;
   // The person has just added it, and the notice above names the servers that failed.
   if (missingAt.length === 0 || addresses.lastChange?.add?.includes(address)) {
     return (

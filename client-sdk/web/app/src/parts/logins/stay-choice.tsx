@@ -30,7 +30,7 @@ export function StaySection(): ReactNode {
     });
   }
   return (
-    useIsPossible(true) && (
+    useCanStay(true) && (
       <Section title={t.title}>
         <Checkbox isChecked={isOn} onChange={change}>
           {t.choice}
@@ -68,7 +68,7 @@ export function StayOffer({ children }: { children: ReactNode }): ReactNode {
       </Button>
     </>
   );
-  return useIsPossible(isDue) ? (
+  return useCanStay(isDue) ? (
     <>
       <Notice title={t.offer} actions={actions}>
         {t.offerWhy}
@@ -81,7 +81,7 @@ export function StayOffer({ children }: { children: ReactNode }): ReactNode {
 }
 
 /** An older vault keeps no half. At the service's level the sign-in opens the vault anyway. */
-function useIsPossible(isWanted: boolean): boolean {
+export function useCanStay(isWanted: boolean): boolean {
   const asks = useTopic("level") !== "service" && isWanted;
   const { data } = useOnce(async () => asks && engine().stayUnlocked.isSupported(), String(asks));
   return asks && data === true;

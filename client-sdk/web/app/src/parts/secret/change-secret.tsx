@@ -5,7 +5,7 @@ import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { AskSecret } from "./ask-secret.js";
-import { NewSecret } from "./new-secret.js";
+import { isSameSecret, NewSecret } from "./new-secret.js";
 
 /** The content of a card. It needs no vault. */
 export function ChangeSecret({ onDone }: { onDone: () => void }): ReactNode {
@@ -50,8 +50,4 @@ export function ChangeSecret({ onDone }: { onDone: () => void }): ReactNode {
       {action.problem && <Notice title={t.keepBoth}>{t.either}</Notice>}
     </>
   );
-}
-
-export function isSameSecret(one: string, other: string): boolean {
-  return one.normalize("NFKC") === other.normalize("NFKC");
 }

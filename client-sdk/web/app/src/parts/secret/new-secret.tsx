@@ -1,4 +1,3 @@
-/** The two steps in which a person gets a new secret: choosing it, and typing it once more. */
 import { Dices } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
@@ -9,6 +8,7 @@ import { Form, SecretField } from "../../ui/fields.js";
 import { Notice } from "../../ui/notice.js";
 import { OldLoginNotice, ProblemNotice } from "../../ui/problem-notice.js";
 import { CustodyProgress } from "../../ui/progress.js";
+import "./new-secret.css";
 import { suggestSecret } from "./suggestion.js";
 
 interface NewSecretProps {
@@ -22,88 +22,63 @@ interface NewSecretProps {
   readonly mistakeOf?: (secret: string) => string | undefined;
 }
 
+/** The form in which a person chooses a secret, writes it down, and types it once more. */
 export function NewSecret({ label, action, onChosen, mistakeOf }: NewSecretProps): ReactNode {
-  const [secret, setSecret] = useState("");
-  const [isChosen, setIsChosen] = useState(false);
-  return isChosen ? (
-    <Repeating {...{ secret, label, action }} onRepeated={() => onChosen(secret)} onBack={() => setIsChosen(false)} />
-  ) : (
-    <Choosing {...{ secret, setSecret, mistakeOf }} onChosen={() => setIsChosen(true)} />
-  );
-}
-
-interface ChoosingProps extends Pick<NewSecretProps, "mistakeOf"> {
-  readonly secret: string;
-  readonly setSecret: (secret: string) => void;
-  readonly onChosen: () => void;
-}
-
-function Choosing({ secret, setSecret, mistakeOf, onChosen }: ChoosingProps): ReactNode {
   const t = useTexts().newSecret;
   const words = useTexts().problems;
   const language = useLanguage();
+  const [secret, setSecret] = useState("");
+  const [repeated, setRepeated] = useState("");
   const [suggestion, setSuggestion] = useState<string>();
-  const checking = useAction();
-  const mistake = mistakeOf?.(secret) ?? (checking.problem && words[checking.problem.kind].join(". "));
+  const [differs, setDiffers] = useState(false);
+  // The early check spares the second typing of a weak secret. It has its own action, so that it never swallows a press.
+  const [checking, earlyCheck] = [useAction(), useAction()];
+  const problem = checking.problem ?? earlyCheck.problem;
+  const mistake = mistakeOf?.(secret) ?? (problem && words[problem.kind].join(". "));
 
   function change(typed: string): void {
     checking.clear();
+    earlyCheck.clear();
+    setDiffers(false);
     setSecret(typed);
+  }
+  function repeat(typed: string): void {
+    setDiffers(false);
+    setRepeated(typed);
   }
   async function suggest(): Promise<void> {
     const suggested = await suggestSecret(language);
     setSuggestion(suggested);
-    setSecret(suggested);
+    change(suggested);
+    setRepeated("");
   }
-  async function check(): Promise<void> {
+  async function submit(): Promise<void> {
     await engine().entrance.checkSecret(secret);
-    if (!mistakeOf?.(secret)) {
-      onChosen();
+    if (!isSameSecret(secret, repeated)) {
+      setDiffers(true);
+    } else if (!mistakeOf?.(secret)) {
+      onChosen(secret);
     }
   }
+  const field = { isNew: true, isReadOnly: action.isRunning };
   return (
-    <Form onSubmit={() => checking.run(check)}>
-      <SecretField isNew label={t.label} hint={t.advice} value={secret} onChange={change} mistake={mistake} />
+    <Form onSubmit={() => action.isRunning || checking.run(submit)}>
+      <SecretField {...field} label={t.label} hint={t.advice} value={secret} onChange={change} mistake={mistake} />
+      <Button icon={Dices} isDisabled={action.isRunning} onPress={() => checking.run(suggest)}>
+        {suggestion ? t.another : t.suggest}
+      </Button>
       <output className="suggestion" aria-label={t.suggested}>
         {suggestion === secret && suggestion}
       </output>
-      <Button icon={Dices} onPress={() => checking.run(suggest)}>
-        {suggestion ? t.another : t.suggest}
-      </Button>
-      <Button type="submit" look="primary">
-        {t.next}
-      </Button>
-    </Form>
-  );
-}
-
-interface RepeatingProps extends Pick<NewSecretProps, "label" | "action"> {
-  readonly secret: string;
-  readonly onRepeated: () => void;
-  readonly onBack: () => void;
-}
-
-function Repeating({ secret, label, action, onRepeated, onBack }: RepeatingProps): ReactNode {
-  const t = useTexts().newSecret;
-  const [repeated, setRepeated] = useState("");
-  const [differs, setDiffers] = useState(false);
-
-  function change(typed: string): void {
-    setRepeated(typed);
-    setDiffers(false);
-  }
-  return (
-    <Form onSubmit={() => (repeated.normalize("NFKC") === secret.normalize("NFKC") ? onRepeated() : setDiffers(true))}>
       <Notice tone="warning" title={t.warning}>
         {t.keep}
       </Notice>
       <SecretField
-        isNew
-        autoFocus
+        {...field}
         label={t.repeat}
         value={repeated}
-        onChange={change}
-        isReadOnly={action.isRunning}
+        onChange={repeat}
+        onFocus={() => secret && earlyCheck.run(() => engine().entrance.checkSecret(secret))}
         mistake={differs ? t.differs : undefined}
       />
       {action.problem ? <ProblemNotice problem={action.problem} /> : <OldLoginNotice />}
@@ -111,9 +86,10 @@ function Repeating({ secret, label, action, onRepeated, onBack }: RepeatingProps
       <Button type="submit" look="primary" isPending={action.isRunning}>
         {label}
       </Button>
-      <Button look="quiet" isDisabled={action.isRunning} onPress={onBack}>
-        {t.back}
-      </Button>
     </Form>
   );
+}
+
+export function isSameSecret(one: string, other: string): boolean {
+  return one.normalize("NFKC") === other.normalize("NFKC");
 }

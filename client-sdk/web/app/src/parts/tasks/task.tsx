@@ -4,13 +4,24 @@ import { go } from "../../page/route.js";
 import { Screen } from "../../ui/screen.js";
 import "./task.css";
 
+interface TopicProps {
+  readonly title: string;
+  readonly lead?: string | undefined;
+  readonly children: ReactNode;
+}
+
+/** A screen below "Protection". */
+export function Topic(props: TopicProps): ReactNode {
+  return <Screen {...props} back={{ href: "#/protection", label: useTexts().task.back }} />;
+}
+
 /** A screen below "Protection", with one card. */
-export function Task({ title, lead, children }: { title: string; lead?: string; children: ReactNode }): ReactNode {
+export function Task({ title, lead, children }: TopicProps): ReactNode {
   return (
     <div className="task">
-      <Screen title={title} lead={lead} back={{ href: "#/protection", label: useTexts().task.back }}>
+      <Topic title={title} lead={lead}>
         <div className="card stack task">{children}</div>
-      </Screen>
+      </Topic>
     </div>
   );
 }

@@ -1,6 +1,5 @@
 import { Mail } from "lucide-react";
 import { type ReactNode, useEffect } from "react";
-import { useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
 import { useAddressField } from "../../parts/email/address-field.js";
@@ -18,7 +17,9 @@ export function FirstAddress({ onDone }: { onDone: () => void }): ReactNode {
   const { looking } = useTexts().looking;
   const addresses = useAddresses();
   const { data: view, problem, lastChange } = addresses;
-  const isNeedless = !lastChange && (problem !== undefined || view?.sendsMail === false);
+  const isSaved = lastChange?.add !== undefined && view?.present.length === 1 && !view.servers.some(({ failure }) => failure);
+  const cannotAsk = !lastChange && (problem !== undefined || view?.sendsMail === false);
+  const isNeedless = isSaved || cannotAsk;
   useEffect(() => (isNeedless ? onDone() : undefined), [isNeedless, onDone]);
 
   if (!view || isNeedless) {
@@ -34,7 +35,7 @@ export function FirstAddress({ onDone }: { onDone: () => void }): ReactNode {
   if (!lastChange && view.present.length === 0) {
     return <Ask addresses={addresses} onSkip={onDone} />;
   }
-  // Addresses from before may be a thief's, so the person sees them.
+  // The person sees which servers have failed, and addresses from before, which may be a thief's.
   return (
     <Gate isWide icon={Mail} title={t.title} lead={lastChange ? undefined : t.fromBefore}>
       <AddressList addresses={addresses} view={view} />
@@ -47,11 +48,10 @@ export function FirstAddress({ onDone }: { onDone: () => void }): ReactNode {
 
 function Ask({ addresses, onSkip }: { addresses: Addresses; onSkip: () => void }): ReactNode {
   const t = useTexts().email;
-  const level = useTopic("level");
   const { field, add } = useAddressField(addresses);
   const { run, isRunning, problem } = useAction();
   return (
-    <Gate icon={Mail} title={t.ask} lead={t.why(level)}>
+    <Gate icon={Mail} title={t.ask} lead={t.askWhy}>
       <Form onSubmit={() => run(add)}>
         {field}
         <ProblemNotice problem={problem} />

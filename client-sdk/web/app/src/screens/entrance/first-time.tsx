@@ -1,7 +1,6 @@
 import { KeyRound } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import type { NewUserStage } from "../../bridge/stage.js";
-import { download } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
@@ -13,7 +12,6 @@ import { NewSecret } from "../../parts/secret/new-secret.js";
 import { ExistingSheets } from "../../parts/sheets/names.js";
 import { type Level, LEVELS } from "../../settings/levels.js";
 import { Button } from "../../ui/button.js";
-import { Checkbox } from "../../ui/fields.js";
 import { Gate } from "../../ui/gate.js";
 import { OldLoginNotice, ProblemNotice } from "../../ui/problem-notice.js";
 import { CantGetIn } from "../rescue/lazy.js";
@@ -40,43 +38,29 @@ function AtLevel({ level, onOther }: { level: Level; onOther: (() => void) | und
   const t = useTexts().firstTime;
   const words = useLevelTexts()[level];
   const action = useAction();
-  const [wantsSpare, setWantsSpare] = useState(false);
-
-  function begin(work: () => Promise<void>): void {
-    action.run(async () => {
-      await work();
-      if (wantsSpare) {
-        const file = await engine().rescue.keyFile();
-        download(file, file.name);
-      }
-    });
-  }
   if (action.problem?.kind === "custody.severalKeys") {
     return <CantGetIn reason="remains" />;
   }
   const hasSecret = level === "custodians";
+  // Without a choice of levels, no earlier screen has named the custodians.
+  const aboutSecret = onOther ? t.lead : `${words.present}. ${words.benefit}`;
   return (
     <Gate
-      icon={hasSecret ? KeyRound : LEVEL_ICONS[level]}
+      icon={hasSecret ? undefined : LEVEL_ICONS[level]}
       title={hasSecret ? t.title : words.title}
-      lead={hasSecret ? t.lead : `${words.benefit} ${words.risks}`}
+      lead={hasSecret ? aboutSecret : words.risks}
     >
       <ExistingSheets />
       <RequestWaits />
-      {level !== "own" && (
-        <Checkbox isChecked={wantsSpare} onChange={setWantsSpare}>
-          {t.spare}
-        </Checkbox>
-      )}
       {level === "service" && (
         <>
           {action.problem ? <ProblemNotice problem={action.problem} /> : <OldLoginNotice />}
-          <Button look="primary" isPending={action.isRunning} onPress={() => begin(() => engine().waysIn.beginWithService())}>
+          <Button look="primary" isPending={action.isRunning} onPress={() => action.run(() => engine().waysIn.beginWithService())}>
             {t.create}
           </Button>
         </>
       )}
-      {hasSecret && <NewSecret label={t.create} action={action} onChosen={(secret) => begin(() => engine().entrance.begin(secret))} />}
+      {hasSecret && <NewSecret label={t.create} action={action} onChosen={(secret) => action.run(() => engine().entrance.begin(secret))} />}
       {level === "own" && <NewKeyFile make={() => engine().waysIn.newKeyFile()} onBack={(file) => engine().waysIn.beginWithFile(file)} />}
       {onOther && (
         <Button look="quiet" isDisabled={action.isRunning} onPress={onOther}>

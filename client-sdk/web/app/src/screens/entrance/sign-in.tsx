@@ -1,4 +1,4 @@
-import { CircleCheck, EyeOff, Handshake, LifeBuoy, LogIn, ScrollText } from "lucide-react";
+import { CircleCheck, EyeOff, Handshake, LogIn, ScrollText, ShieldCheck } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent } from "react";
 import type { Problem } from "../../bridge/problem.js";
 import { useTexts } from "../../page/language.js";
@@ -17,14 +17,13 @@ export function SignIn({ refusal }: { refusal?: Problem }): ReactNode {
   const { settings, login, user } = useSite();
   const { run, isRunning, problem } = useAction();
   const { levels } = settings;
-  const holding = !levels.includes("service") ? t.private : levels.length > 1 ? t.choose : t.kept(settings.name);
-  const back = levels.every((level) => level === "custodians") ? t.back : t.backAnyhow;
-  const points = [[EyeOff, holding] as const, [LifeBuoy, back] as const, ...(settings.vault ? [[Handshake, t.consent] as const] : [])];
+  const holding = !levels.includes("service") ? t.private : levels.length > 1 ? t.encrypted : t.kept(settings.name);
+  const points = [[EyeOff, holding] as const, ...(settings.vault ? [[Handshake, t.consent] as const] : [])];
   return (
     <Gate
       {...(user
         ? { icon: LogIn, title: t.again, lead: login.isEndedByOther.get() ? t.byOther : t.ended }
-        : { title: settings.vault ? t.vault : t.key })}
+        : { icon: ShieldCheck, title: settings.vault ? t.vault : t.key })}
     >
       {!user && <Points points={points} />}
       {!user && login.isSignedOut && <Notice>{t.signedOut(new URL(String(settings.login.issuer)).host)}</Notice>}

@@ -25,15 +25,16 @@ export function VaultScreens(): ReactNode {
   const [first, second] = useRoute();
   const place = placeOf(first);
   const { screen: Shown } = PLACES[place];
+  const isAtTask = place === "protection" && !["", "key", "passkeys", "browser"].includes(second ?? "");
   const banners = (
     <>
       <SheetBanners />
-      <LevelLine href={isRequest(fragment) ? undefined : "#/protection"} />
+      <LevelLine href={isRequest(fragment) ? undefined : "#/protection/key"} />
       <Banners />
       <UnfinishedBanner />
       {/* A task may ask for the secret, so the banner looks again after each one. */}
-      {(place !== "protection" || !second) && <SecretBanner />}
-      {(place !== "protection" || !second) && <CustodianBanners />}
+      {!isAtTask && <SecretBanner />}
+      {!isAtTask && <CustodianBanners />}
       <PasskeyBanners />
     </>
   );

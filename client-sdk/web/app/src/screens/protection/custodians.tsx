@@ -1,28 +1,44 @@
 import { Landmark } from "lucide-react";
 import type { ReactNode } from "react";
-import type { CustodyAdvice, CustodianHealth } from "../../engine/account/custody-status.js";
+import type { CustodyAdvice, CustodianHealth, CustodyStatus } from "../../engine/account/custody-status.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
-import { useReading } from "../../page/work.js";
+import { type Query, useReading } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Badge, Notice, type Tone } from "../../ui/notice.js";
-import { Loaded } from "../../ui/problem-notice.js";
+import { Loaded, ProblemNotice } from "../../ui/problem-notice.js";
 import { Region } from "../../ui/region.js";
 import { Row, Rows } from "../../ui/screen.js";
 
 const TONES: Partial<Record<CustodianHealth, Tone>> = { keeps: "good", leaving: "info", faulty: "danger" };
 
+function useCustodyStatus(): Query<CustodyStatus> {
+  return useReading(() => engine().key.custodyStatus(), "", useTopic("keyChanges"));
+}
+
+/** One sentence, and the next step if the custodians need one. */
+export function CustodySummary(): ReactNode {
+  const t = useTexts().custodyStatus;
+  const { data: found, problem, retry } = useCustodyStatus();
+  return (
+    <>
+      {problem ? <ProblemNotice problem={problem} /> : <p className="custody-summary muted">{found && t.split(found.parts)}</p>}
+      {found?.advice && <NextStep advice={found.advice} onCheck={retry} />}
+    </>
+  );
+}
+
 export function Custodians(): ReactNode {
   const t = useTexts().custodyStatus;
   const { settings } = useSite();
-  const custodyStatus = useReading(() => engine().key.custodyStatus(), "", useTopic("keyChanges"));
+  const custodyStatus = useCustodyStatus();
   return (
     <Loaded query={custodyStatus}>
       {(found) => (
         <div className="custody-status stack">
           <p className="muted">
-            {t.how(found.threshold, found.parts)} {!settings.packaged && t.website}
+            {t.split(found.parts)} {t.how(found.threshold)} {!settings.packaged && t.website}
           </p>
           {found.advice && <NextStep advice={found.advice} onCheck={custodyStatus.retry} />}
           <Rows>

@@ -1,4 +1,3 @@
-import { FileArchive, FileKey, FileText, LogOut, RectangleEllipsis, ShieldAlert, Trash2, Upload } from "lucide-react";
 import type { ReactNode } from "react";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -6,34 +5,33 @@ import { useRoute } from "../../page/route.js";
 import { useSite } from "../../page/site.js";
 import { SignOutOthers } from "../../parts/logins/lock-out.js";
 import { StaySection } from "../../parts/logins/stay-choice.js";
-import { SafetyCard } from "../../parts/safety/card.js";
 import { AskSecret } from "../../parts/secret/ask-secret.js";
 import { ChangeSecret } from "../../parts/secret/change-secret.js";
 import { NewCustodians } from "../../parts/secret/custodian-banners.js";
 import { leaveTask, Task } from "../../parts/tasks/task.js";
 import type { Level } from "../../settings/levels.js";
 import { Button, LinkButton } from "../../ui/button.js";
-import { Row, Rows, Screen, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
 import { LeaveCustodians, Move } from "../new-key/move.js";
 import { Stolen } from "../new-key/stolen.js";
 import { DeleteAll } from "./delete-all.js";
 import { DownloadKey } from "./download-key.js";
-import { EmailScreen, EmailSection } from "./email-alerts.js";
+import { EmailScreen } from "./email-alerts.js";
 import { ExportAll } from "./export-all.js";
 import { ExtensionSection } from "./extension.js";
 import { ImportAll } from "./import-all.js";
+import { LevelScreen } from "./level.js";
+import { Overview } from "./overview.js";
 import { AddPasskey } from "./passkeys/add.js";
 import { ForgotSecret, PractiseSecret } from "./passkeys/practice.js";
-import { PasskeySection } from "./passkeys/section.js";
+import { PasskeyScreen } from "./passkeys/list.js";
 import "./protection.css";
 import { SheetList } from "./sheets/list.js";
 import { MakeSheet } from "./sheets/make.js";
-import { LevelSection } from "./level-section.js";
 
 /** The tasks that make no sense at a level. */
 const LACKING: Record<Level, readonly string[]> = {
-  service: ["secret", "renew", "leave", "practise", "forgot", "lost-file"],
+  service: ["secret", "renew", "leave", "practise", "forgot", "lost-file", "passkeys"],
   custodians: ["leave", "lost-file"],
   own: ["secret", "renew", "spare", "practise"],
 };
@@ -103,6 +101,17 @@ export function Protection(): ReactNode {
           <SignOutOthers afterwards={<Button onPress={leaveTask}>{lockOut.done}</Button>} />
         </Task>
       );
+    case "key":
+      return <LevelScreen />;
+    case "passkeys":
+      return <PasskeyScreen />;
+    case "browser":
+      return (
+        <Task key={task} title={t.browser}>
+          <StaySection />
+          <ExtensionSection />
+        </Task>
+      );
     case "email":
       return <EmailScreen />;
     case "sheets":
@@ -122,36 +131,4 @@ export function Protection(): ReactNode {
     default:
       return <Overview />;
   }
-}
-
-function Overview(): ReactNode {
-  const { protection: t, lockOut, sheets, importAll } = useTexts();
-  const { custodians } = useSite().settings;
-  const level = useTopic("level");
-  return (
-    <Screen title={t.title}>
-      <SafetyCard />
-      <Section title={level === "custodians" ? t.key : t.keyAlone}>
-        <Rows>
-          {level === "custodians" && <Row icon={RectangleEllipsis} title={t.secret} detail={t.secretWhy} href="#/protection/secret" />}
-          {level !== "own" && <Row icon={FileKey} title={t.spare} detail={t.spareWhy} href="#/protection/spare" />}
-          {custodians && <Row icon={FileText} title={sheets.title} detail={sheets.why} href="#/protection/sheets" />}
-          <Row icon={LogOut} title={lockOut.others} detail={lockOut.othersWhy} href="#/protection/others" />
-          <Row icon={ShieldAlert} tone="warning" title={t.stolen} detail={t.stolenWhy} href="#/protection/stolen" />
-        </Rows>
-      </Section>
-      <PasskeySection />
-      <StaySection />
-      <ExtensionSection />
-      <EmailSection />
-      <LevelSection />
-      <Section title={t.data}>
-        <Rows>
-          <Row icon={FileArchive} title={t.export} detail={t.exportWhy} href="#/protection/export" />
-          <Row icon={Upload} title={importAll.title} detail={importAll.why} href="#/protection/import" />
-          <Row icon={Trash2} tone="danger" title={t.delete} detail={t.deleteWhy} href="#/protection/delete" />
-        </Rows>
-      </Section>
-    </Screen>
-  );
 }

@@ -3,13 +3,13 @@ import type * as english from "../en/email.js";
 export const email: typeof english.email = {
   title: "Warnungen per E-Mail",
   ask: "Wo sollen wir Sie warnen?",
+  askWhy: "Wir schreiben, wenn jemand Ihren Tresor oder Schlüssel angreift.",
   why: (level) =>
     level === "custodians"
       ? "Erhalten Sie eine E-Mail, wenn jemand Ihr Geheimnis zu erraten versucht, Ihren Schlüssel ersetzt oder Ihre Daten löscht."
       : "Erhalten Sie eine E-Mail, wenn jemand Ihren Schlüssel ersetzt oder Ihren Tresor zurücksetzt oder löscht.",
   address: "E-Mail-Adresse",
-  advice:
-    "Wenn Sie sich hier mit einem E-Mail-Konto anmelden, nehmen Sie ein anderes. Sonst könnte ein Dieb Ihrer Anmeldung die Warnungen löschen.",
+  advice: "Wählen Sie ein Postfach, das sich nicht mit Ihrer Anmeldung öffnen lässt.",
   mistake: "Geben Sie eine Adresse wie name@example.com ein. Vor dem @ darf sie keine Umlaute oder Akzente haben.",
   save: "Adresse speichern",
   skip: "Jetzt nicht",

@@ -2,8 +2,10 @@ import type * as english from "../en/protection.js";
 
 export const protection: typeof english.protection = {
   title: "Schutz",
-  key: "Ihr Geheimnis und Ihr Schlüssel",
-  keyAlone: "Ihr Schlüssel",
+  ready: "Eingerichtet",
+  toDo: "Noch offen",
+  browser: "Dieser Browser",
+  emergency: "Im Notfall",
   data: "Ihre Daten",
   secret: "Geheimnis ändern",
   secretWhy: "Ihr Schlüssel und Ihre Ablage bleiben, wie sie sind.",
@@ -11,11 +13,9 @@ export const protection: typeof english.protection = {
   spareWhy: "Eine Datei, die Ihnen hilft, wenn der übliche Weg versagt.",
   downloaded: "Ihr Schlüssel liegt in Ihren Downloads",
   stolen: "Mein Gerät wurde gestohlen",
-  stolenWhy: "Sperren Sie den Dieb mit einem neuen Schlüssel aus.",
   export: "Alles herunterladen",
   exportWhy: "Ihre Ablage in einer Zip-Datei, oder ein Export für einen anderen Tresor.",
   delete: "Tresor löschen",
-  deleteWhy: "Ihre Ablage und Ihren Schlüssel endgültig vernichten.",
   renew: "Schlüssel erneuern",
   renewWhy: "Die heutigen Verwahrer erhalten frische Teile. Ihr Geheimnis und Ihre Ablage bleiben, wie sie sind.",
   renewed: "Ihr Schlüssel ist erneuert",
@@ -32,8 +32,9 @@ export const levelSection: typeof english.levelSection = {
 };
 
 export const custodyStatus: typeof english.custodyStatus = {
-  how: (needed: number, all: number) =>
-    `Ihr Schlüssel ist auf ${all} Verwahrer verteilt. Beliebige ${needed} geben ihn zurück, zusammen mit Ihrer Anmeldung und Ihrem Geheimnis. ` +
+  split: (all: number) => `Ihr Schlüssel ist auf ${all} Verwahrer verteilt.`,
+  how: (needed: number) =>
+    `Beliebige ${needed} geben ihn zurück, zusammen mit Ihrer Anmeldung und Ihrem Geheimnis. ` +
     `Würden sich ${needed} verschwören, könnten sie Ihr Geheimnis unbegrenzt raten. Es muss also schwer zu erraten sein.`,
   website: "Sie vertrauen auch dem Betreiber dieser Website, denn Sie geben es hier ein.",
   health: {

@@ -5,7 +5,6 @@ const SHEET = "Wiederher\u00adstellungs\u00adblatt";
 
 export const sheets: typeof english.sheets = {
   title: "Wiederher\u00adstellungs\u00adblätter",
-  why: "Eine gedruckte Seite, mit der Sie oder eine Vertrauensperson in Ihren Tresor kommen.",
   lead: "Ein Blatt öffnet Ihren Tresor nach einer Wartezeit, ohne Ihr Geheimnis und ohne Ihre Anmeldung. Bis dahin können Sie es stoppen.",
   make: `${SHEET} erstellen`,
   none: `Sie haben kein ${SHEET}`,

@@ -4,13 +4,11 @@ export const signIn: typeof english.signIn = {
   vault: "Ihre Dokumente sind sicher, auch wenn Ihr Handy weg ist",
   key: "Ihr Schlüssel ist sicher, auch wenn Ihr Handy weg ist",
   private: "Alles wird auf Ihrem Gerät verschlüsselt. Die Server können es nicht lesen.",
-  back: "Auf einem neuen Gerät bringen Anmeldung und Geheimnis alles zurück.",
-  choose: "Alles wird auf Ihrem Gerät verschlüsselt. Sie wählen, wer den Schlüssel hütet.",
+  encrypted: "Ihr Gerät verschlüsselt alles.",
   kept: (name: string) => `Alles wird auf Ihrem Gerät verschlüsselt. ${name} hütet den Schlüssel und kann Ihren Tresor öffnen.`,
-  backAnyhow: "Auf einem neuen Gerät bekommen Sie alles zurück.",
-  consent: "Sie bestimmen, wer was sieht und wie lange.",
+  consent: "Sie bestimmen, wer was sieht.",
   signIn: "Anmelden",
-  firstTime: "Neu hier? Mit demselben Knopf geht es los.",
+  firstTime: "Neu hier? Nehmen Sie denselben Knopf.",
   sheet: "Ich habe ein Wiederherstellungsblatt",
   signedOut: (host: string) => `Hier sind Sie abgemeldet. Melden Sie sich an einem fremden Computer auch bei ${host} ab.`,
   again: "Erneut anmelden",
@@ -32,55 +30,52 @@ export const looking: typeof english.looking = {
 
 export const firstTime: typeof english.firstTime = {
   who: "Wer soll Ihren Schlüssel hüten?",
-  why: "Ein Schlüssel öffnet Ihren Tresor. Später können Sie zu einer Wahl weiter unten wechseln und Ihre ganze Ablage behalten.",
+  why: "Er öffnet Ihren Tresor.",
   title: "Wählen Sie Ihr Geheimnis",
-  lead: "Mehrere Verwahrer hüten je einen Teil Ihres Tresorschlüssels. Ihr Geheimnis setzt die Teile zusammen, auf jedem Gerät. Die Verwahrer sehen es nie.",
-  spare: "Meinen Schlüssel auch als Ersatz herunterladen",
+  lead: "Es entsperrt Ihren Tresor auf jedem Gerät.",
   create: "Tresor anlegen",
-  other: "Anders wählen",
+  other: "Zurück",
 };
 
 export const levelChoice: typeof english.levelChoice = {
   recommended: "Empfohlen",
-  details: "Details",
+  details: "Risiken",
   trust: "Bei jeder Wahl vertrauen Sie auch dieser Website, solange Sie sie nutzen.",
   trustExtension: "Bei jeder Wahl vertrauen Sie auch dem Herausgeber dieser Erweiterung.",
 };
 
-export const levels: typeof english.levels = (name) => ({
+export const levels: typeof english.levels = (name, custodians) => ({
   service: {
     title: `${name} hütet meinen Schlüssel`,
-    benefit: "Am einfachsten: Sie brauchen nur Ihre Anmeldung.",
+    benefit: `Am einfachsten, aber ${name} kann Ihren Tresor öffnen.`,
     risks: `${name} kann Ihren Tresor öffnen. Ein Dieb Ihrer Anmeldung kann das auch, und er kann ihn zerstören.`,
     present: `${name} hütet Ihren Schlüssel und kann Ihren Tresor öffnen`,
   },
   custodians: {
     title: "Verwahrer hüten meinen Schlüssel",
-    benefit: "Privat und sicher vor Geräteverlust: Sie brauchen Ihre Anmeldung und ein Geheimnis.",
+    benefit: `${custodians} hüten je einen Teil. Ihr Geheimnis setzt die Teile zusammen.`,
     risks:
       "Nur Verwahrer, die sich verschwören und Ihr Geheimnis erraten, können Ihren Tresor öffnen. Ein Dieb Ihrer Anmeldung kann das Geheimnis sperren; dann hilft ein Passkey oder ein Ersatzschlüssel.",
     present: "Verwahrer hüten Ihren Schlüssel",
   },
   own: {
     title: "Nur ich habe meinen Schlüssel",
-    benefit: "Niemand sonst hat Ihren Schlüssel: Sie brauchen Ihre Anmeldung und eine Schlüsseldatei.",
-    risks: "Niemand sonst kann Ihren Tresor öffnen. Verlieren Sie die Datei, kann Ihnen niemand helfen.",
+    benefit: "In einer Datei, die niemand ersetzen kann.",
+    risks: "Niemand sonst kann Ihren Tresor öffnen. Verlieren Sie die Datei, kann Ihnen niemand helfen. Diese Wahl ist endgültig.",
     present: "Nur Sie haben Ihren Schlüssel",
   },
 });
 
 export const newSecret: typeof english.newSecret = {
   label: "Neues Geheimnis",
-  advice: "Fünf zufällige Wörter sind stark und leicht zu tippen. Nehmen Sie nicht das Passwort Ihrer Anmeldung.",
+  advice: "Nehmen Sie nicht Ihr Anmeldepasswort.",
   suggest: "Fünf Wörter vorschlagen",
   another: "Andere Wörter vorschlagen",
   suggested: "Ihr vorgeschlagenes Geheimnis",
-  next: "Weiter",
   warning: "Niemand kann Ihr Geheimnis zurücksetzen",
-  keep: "Schreiben Sie es auf oder legen Sie es in einen Passwortmanager. Bewahren Sie es getrennt von Ihrem Handy auf.",
+  keep: "Schreiben Sie es auf. Verwahren Sie es getrennt vom Handy.",
   repeat: "Geheimnis noch einmal eingeben",
-  differs: "Das ist nicht dasselbe. Versuchen Sie es erneut, oder gehen Sie zurück und sehen Sie nach.",
-  back: "Zurück",
+  differs: "Das ist nicht dasselbe. Großschreibung und Leerzeichen zählen.",
 };
 
 export const newKeyFile: typeof english.newKeyFile = {

@@ -6,12 +6,13 @@ import { typed } from "../shapes.js";
 export const email = {
   title: "Email alerts",
   ask: "Where should we warn you?",
+  askWhy: "Get an email if somebody tampers with your vault or key.",
   why: (level: Level): string =>
     level === "custodians"
       ? "Get an email if somebody tries to guess your secret, replaces your key, or deletes your data."
       : "Get an email if somebody replaces your key, or resets or deletes your vault.",
   address: "Email address",
-  advice: "If you sign in here with an email account, take another one. Otherwise a thief of your sign-in could delete the warnings.",
+  advice: "Choose a mailbox that your sign-in does not open.",
   mistake: "Type one address, such as name@example.com. Before the @, it can have no accents or umlauts.",
   save: "Save the address",
   skip: "Not now",

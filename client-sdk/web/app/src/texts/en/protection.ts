@@ -2,8 +2,10 @@
 
 export const protection = {
   title: "Protection",
-  key: "Your secret and your key",
-  keyAlone: "Your key",
+  ready: "Ready",
+  toDo: "Still to do",
+  browser: "This browser",
+  emergency: "In an emergency",
   data: "Your data",
   secret: "Change the secret",
   secretWhy: "Your key and your items stay as they are.",
@@ -11,11 +13,9 @@ export const protection = {
   spareWhy: "A file that gets you back in if the usual way fails.",
   downloaded: "Your key is in your downloads",
   stolen: "My device was stolen",
-  stolenWhy: "Lock the thief out with a new key.",
   export: "Download everything",
   exportWhy: "Your items in one zip file, or an export for another vault.",
   delete: "Delete my vault",
-  deleteWhy: "Destroy your items and your key for good.",
   renew: "Renew the key",
   renewWhy: "Today's custodians get fresh parts. Your secret and your items stay as they are.",
   renewed: "Your key is renewed",
@@ -32,8 +32,9 @@ export const levelSection = {
 };
 
 export const custodyStatus = {
-  how: (needed: number, all: number) =>
-    `Your key is split among ${all} custodians. Any ${needed} of them give it back, together with your sign-in and your secret. ` +
+  split: (all: number) => `Your key is split among ${all} custodians.`,
+  how: (needed: number) =>
+    `Any ${needed} of them give it back, together with your sign-in and your secret. ` +
     `If ${needed} of them conspired, they could guess at your secret without limit. So it must be hard to guess.`,
   website: "You also trust whoever runs this website, because you type the secret here.",
   health: {

@@ -2,7 +2,6 @@
 
 export const sheets = {
   title: "Recovery sheets",
-  why: "A printed page that gets you, or somebody you trust, into your vault.",
   lead: "A sheet opens your vault without your secret and without your sign-in, after a waiting time. Until then, you can stop it.",
   make: "Make a recovery sheet",
   none: "You have no recovery sheet",

@@ -7,10 +7,11 @@ import type { Passkey } from "../../../engine/passkeys/rules.js";
 import { engine, useTopic } from "../../../page/engine.js";
 import { useFormats } from "../../../page/formats.js";
 import { useTexts } from "../../../page/language.js";
+import { go } from "../../../page/route.js";
 import { useSite } from "../../../page/site.js";
 import { useAction, useOnce } from "../../../page/work.js";
 import { askPasskey, discardPasskey } from "../../../parts/passkeys/touch.js";
-import { leaveTask, Task } from "../../../parts/tasks/task.js";
+import { Task } from "../../../parts/tasks/task.js";
 import { Button } from "../../../ui/button.js";
 import { Form } from "../../../ui/fields.js";
 import { Points } from "../../../ui/gate.js";
@@ -65,7 +66,7 @@ function Naming({ present }: { present: readonly Passkey[] }): ReactNode {
       throw thrown;
     }
     toast(t.added);
-    leaveTask();
+    go("/protection/passkeys", { replace: true });
   }
   return (
     <Form onSubmit={() => name.trim() && run(add)}>

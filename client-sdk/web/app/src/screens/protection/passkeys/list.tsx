@@ -9,10 +9,11 @@ import { useTexts } from "../../../page/language.js";
 import { useSite } from "../../../page/site.js";
 import { useOnce, useQuery } from "../../../page/work.js";
 import { discardPasskey } from "../../../parts/passkeys/touch.js";
+import { Topic } from "../../../parts/tasks/task.js";
 import { Button, IconButton } from "../../../ui/button.js";
 import { Dialog, FormDialog } from "../../../ui/dialog.js";
 import { Loaded } from "../../../ui/problem-notice.js";
-import { Row, Rows, Section } from "../../../ui/screen.js";
+import { Row, Rows } from "../../../ui/screen.js";
 import { toast } from "../../../ui/toast.js";
 import { NameField } from "./name-field.js";
 import "./passkeys.css";
@@ -20,21 +21,15 @@ import { ProveKey } from "./prove-key.js";
 
 const DIALOGS = { rename: RenameDialog, remove: RemoveDialog };
 
-/** A part of "Protection". At the service's level the sign-in opens the vault anyway, so there are no passkeys. */
-export function PasskeySection(): ReactNode {
-  const level = useTopic("level");
-  return level !== "service" && <List level={level} />;
-}
-
-function List({ level }: { level: "custodians" | "own" }): ReactNode {
+export function PasskeyScreen(): ReactNode {
+  const level = useTopic("level") === "own" ? "own" : "custodians";
   const t = useTexts().passkeys;
   const passkeys = useQuery(() => engine().passkeys.list());
   const [asked, setAsked] = useState<{ dialog: keyof typeof DIALOGS; passkey: Passkey }>();
   const Asked = asked && DIALOGS[asked.dialog];
   const canUse = canUsePasskeys();
   return (
-    <Section title={t.title}>
-      <p className="muted">{t.enough[level]}</p>
+    <Topic title={t.title} lead={t.enough[level]}>
       <Loaded query={passkeys}>
         {(all) => (
           <Rows>
@@ -47,18 +42,20 @@ function List({ level }: { level: "custodians" | "own" }): ReactNode {
               </Row>
             ))}
             <Row icon={Plus} title={t.add} detail={canUse ? t.addWhy : t.cannotAdd} href={canUse ? "#/protection/passkey" : undefined} />
-            {canUse && all.length > 0 && level === "custodians" && (
-              <Row icon={LifeBuoy} title={t.forgot} detail={t.forgotWhy} href="#/protection/forgot" />
-            )}
-            {canUse && all.length > 0 && level === "own" && (
-              <Row icon={LifeBuoy} title={t.lostFile} detail={t.lostFileWhy} href="#/protection/lost-file" />
-            )}
+            {all.length > 0 && <RescueByPasskey />}
           </Rows>
         )}
       </Loaded>
       {Asked && <Asked passkey={asked.passkey} onClose={() => setAsked(undefined)} />}
-    </Section>
+    </Topic>
   );
+}
+
+/** The row for a person who has a passkey, and has lost their usual way in. */
+export function RescueByPasskey(): ReactNode {
+  const t = useTexts().passkeys;
+  const [title, detail, task] = useTopic("level") === "own" ? [t.lostFile, t.lostFileWhy, "lost-file"] : [t.forgot, t.forgotWhy, "forgot"];
+  return canUsePasskeys() && <Row icon={LifeBuoy} title={title} detail={detail} href={`#/protection/${task}`} />;
 }
 
 function Detail({ passkey }: { passkey: Passkey }): ReactNode {

@@ -1,0 +1,73 @@
+import {
+  AppWindow,
+  FileArchive,
+  FileKey,
+  FileText,
+  Fingerprint,
+  LogOut,
+  Mail,
+  RectangleEllipsis,
+  ShieldAlert,
+  Trash2,
+  Upload,
+} from "lucide-react";
+import type { ReactNode } from "react";
+import type { SafetyStep } from "../../bridge/safety.js";
+import { useTopic } from "../../page/engine.js";
+import { useTexts } from "../../page/language.js";
+import { useSite } from "../../page/site.js";
+import { useAddresses } from "../../parts/email/use-addresses.js";
+import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
+import { LEVEL_ICONS } from "../../parts/levels/level-texts.js";
+import { useCanStay } from "../../parts/logins/stay-choice.js";
+import { useSteps } from "../../parts/safety/use-steps.js";
+import { extensionSources } from "../../settings/settings.js";
+import type { Tone } from "../../ui/notice.js";
+import { Row, Rows, Screen, Section } from "../../ui/screen.js";
+import { CustodySummary } from "./custodians.js";
+import { RescueByPasskey } from "./passkeys/list.js";
+
+/** Mails send people to rows "under Protection": sheets, alerts, the emergencies and the download. So these must stay on this screen. */
+export function Overview(): ReactNode {
+  const { protection: t, levelSection, passkeys, email, lockOut, sheets, importAll } = useTexts();
+  const { settings } = useSite();
+  const level = useTopic("level");
+  const steps = useSteps();
+  const hasAlerts = useAddresses().data?.isOffered;
+  const hasBrowserPage = useCanStay(true) || settings.packaged !== undefined || extensionSources(settings).length > 0;
+
+  function statusOf(wanted: SafetyStep): { tone: Tone; detail: string } | undefined {
+    const step = steps.find(({ name }) => name === wanted);
+    return step && (step.isDone ? { tone: "good", detail: t.ready } : { tone: "warning", detail: t.toDo });
+  }
+  return (
+    <Screen title={t.title}>
+      <div className="protection stack">
+        {level === "custodians" ? <CustodySummary /> : <LeftWithCustodians />}
+        <Rows>
+          {settings.custodians && <Row icon={FileText} title={sheets.title} {...statusOf("sheet")} href="#/protection/sheets" />}
+          {level !== "service" && <Row icon={Fingerprint} title={passkeys.title} {...statusOf("passkey")} href="#/protection/passkeys" />}
+          {hasAlerts && <Row icon={Mail} title={email.title} {...statusOf("address")} href="#/protection/email" />}
+          {level !== "own" && <Row icon={FileKey} title={t.spare} href="#/protection/spare" />}
+          {level === "custodians" && <Row icon={RectangleEllipsis} title={t.secret} href="#/protection/secret" />}
+          <Row icon={LEVEL_ICONS[level]} title={levelSection.title} href="#/protection/key" />
+          {hasBrowserPage && <Row icon={AppWindow} title={t.browser} href="#/protection/browser" />}
+        </Rows>
+        <Section title={t.emergency}>
+          <Rows>
+            <Row icon={ShieldAlert} title={t.stolen} href="#/protection/stolen" />
+            <Row icon={LogOut} title={lockOut.others} href="#/protection/others" />
+            {steps.some(({ name, isDone }) => name === "passkey" && isDone) && <RescueByPasskey />}
+          </Rows>
+        </Section>
+        <Section title={t.data}>
+          <Rows>
+            <Row icon={FileArchive} title={t.export} href="#/protection/export" />
+            <Row icon={Upload} title={importAll.title} href="#/protection/import" />
+            <Row icon={Trash2} tone="danger" title={t.delete} href="#/protection/delete" />
+          </Rows>
+        </Section>
+      </div>
+    </Screen>
+  );
+}
