@@ -1,7 +1,7 @@
 /** What the user must know about an unlocked account, and what helps. Pure. */
 import type { AccountDescription, RecordId } from "../custody/results.js";
 import type { CustodianNode, NodeId } from "../custody/set.js";
-import type { RootHolder } from "../new-key/roots.js";
+import type { RootHolder } from "../keys/roots.js";
 import type { SheetError } from "../sheets/errors.js";
 import type { OwnSheet, TidiedSheets } from "../sheets/results.js";
 import type { VaultClient } from "../vault/client.js";

@@ -1,10 +1,10 @@
 import { equalBytes, zero } from "../base/bytes.js";
 import type { RecoverySession } from "../custody/client.js";
 import type { RecoverOptions } from "../custody/options.js";
+import { madeFor, makeRoot, rootInFile } from "../keys/roots.js";
 import { isBeingReplaced } from "../new-key/replacement-tag.js";
-import type { UserServers } from "../new-key/options.js";
-import { madeFor, makeRoot, rootInFile } from "../new-key/roots.js";
 import type { PasskeyTouch } from "../passkey/ceremonies.js";
+import type { UserServers } from "../servers/user-servers.js";
 import { copyOf } from "../sheets/listing.js";
 import type { ReadAhead } from "../vault/account/read-ahead.js";
 import { SHORTEST_ROOT } from "../vault/formats/root.js";

@@ -7,7 +7,7 @@ import { ServiceCustody } from "../custody/service-custody.js";
 import { CustodianSet } from "../custody/set.js";
 import { CustodianLogKeys } from "../log/log-keys.js";
 import type { OpenIdTokens } from "../login/open-id-tokens.js";
-import type { UserServers } from "../new-key/options.js";
+import type { UserServers } from "../servers/user-servers.js";
 import type { TrustOptions } from "../transport/address.js";
 import { checkToken, type SubjectClaim, type User } from "../transport/token.js";
 import { IndexedDbVaultStore } from "../vault/indexed-db-store.js";

@@ -1,5 +1,5 @@
 export { FieldError } from "../base/json.js";
-export { makeRoot, type RootHolder } from "../new-key/roots.js";
+export { makeRoot, type RootHolder } from "../keys/roots.js";
 export type { AppStorage } from "./app-storage.js";
 export type { Attention, AttentionKind, NextStep } from "./attention.js";
 export { CustodianAccount } from "./custodian-account.js";

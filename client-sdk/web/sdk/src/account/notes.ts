@@ -1,6 +1,6 @@
 import { createStore, del, get, update, type UseStore } from "idb-keyval";
 import { type AttemptStore, MOST_DIGESTS } from "../custody/attempt-store.js";
-import type { RootHolder } from "../new-key/roots.js";
+import type { RootHolder } from "../keys/roots.js";
 
 /** What a device remembers of one user. Nothing in it is secret. */
 export interface AccountNotes {

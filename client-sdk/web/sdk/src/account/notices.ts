@@ -1,7 +1,7 @@
-import type { UserServers } from "../new-key/options.js";
 import { changeAddresses, readNotices, sendTestMail } from "../notices/flows.js";
 import type { AddressChange, AddressQuestion, NoticeOverview } from "../notices/results.js";
 import { questionOf } from "../notices/rule.js";
+import type { UserServers } from "../servers/user-servers.js";
 import { listSheets } from "../sheets/listing.js";
 import type { OwnSheet } from "../sheets/results.js";
 import type { HeldKey } from "./held-key.js";

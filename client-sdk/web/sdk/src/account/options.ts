@@ -1,5 +1,5 @@
+import type { RootHolder } from "../keys/roots.js";
 import type { NewKeyOptions } from "../new-key/options.js";
-import type { RootHolder } from "../new-key/roots.js";
 import type { NoteStore } from "./notes.js";
 
 /** Keeps one text for one user, on the device or at the app's backend. Without the user's key, the text tells nothing. */

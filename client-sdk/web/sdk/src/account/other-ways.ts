@@ -1,10 +1,10 @@
 /** The user's key from a recovery sheet or a passkey. The caller zeroes it. */
 import { zero } from "../base/bytes.js";
 import { type PasskeyTouch, touchPasskey } from "../passkey/ceremonies.js";
-import { openRoot } from "../passkey/sealing.js";
 import { SheetCode } from "../sheets/code.js";
 import { SheetHolder } from "../sheets/holder.js";
 import { findSlots } from "../vault/slots/finding.js";
+import { openRoot } from "../vault/slots/sealing.js";
 import { type Context, vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
 

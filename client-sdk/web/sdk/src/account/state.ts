@@ -1,7 +1,7 @@
 /** Where a user stands before unlocking (keys.md, section 4). Pure. */
 import type { AccountDescription } from "../custody/results.js";
 import type { CustodianSet } from "../custody/set.js";
-import type { RootHolder } from "../new-key/roots.js";
+import type { RootHolder } from "../keys/roots.js";
 import type { VaultDescription } from "../vault/results.js";
 
 export interface AccountState {

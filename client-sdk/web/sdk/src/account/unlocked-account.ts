@@ -1,9 +1,10 @@
 import { equalBytes, unshared, zero } from "../base/bytes.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { RecordSummary } from "../custody/results.js";
+import { type RootHolder, rootInFile } from "../keys/roots.js";
 import { isBeingReplaced } from "../new-key/replacement-tag.js";
-import type { FormerKeyOptions, UserServers } from "../new-key/options.js";
-import { type RootHolder, rootInFile } from "../new-key/roots.js";
+import type { FormerKeyOptions } from "../new-key/options.js";
+import type { UserServers } from "../servers/user-servers.js";
 import type { SheetsDeletion } from "../sheets/results.js";
 import type { ReadAhead } from "../vault/account/read-ahead.js";
 import type { VaultClient } from "../vault/client.js";

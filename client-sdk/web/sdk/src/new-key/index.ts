@@ -1,3 +1,4 @@
+export type { UserServers } from "../servers/user-servers.js";
 export { SHORTEST_ROOT } from "../vault/formats/root.js";
 export { NewKeyError } from "./errors.js";
 export { destroyFormerKey } from "./former-key.js";
@@ -5,7 +6,7 @@ export { lockOut } from "./lock-out.js";
 export { isBeingReplaced, isWalkUnfinished, mayBeginVault, type RecoveredRecord } from "./replacement-tag.js";
 export type * from "./options.js";
 export { canChangeForgottenSecret, changeForgottenSecret, type ForgottenSecretOptions, keepOwnerKey } from "./owner-key.js";
-export { madeFor, makeRoot, type RootHolder, rootInFile } from "./roots.js";
+export { madeFor, makeRoot, type RootHolder, rootInFile } from "../keys/roots.js";
 export type { NewKeyGoal, NewKeyObstacle, NewKeyStep } from "./rule.js";
 export { opensVault } from "./saved-keys.js";
 export { mayBecomeRoot } from "./sheets.js";

@@ -2,10 +2,10 @@
 import { equalBytes, zero } from "../base/bytes.js";
 import type { LeftoverRecord } from "../custody/results.js";
 import type { NodeId } from "../custody/set.js";
+import { rootInFile } from "../keys/roots.js";
 import { NewKeyError } from "./errors.js";
 import type { ReplacementTag } from "./replacement-tag.js";
 import type { NewKeyQuestions } from "./options.js";
-import { rootInFile } from "./roots.js";
 
 /** What a level shows without a secret. */
 export interface LevelState {

@@ -4,13 +4,14 @@ import type { CallOptions } from "../custody/options.js";
 import type { NodeId } from "../custody/set.js";
 import { Custody } from "../generated/custodian/v1/custody_pb.js";
 import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
+import type { UserServers } from "../servers/user-servers.js";
 import type { NodeOutcome } from "../transport/outcome.js";
 import { Calls } from "../vault/account/calls.js";
 import { VaultError } from "../vault/errors.js";
 import { endSharing } from "../vault/flows/new-keys.js";
 import { openIfFitting } from "../vault/flows/opening.js";
 import type { VaultOptions } from "../vault/options.js";
-import type { LockOut, LoginsEnded, UserServers } from "./options.js";
+import type { LockOut, LoginsEnded } from "./options.js";
 
 /** A kept token may be from before the new login, and would end too few. */
 const NEW_TOKENS = { tokenCache: undefined };

@@ -1,20 +1,10 @@
-import type { CustodianClient } from "../custody/client.js";
-import type { CallOptions } from "../custody/options.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { LeftoverRecord } from "../custody/results.js";
-import type { ServiceCustody } from "../custody/service-custody.js";
 import type { NodeId } from "../custody/set.js";
+import type { RootHolder } from "../keys/roots.js";
+import type { UserServers } from "../servers/user-servers.js";
 import type { OwnSheet } from "../sheets/results.js";
-import type { VaultOptions } from "../vault/options.js";
-import type { RootHolder } from "./roots.js";
 import type { NewKeyGoal, NewKeyStep } from "./rule.js";
-
-/** All servers at which the user's login counts. Leave out those that the app does not have. */
-export interface UserServers extends CallOptions {
-  readonly custodians?: CustodianClient;
-  readonly service?: ServiceCustody;
-  readonly vault?: VaultOptions;
-}
 
 /** `unsupported`: the server is too old for this call, so a thief's login lasts there until it ends by itself. */
 export type LoginsEnded = "ended" | "unsupported" | "failed";

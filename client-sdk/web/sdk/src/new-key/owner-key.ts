@@ -5,6 +5,7 @@ import type { SigningKey } from "../cryptography/signatures.js";
 import type { CustodianClient } from "../custody/client.js";
 import type { CallOptions } from "../custody/options.js";
 import type { RecoverResult } from "../custody/recover-result.js";
+import { madeFor } from "../keys/roots.js";
 import { Calls } from "../vault/account/calls.js";
 import type { Session } from "../vault/account/session.js";
 import type { VaultClient } from "../vault/client.js";
@@ -14,7 +15,6 @@ import type { VaultOptions } from "../vault/options.js";
 import { fetchSlots } from "../vault/slots/finding.js";
 import { putOwnerSlot } from "../vault/slots/owner-slot.js";
 import { findOwner, type FoundOwner, ownerOf } from "./record-owner.js";
-import { madeFor } from "./roots.js";
 
 export interface ForgottenSecretOptions extends CallOptions {
   readonly custodians: CustodianClient;

@@ -2,7 +2,7 @@
  * What is left of a walk to a new key (new-key.md, section 3). Pure. In doubt, the present key counts as stolen: one replacement too many
  * does no harm. The former key goes last, so its level always keeps a key that opens the vault.
  */
-import type { RootHolder } from "./roots.js";
+import type { RootHolder } from "../keys/roots.js";
 
 export type NewKeyGoal =
   /** Locks a thief out, and replaces the key. Call it again after a failure. */

@@ -1,9 +1,9 @@
+import { madeFor } from "../keys/roots.js";
 import { hashOf } from "../vault/formats/forms.js";
 import { accountsOpenedBy } from "../vault/flows/shown-keyrings.js";
 import type { VaultOptions } from "../vault/options.js";
 import { NewKeyError } from "./errors.js";
 import type { KeyToSave, NewKeyQuestions } from "./options.js";
-import { madeFor } from "./roots.js";
 import { mayDestroy } from "./rule.js";
 
 /** Whether a key opens any account of this login that the vault shows, also one that a reset has set aside. Ask before you destroy a key. */

@@ -1,7 +1,7 @@
 /** What recovery sheets mean for a root: one that a sheet gives back, and one that a walk replaces (sheets.md, section 7). */
+import type { OpenedSheet } from "../keys/opened-sheet.js";
 import { deleteAtNodes, removePasses } from "../sheets/deletion.js";
 import { listSheets } from "../sheets/listing.js";
-import type { OpenedSheet } from "../sheets/opened-sheet.js";
 import type { Session } from "../vault/account/session.js";
 import { accountsOpenedBy } from "../vault/flows/shown-keyrings.js";
 import type { VaultOptions } from "../vault/options.js";

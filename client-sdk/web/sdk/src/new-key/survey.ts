@@ -3,6 +3,7 @@ import type { CustodianClient } from "../custody/client.js";
 import { CustodyError, DamagedRecordError, LockedError, RecordNotFoundError, WrongSecretError } from "../custody/errors.js";
 import type { AccountDescription } from "../custody/results.js";
 import type { NodeId } from "../custody/set.js";
+import { madeFor } from "../keys/roots.js";
 import type { Session } from "../vault/account/session.js";
 import { openIfFitting } from "../vault/flows/opening.js";
 import { accountsOpenedBy } from "../vault/flows/shown-keyrings.js";
@@ -10,7 +11,6 @@ import type { VaultOptions } from "../vault/options.js";
 import { NewKeyError } from "./errors.js";
 import type { KeyLevel, KeptRoot } from "./key-level.js";
 import type { LockOut, NewKeyOptions } from "./options.js";
-import { madeFor } from "./roots.js";
 import type { KeyFindings, NodeFindings } from "./rule.js";
 
 /** They are one object if the key stays at its level. */

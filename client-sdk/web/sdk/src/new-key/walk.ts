@@ -1,6 +1,7 @@
 import { throwIfAborted } from "../base/aborting.js";
 import { equalBytes, zero } from "../base/bytes.js";
 import type { NodeId } from "../custody/set.js";
+import { madeFor, makeRoot, type RootHolder } from "../keys/roots.js";
 import type { Session } from "../vault/account/session.js";
 import { changeRoot, endSharing, extendRoot, replaceKeys, settleRoot } from "../vault/flows/new-keys.js";
 import { NewKeyError } from "./errors.js";
@@ -10,7 +11,6 @@ import { lockOut } from "./lock-out.js";
 import type { LockOut, NewKeyOptions } from "./options.js";
 import { storeOwnerKey } from "./owner-key.js";
 import { RecordLevel } from "./record-level.js";
-import { madeFor, makeRoot, type RootHolder } from "./roots.js";
 import { type WalkFindings, type NewKeyStep, type WalkPlan, planOf } from "./rule.js";
 import { SavedKeys } from "./saved-keys.js";
 import { askAboutSheets, deleteFormerSheets } from "./sheets.js";

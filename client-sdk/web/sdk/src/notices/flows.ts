@@ -1,6 +1,6 @@
 import { throwIfAborted } from "../base/aborting.js";
 import type { NoticeState } from "../generated/custodian/v1/notices_pb.js";
-import type { UserServers } from "../new-key/options.js";
+import type { UserServers } from "../servers/user-servers.js";
 import { ANSWERED, faulty, type NodeOutcome } from "../transport/outcome.js";
 import type { Reply } from "../transport/server.js";
 import type { AddressChange, NoticeOverview, ServerNotices } from "./results.js";

@@ -7,7 +7,7 @@ import type { NodeId } from "../custody/set.js";
 import { Custody } from "../generated/custodian/v1/custody_pb.js";
 import type { NoticeState } from "../generated/custodian/v1/notices_pb.js";
 import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
-import type { UserServers } from "../new-key/options.js";
+import type { UserServers } from "../servers/user-servers.js";
 import { UNANSWERED } from "../transport/outcome.js";
 import type { Reply } from "../transport/server.js";
 import { Calls } from "../vault/account/calls.js";

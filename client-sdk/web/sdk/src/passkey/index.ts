@@ -21,4 +21,4 @@ export {
   touchPasskey,
 } from "./ceremonies.js";
 export { PasskeyError, type PasskeyFailure } from "./errors.js";
-export { openRoot, parseSealedRoot, type PasskeyOwner, type SealedRoot, sealRoot } from "./sealing.js";
+export { openRoot, parseSealedRoot, type PasskeyOwner, type SealedRoot, sealRoot } from "../vault/slots/sealing.js";

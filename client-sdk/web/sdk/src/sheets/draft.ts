@@ -6,7 +6,7 @@ import { sheetNameOf } from "../cryptography/set-names.js";
 import { payloadFor } from "../custody/flows/new-record.js";
 import type { CallOptions } from "../custody/options.js";
 import type { NodeId } from "../custody/set.js";
-import { madeFor } from "../new-key/roots.js";
+import { madeFor } from "../keys/roots.js";
 import { changeAddresses, readNotices } from "../notices/flows.js";
 import type { NoticeOverview } from "../notices/results.js";
 import { checkChange, willTell } from "../notices/rule.js";

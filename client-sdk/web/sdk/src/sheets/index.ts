@@ -6,7 +6,7 @@ export { readSheetHistory } from "./history.js";
 export { SheetHolder } from "./holder.js";
 export { sheetLabelOf } from "./label.js";
 export { listSheets } from "./listing.js";
-export type { OpenedSheet } from "./opened-sheet.js";
+export type { OpenedSheet } from "../keys/opened-sheet.js";
 export type * from "./options.js";
 export type * from "./results.js";
 export { resumeSheet, stopSheet } from "./stopping.js";

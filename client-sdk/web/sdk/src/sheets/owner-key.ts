@@ -1,5 +1,5 @@
 import { zero } from "../base/bytes.js";
-import { rootInFile } from "../new-key/roots.js";
+import { rootInFile } from "../keys/roots.js";
 import { copyOf } from "./listing.js";
 import type { OwnerOptions } from "./options.js";
 

@@ -1,6 +1,6 @@
 import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
-import type { KeyTokens } from "../sheets/key-tokens.js";
-import type { OpenedSheet } from "../sheets/opened-sheet.js";
+import type { KeyTokens } from "../keys/key-tokens.js";
+import type { OpenedSheet } from "../keys/opened-sheet.js";
 import type { TransportOptions } from "../transport/server.js";
 import { Calls } from "./account/calls.js";
 import { heldVersion, inForce, newestVersion } from "./account/device-state.js";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { fromBase64Url } from "../../src/base/base64.js";
 import { unshared } from "../../src/base/bytes.js";
-import { kekOf, openRoot } from "../../src/passkey/sealing.js";
+import { kekOf, openRoot } from "../../src/vault/slots/sealing.js";
 import { readSlot } from "../../src/vault/formats/slot.js";
 import { signedSlots, slotRemovals } from "../../src/vault/slots/slots.js";
 import { readJson } from "../harness/repository.js";

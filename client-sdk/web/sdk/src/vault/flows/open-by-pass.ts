@@ -1,5 +1,5 @@
 /** A vault that the holder of a recovery sheet opens without a login (sheets.md, section 6). */
-import type { KeyTokens } from "../../sheets/key-tokens.js";
+import type { KeyTokens } from "../../keys/key-tokens.js";
 import type { NodeOutcome } from "../../transport/outcome.js";
 import type { TransportOptions } from "../../transport/server.js";
 import { Calls } from "../account/calls.js";

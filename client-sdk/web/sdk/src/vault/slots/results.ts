@@ -1,4 +1,4 @@
-import type { PasskeyOwner, SealedRoot } from "../../passkey/sealing.js";
+import type { PasskeyOwner, SealedRoot } from "./sealing.js";
 
 /** The slots that the vault shows to a login. Nothing of them is verified, so they have no names. */
 export interface FoundSlots {

@@ -2,7 +2,6 @@ import { equalBytes, zero } from "../../base/bytes.js";
 import { FieldError } from "../../base/json.js";
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import type { PasskeyTouch } from "../../passkey/ceremonies.js";
-import { sealRoot } from "../../passkey/sealing.js";
 import { rootIsChanging, type Session, type Turn } from "../account/session.js";
 import { isFailure, VaultError } from "../errors.js";
 import { type Account, moment } from "../formats/forms.js";
@@ -12,6 +11,7 @@ import type { PrivatePoint } from "../formats/keys.js";
 import { type HeldPass, type HeldSlot, LONGEST_SLOT, Pass, readSlot, Slot, SlotRemoval } from "../formats/slot.js";
 import { fetchSlots } from "./finding.js";
 import type { VaultSlot } from "./results.js";
+import { sealRoot } from "./sealing.js";
 
 const MOST_ROUNDS = 20;
 

@@ -1,13 +1,13 @@
 /** A root under a passkey (passkeys.md). It needs no window, so it runs in a worker too. */
 import { hkdf } from "@noble/hashes/hkdf.js";
 import * as v from "valibot";
-import { fromBase64Url } from "../base/base64.js";
-import { labelled, pad, sha256, zero } from "../base/bytes.js";
-import { read, readFile } from "../base/json.js";
-import { ACCOUNT, type Account, words } from "../vault/formats/forms.js";
-import { BLOCK, openPadded, orNothing, seal } from "../vault/formats/jose.js";
-import { PASSKEY_INPUT, SEALED_ROOT } from "../vault/formats/slot.js";
-import type { PasskeyInput, PasskeyTouch } from "./ceremonies.js";
+import { fromBase64Url } from "../../base/base64.js";
+import { labelled, pad, sha256, zero } from "../../base/bytes.js";
+import { read, readFile } from "../../base/json.js";
+import type { PasskeyInput, PasskeyTouch } from "../../passkey/ceremonies.js";
+import { ACCOUNT, type Account, words } from "../formats/forms.js";
+import { BLOCK, openPadded, orNothing, seal } from "../formats/jose.js";
+import { PASSKEY_INPUT, SEALED_ROOT } from "../formats/slot.js";
 
 /** Whose root it is. An app without a vault gives the id of its set as `vault`. */
 export type PasskeyOwner = Account;
