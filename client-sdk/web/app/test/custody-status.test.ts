@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CustodianSet } from "../../sdk/src/custody/index.js";
+import { CustodianSet } from "../../sdk/src/entries/custody.js";
 import { custodyStatusOf } from "../src/engine/account/custody-status.js";
 import { entriesOf } from "../src/engine/activity/entries.js";
 import { headersOf } from "../src/settings/headers.js";

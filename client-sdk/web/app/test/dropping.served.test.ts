@@ -2,7 +2,7 @@
 /** Many small files share a Change. */
 import type { Route } from "playwright-core";
 import { expect, test } from "vitest";
-import { VaultFolders } from "../../sdk/src/folders/index.js";
+import { VaultFolders } from "../../sdk/src/entries/folders.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";

@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { VaultClient } from "../../sdk/src/vault/index.js";
+import type { VaultClient } from "../../sdk/src/entries/vault.js";
 import { VAULT } from "../../sdk/test/harness/line.js";
 import { safariFile } from "../../sdk/test/harness/safari.js";
 import { realm } from "../../sdk/test/harness/user.js";

@@ -4,7 +4,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Route } from "playwright-core";
 import { expect, test } from "vitest";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
+import { makeRoot } from "../../sdk/src/entries/new-key.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { custody, realm } from "../../sdk/test/harness/user.js";

@@ -3,7 +3,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { appendFile, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { VaultFolders } from "../../sdk/src/folders/index.js";
+import { VaultFolders } from "../../sdk/src/entries/folders.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";

@@ -1,8 +1,8 @@
 // Stage: web-moves
 import { expect, test } from "vitest";
-import { VaultFolders } from "../../sdk/src/folders/index.js";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
-import { VaultClient } from "../../sdk/src/vault/index.js";
+import { VaultFolders } from "../../sdk/src/entries/folders.js";
+import { makeRoot } from "../../sdk/src/entries/new-key.js";
+import { VaultClient } from "../../sdk/src/entries/vault.js";
 import { Owner } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";

@@ -3,9 +3,9 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { CustodianLogin, OpenIdTokens } from "../../sdk/src/login/index.js";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
-import { VaultClient, VaultPlace } from "../../sdk/src/vault/index.js";
+import { CustodianLogin, OpenIdTokens } from "../../sdk/src/entries/login.js";
+import { makeRoot } from "../../sdk/src/entries/new-key.js";
+import { VaultClient, VaultPlace } from "../../sdk/src/entries/vault.js";
 import { logInAt } from "../../sdk/test/harness/person-at-provider.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { PROGRAMS } from "../../sdk/test/harness/repository.js";

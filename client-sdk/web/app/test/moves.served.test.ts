@@ -1,6 +1,6 @@
 // Stage: web-moves
 import { expect, test } from "vitest";
-import { VaultClient } from "../../sdk/src/vault/index.js";
+import { VaultClient } from "../../sdk/src/entries/vault.js";
 import { turn } from "../../sdk/test/harness/effort.js";
 import { NEW_SECRET, Owner } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";

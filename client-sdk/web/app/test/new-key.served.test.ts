@@ -1,6 +1,6 @@
 // Stage: web-theft
 import { expect, test } from "vitest";
-import { canChangeForgottenSecret, makeRoot } from "../../sdk/src/new-key/index.js";
+import { canChangeForgottenSecret, makeRoot } from "../../sdk/src/entries/new-key.js";
 import { NEW_SECRET, Owner, THIRD_SECRET } from "../../sdk/test/harness/owner.js";
 import { nextSecond, type Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";

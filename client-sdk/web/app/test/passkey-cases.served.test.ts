@@ -1,7 +1,7 @@
 // Stage: web-entrance
 import { expect, test } from "vitest";
-import { canChangeForgottenSecret, makeRoot } from "../../sdk/src/new-key/index.js";
-import { findSlots } from "../../sdk/src/vault/index.js";
+import { canChangeForgottenSecret, makeRoot } from "../../sdk/src/entries/new-key.js";
+import { findSlots } from "../../sdk/src/entries/vault.js";
 import { NEW_SECRET, Owner } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";

@@ -1,9 +1,9 @@
 // Stage: web-rest
 /** The app in browsers that lack something, and with servers or connections that hang or break. */
 import { expect, test } from "vitest";
-import { CustodianSet, ServiceCustody } from "../../sdk/src/custody/index.js";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
-import { VaultClient } from "../../sdk/src/vault/index.js";
+import { CustodianSet, ServiceCustody } from "../../sdk/src/entries/custody.js";
+import { makeRoot } from "../../sdk/src/entries/new-key.js";
+import { VaultClient } from "../../sdk/src/entries/vault.js";
 import { Owner } from "../../sdk/test/harness/owner.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { PATIENT, realm } from "../../sdk/test/harness/user.js";

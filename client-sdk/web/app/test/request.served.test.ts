@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
-import { VaultFolders } from "../../sdk/src/folders/index.js";
+import { VaultFolders } from "../../sdk/src/entries/folders.js";
 import type { Request } from "../../sdk/src/vault/formats/request.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { opened } from "../../sdk/test/vault/opened.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { VaultItem } from "../../sdk/src/vault/index.js";
+import type { VaultItem } from "../../sdk/src/entries/vault.js";
 import { fewLines, oneLine } from "../src/parts/sharing/foreign-text.js";
 import { nameOf, propose } from "../src/parts/sharing/kinds.js";
 

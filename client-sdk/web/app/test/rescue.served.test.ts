@@ -1,8 +1,8 @@
 // Stage: web-entrance
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
-import { VaultClient } from "../../sdk/src/vault/index.js";
+import { makeRoot } from "../../sdk/src/entries/new-key.js";
+import { VaultClient } from "../../sdk/src/entries/vault.js";
 import { Line } from "../../sdk/test/harness/line.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";

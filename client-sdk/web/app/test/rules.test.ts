@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { madeFor, makeRoot, rootInFile } from "../../sdk/src/new-key/index.js";
+import { madeFor, makeRoot, rootInFile } from "../../sdk/src/entries/new-key.js";
 import { isOfService, withReplacementTag } from "../../sdk/src/vault/formats/root.js";
 import { entriesOf } from "../src/engine/activity/entries.js";
 import { accentsOf, contrastOf } from "../src/page/accent.js";

@@ -1,7 +1,7 @@
 // Stage: web-rest
 import { expect, test } from "vitest";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
-import { VaultClient } from "../../sdk/src/vault/index.js";
+import { makeRoot } from "../../sdk/src/entries/new-key.js";
+import { VaultClient } from "../../sdk/src/entries/vault.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { opened } from "../../sdk/test/vault/opened.js";
 import { contactFileBy, linkBy } from "../../sdk/test/vault/people.js";

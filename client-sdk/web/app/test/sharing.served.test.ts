@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtemp, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type VaultClient, VaultReceipt } from "../../sdk/src/vault/index.js";
+import { type VaultClient, VaultReceipt } from "../../sdk/src/entries/vault.js";
 import { eventually, VAULT_KEYS } from "../../sdk/test/harness/logs.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";

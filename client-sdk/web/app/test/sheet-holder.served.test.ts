@@ -1,10 +1,10 @@
 // Stage: web-sheets
 /** The screens for somebody who has the code of a recovery sheet. The SDK makes the sheets. */
 import { expect, test } from "vitest";
-import { VaultFolders } from "../../sdk/src/folders/index.js";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
-import { beginSheet, deleteSheet, listSheets, type SheetKind, stopSheet, tidySheets } from "../../sdk/src/sheets/index.js";
-import { VaultClient } from "../../sdk/src/vault/index.js";
+import { VaultFolders } from "../../sdk/src/entries/folders.js";
+import { makeRoot } from "../../sdk/src/entries/new-key.js";
+import { beginSheet, deleteSheet, listSheets, type SheetKind, stopSheet, tidySheets } from "../../sdk/src/entries/sheets.js";
+import { VaultClient } from "../../sdk/src/entries/vault.js";
 import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";

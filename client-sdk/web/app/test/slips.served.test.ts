@@ -3,7 +3,7 @@
 import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
+import { makeRoot } from "../../sdk/src/entries/new-key.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";

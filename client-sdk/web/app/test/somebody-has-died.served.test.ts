@@ -2,10 +2,10 @@
 /** Follows docs/help/somebody-has-died.md where the pass is missing, at each level. The heir never has the owner's secret. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { VaultFolders } from "../../sdk/src/folders/index.js";
-import { makeRoot, type RootHolder } from "../../sdk/src/new-key/index.js";
-import { beginSheet } from "../../sdk/src/sheets/index.js";
-import { VaultClient, VaultPlace } from "../../sdk/src/vault/index.js";
+import { VaultFolders } from "../../sdk/src/entries/folders.js";
+import { makeRoot, type RootHolder } from "../../sdk/src/entries/new-key.js";
+import { beginSheet } from "../../sdk/src/entries/sheets.js";
+import { VaultClient, VaultPlace } from "../../sdk/src/entries/vault.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";

@@ -1,7 +1,7 @@
 // Stage: web-entrance
 import { expect, test } from "vitest";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
-import { TabKeys } from "../../sdk/src/vault/index.js";
+import { makeRoot } from "../../sdk/src/entries/new-key.js";
+import { TabKeys } from "../../sdk/src/entries/vault.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";

@@ -1,9 +1,9 @@
 // Stage: web-demo
 /** Custodians come and go. The settings say who is present, retired or gone, and the same five servers play all of them. */
 import { expect, test } from "vitest";
-import { CustodianClient, CustodianSet } from "../../sdk/src/custody/index.js";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
-import { VaultClient } from "../../sdk/src/vault/index.js";
+import { CustodianClient, CustodianSet } from "../../sdk/src/entries/custody.js";
+import { makeRoot } from "../../sdk/src/entries/new-key.js";
+import { VaultClient } from "../../sdk/src/entries/vault.js";
 import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";

@@ -65,7 +65,7 @@ test("Dev_EditedTextAndComponent_ShowInTheOpenVault", async () => {
 
   await tab.seesHeading("My treasures");
   expect(complaints).toEqual([]);
-  expect(loaded).toContainEqual(expect.stringContaining("/sdk/src/login/index.ts"));
+  expect(loaded).toContainEqual(expect.stringContaining("/sdk/src/entries/login.ts"));
 });
 
 test("Dev_CtrlCWithAnOpenPage_LeavesNoProcessAndNoFile", async () => {

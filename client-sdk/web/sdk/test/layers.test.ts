@@ -9,7 +9,7 @@ test("Imports_BetweenFilesOfTheSdk_FormNoCircle", () => {
 });
 
 test("Circles_WithAnImportThatLeadsBack_AreFound", () => {
-  const back = { from: "vault/results.ts", to: "vault/index.ts", isType: true };
+  const back = { from: "vault/results.ts", to: "entries/vault.ts", isType: true };
 
   expect(circlesIn([...IMPORTS, back])).not.toEqual([]);
 });

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { SignJWT } from "jose";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { CustodianAccount } from "../src/account/index.js";
+import { CustodianAccount } from "../src/entries/account.js";
 import { type RunningTrial, startTrial } from "./harness/trial.js";
 
 const SECRET = "four words make sense";

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { crc32, deflateSync } from "node:zlib";
 import { expect } from "vitest";
-import type { VaultClient } from "../../../sdk/src/vault/index.js";
+import type { VaultClient } from "../../../sdk/src/entries/vault.js";
 import { realm } from "../../../sdk/test/harness/user.js";
 import type { Tab } from "./tab.js";
 

@@ -1,7 +1,7 @@
 import { Vault } from "../../../sdk/src/generated/custodian/vault/v1/vault_pb.js";
-import { makeRoot } from "../../../sdk/src/new-key/index.js";
+import { makeRoot } from "../../../sdk/src/entries/new-key.js";
 import { open } from "../../../sdk/src/vault/flows/opening.js";
-import { findSlots, VaultClient } from "../../../sdk/src/vault/index.js";
+import { findSlots, VaultClient } from "../../../sdk/src/entries/vault.js";
 import { signedSlots, verifiedSlots } from "../../../sdk/src/vault/slots/slots.js";
 import { Person, SECRET } from "../../../sdk/test/harness/person.js";
 import { realm } from "../../../sdk/test/harness/user.js";

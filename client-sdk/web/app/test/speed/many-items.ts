@@ -6,7 +6,7 @@ import { open } from "../../../sdk/src/vault/flows/opening.js";
 import { ItemKey } from "../../../sdk/src/vault/formats/item.js";
 import { drawId, hashOf } from "../../../sdk/src/vault/formats/forms.js";
 import { keyOfRoot } from "../../../sdk/src/vault/formats/keyring.js";
-import type { VaultOptions } from "../../../sdk/src/vault/index.js";
+import type { VaultOptions } from "../../../sdk/src/entries/vault.js";
 
 /**
  * Stores real items named `Letter 1` and so on, each by a Change of its own, as a person does over the years.

@@ -2,8 +2,8 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { makeRoot } from "../../../sdk/src/new-key/index.js";
-import { VaultClient } from "../../../sdk/src/vault/index.js";
+import { makeRoot } from "../../../sdk/src/entries/new-key.js";
+import { VaultClient } from "../../../sdk/src/entries/vault.js";
 import { Person, SECRET } from "../../../sdk/test/harness/person.js";
 import { custody, realm } from "../../../sdk/test/harness/user.js";
 import { useApp } from "../harness/app.js";

@@ -33,7 +33,7 @@ export async function serveSources(
     cacheDir: join(work, "node_modules/.vite"),
     plugins: [react(), hotTexts()],
     html: { cspNonce: nonce },
-    resolve: { alias: [{ find: /^@custodian\/client\/(.+)$/, replacement: `${sdk}/src/$1/index.ts` }] },
+    resolve: { alias: [{ find: /^@custodian\/client\/(.+)$/, replacement: `${sdk}/src/entries/$1.ts` }] },
     // Vite does not look into workers. A package that it finds late would reload the page, and so lock the vault.
     optimizeDeps: { entries: ["index.html", "src/**/*.worker.ts", `${sdk}/src/**/*.worker.ts`] },
     server: { middlewareMode: true, ws: { server: sockets }, cors: false, fs: { allow: [root, dirname(sdk)] } },

@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { cp, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { CustodianAccount } from "../../../sdk/src/account/index.js";
+import { CustodianAccount } from "../../../sdk/src/entries/account.js";
 import { notesInMemory } from "../../../sdk/src/account/notes.js";
-import { CustodianClient, CustodianSet, MemoryAttemptStore } from "../../../sdk/src/custody/index.js";
-import { VaultPlace, type VaultStore } from "../../../sdk/src/vault/index.js";
+import { CustodianClient, CustodianSet, MemoryAttemptStore } from "../../../sdk/src/entries/custody.js";
+import { VaultPlace, type VaultStore } from "../../../sdk/src/entries/vault.js";
 import { type Proxy, startProxy } from "../../../sdk/test/harness/proxy.js";
 import { PROGRAMS } from "../../../sdk/test/harness/repository.js";
 import { run } from "../../../sdk/test/harness/servers.js";

@@ -1,9 +1,9 @@
 /** The people of the story, each with the way in which they must end. */
 import { expect } from "vitest";
-import type { UnlockedAccount } from "../../../sdk/src/account/index.js";
-import { CustodyError } from "../../../sdk/src/custody/index.js";
-import { listSheets, SheetCode, SheetHolder } from "../../../sdk/src/sheets/index.js";
-import { VaultClient } from "../../../sdk/src/vault/index.js";
+import type { UnlockedAccount } from "../../../sdk/src/entries/account.js";
+import { CustodyError } from "../../../sdk/src/entries/custody.js";
+import { listSheets, SheetCode, SheetHolder } from "../../../sdk/src/entries/sheets.js";
+import { VaultClient } from "../../../sdk/src/entries/vault.js";
 import { PATIENT } from "../../../sdk/test/harness/user.js";
 import { drawPasskey } from "../../../sdk/test/passkey/touches.js";
 import { Browser, Closing, recoverWithRelease, SECRET, setIn, vaultIn, visitInDotnet, type World } from "./devices.js";

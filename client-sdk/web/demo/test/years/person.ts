@@ -1,9 +1,9 @@
 /** What all people of the story do in the SDK for browsers, and what must hold after each visit. */
 import { createHash } from "node:crypto";
 import { expect } from "vitest";
-import type { Attention, AttentionKind, CustodianAccount, UnlockedAccount } from "../../../sdk/src/account/index.js";
-import type { NewSheetOptions, OwnSheet } from "../../../sdk/src/sheets/index.js";
-import type { VaultClient } from "../../../sdk/src/vault/index.js";
+import type { Attention, AttentionKind, CustodianAccount, UnlockedAccount } from "../../../sdk/src/entries/account.js";
+import type { NewSheetOptions, OwnSheet } from "../../../sdk/src/entries/sheets.js";
+import type { VaultClient } from "../../../sdk/src/entries/vault.js";
 import { Browser, type Closing, SECRET, type Seen, type World } from "./devices.js";
 import { allAnswer, type Day } from "./plan.js";
 

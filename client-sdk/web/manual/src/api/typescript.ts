@@ -46,7 +46,7 @@ export async function typescriptPages(): Promise<ApiReference> {
   const entries = Object.keys(exports).flatMap((entry) => /^\.\/([\w-]+)$/.exec(entry)?.[1] ?? []);
   const out = mkdtempSync(join(tmpdir(), "custodian-typedoc-"));
   try {
-    const entryPoints = entries.map((entry) => join(SDK, "src", entry, "index.ts"));
+    const entryPoints = entries.map((entry) => join(SDK, "src", "entries", `${entry}.ts`));
     const typedoc = await Application.bootstrapWithPlugins({ ...OPTIONS, entryPoints, out }, []);
     typedoc.converter.on(Converter.EVENT_CREATE_DECLARATION, explainValues);
     const project = await typedoc.convert();

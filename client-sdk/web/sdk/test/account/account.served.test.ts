@@ -1,9 +1,9 @@
 // Stage: web-entrance
 /** What only the account in TypeScript has, and what the shared scenarios cannot say. */
 import { expect, test } from "vitest";
-import { CustodianAccount, makeRoot } from "../../src/account/index.js";
-import { canChangeForgottenSecret } from "../../src/new-key/index.js";
-import { VaultClient } from "../../src/vault/index.js";
+import { CustodianAccount, makeRoot } from "../../src/entries/account.js";
+import { canChangeForgottenSecret } from "../../src/entries/new-key.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { NEW_SECRET } from "../harness/owner.js";
 import { SECRET } from "../harness/person.js";
 import { printSheet } from "../harness/sheet-owner.js";

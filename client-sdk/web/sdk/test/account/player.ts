@@ -1,7 +1,7 @@
 /** Plays the steps of account-v1.json against the real servers. */
-import { CustodianAccount, makeRoot, type UnlockedAccount } from "../../src/account/index.js";
+import { CustodianAccount, makeRoot, type UnlockedAccount } from "../../src/entries/account.js";
 import { bytesOf, equalBytes, randomBytes } from "../../src/base/bytes.js";
-import { VaultClient } from "../../src/vault/index.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { Line, VAULT } from "../harness/line.js";
 import { holderOf } from "../harness/sheet-owner.js";
 import { CHEAP, PATIENT, realm, User } from "../harness/user.js";

@@ -1,8 +1,8 @@
 // Stage: web-entrance
 /** What the shared scenarios cannot say about outages and the renewal in the background. */
 import { expect, test } from "vitest";
-import { CustodianAccount } from "../../src/account/index.js";
-import { ServiceCustody } from "../../src/custody/index.js";
+import { CustodianAccount } from "../../src/entries/account.js";
+import { ServiceCustody } from "../../src/entries/custody.js";
 import { NEW_SECRET } from "../harness/owner.js";
 import { SECRET } from "../harness/person.js";
 import { NODES } from "../harness/walker.js";

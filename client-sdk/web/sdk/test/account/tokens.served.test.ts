@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CustodianAccount } from "../../src/account/index.js";
+import { CustodianAccount } from "../../src/entries/account.js";
 import { PATIENT, realm, User } from "../harness/user.js";
 
 test("Look_EachServerRejectsItsFirstToken_AsksOnceMoreForEach", async () => {

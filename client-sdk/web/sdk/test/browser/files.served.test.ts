@@ -2,7 +2,7 @@
 /** The vault in Chromium: large files in the private file system, several tabs, and a worker. */
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { VaultClient } from "../../src/vault/index.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { OTHER_ORIGIN, startBrowser } from "../harness/browser.js";
 import { APP } from "../harness/servers.js";
 import { CHEAP, PATIENT, realm } from "../harness/user.js";

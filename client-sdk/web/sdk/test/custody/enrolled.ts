@@ -1,5 +1,5 @@
 import { randomBytes } from "../../src/base/bytes.js";
-import type { CustodianClient, CustodianClientOptions, RecoverOptions } from "../../src/custody/index.js";
+import type { CustodianClient, CustodianClientOptions, RecoverOptions } from "../../src/entries/custody.js";
 import { Line } from "../harness/line.js";
 import { realm, User } from "../harness/user.js";
 

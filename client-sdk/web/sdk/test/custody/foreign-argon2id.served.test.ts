@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { stretchHere } from "../../src/cryptography/argon2id.js";
-import type { Argon2id } from "../../src/index.js";
+import type { Argon2id } from "../../src/entries/index.js";
 import { User } from "../harness/user.js";
 
 test("Enroll_TheAppsArgon2idSilentlyCapsItsMemory_StoresNothing", async () => {

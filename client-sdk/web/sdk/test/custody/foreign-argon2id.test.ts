@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { bytesOf } from "../../src/base/bytes.js";
 import { stretchHere } from "../../src/cryptography/argon2id.js";
 import { stretch } from "../../src/custody/secrets/stretching.js";
-import type { Argon2id } from "../../src/index.js";
+import type { Argon2id } from "../../src/entries/index.js";
 
 const KDF = { salt: new Uint8Array(16), memoryKib: 128, iterations: 1, parallelism: 1 };
 const SECRET = "four words make sense";

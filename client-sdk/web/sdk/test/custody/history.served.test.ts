@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
-import { type AccountHistory, MemoryAttemptStore } from "../../src/custody/index.js";
+import { type AccountHistory, MemoryAttemptStore } from "../../src/entries/custody.js";
 import { Line } from "../harness/line.js";
 import { eventually, LIES, NODE_KEYS } from "../harness/logs.js";
 import { User } from "../harness/user.js";

@@ -1,5 +1,12 @@
 import { expect, test } from "vitest";
-import { CustodianClient, CustodianSet, hintsAfterWrong, lookAlikesIn, StorageAttemptStore, throwIfWeak } from "../../src/custody/index.js";
+import {
+  CustodianClient,
+  CustodianSet,
+  hintsAfterWrong,
+  lookAlikesIn,
+  StorageAttemptStore,
+  throwIfWeak,
+} from "../../src/entries/custody.js";
 import { normalise } from "../../src/custody/secrets/typed-secret.js";
 
 function setFile(change: (set: any) => unknown = () => undefined): any {

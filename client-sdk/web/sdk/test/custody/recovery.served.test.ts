@@ -2,7 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
-import type { CustodyProgress } from "../../src/custody/index.js";
+import type { CustodyProgress } from "../../src/entries/custody.js";
 import { Line } from "../harness/line.js";
 import { custody, realm, User } from "../harness/user.js";
 import { ALL, enrolled, OTHER_SECRET, SECRET, settled } from "./enrolled.js";

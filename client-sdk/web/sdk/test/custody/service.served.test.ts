@@ -1,7 +1,7 @@
 // Stage: web-rest
 import { expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
-import { CustodianSet, ServiceCustody } from "../../src/custody/index.js";
+import { CustodianSet, ServiceCustody } from "../../src/entries/custody.js";
 import { PATIENT, realm, User } from "../harness/user.js";
 import { SECRET } from "./enrolled.js";
 

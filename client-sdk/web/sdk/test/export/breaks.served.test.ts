@@ -1,8 +1,8 @@
 // Stage: web-rest
 import { setTrailerStatus } from "@connectrpc/connect/protocol-grpc-web";
 import { expect, test } from "vitest";
-import { VaultExport, VaultImport } from "../../src/export/index.js";
-import { VaultFolders } from "../../src/folders/index.js";
+import { VaultExport, VaultImport } from "../../src/entries/export.js";
+import { VaultFolders } from "../../src/entries/folders.js";
 import { type Line, VAULT } from "../harness/line.js";
 import { refusal } from "../harness/scripted-notices.js";
 import { opened } from "../vault/opened.js";

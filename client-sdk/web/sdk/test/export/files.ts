@@ -1,6 +1,6 @@
-import { type ExportOptions, type ImportFile, VaultExport } from "../../src/export/index.js";
-import { VaultFolders } from "../../src/folders/index.js";
-import type { VaultClient } from "../../src/vault/index.js";
+import { type ExportOptions, type ImportFile, VaultExport } from "../../src/entries/export.js";
+import { VaultFolders } from "../../src/entries/folders.js";
+import type { VaultClient } from "../../src/entries/vault.js";
 
 /** Texts by their paths. */
 export type Files = Record<string, string>;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { VaultImport } from "../../src/export/index.js";
-import { VaultReceipt } from "../../src/vault/index.js";
+import { VaultImport } from "../../src/entries/export.js";
+import { VaultReceipt } from "../../src/entries/vault.js";
 import { opened } from "../vault/opened.js";
 import { friends } from "../vault/people.js";
 import { exported, filesOf, furnish, FURNISHED, viewOf } from "./files.js";

@@ -2,12 +2,12 @@
 import { expect, test } from "vitest";
 import { bytesOf, randomBytes } from "../../src/base/bytes.js";
 import { updates } from "../../src/folders/format.js";
-import { VaultFolders } from "../../src/folders/index.js";
+import { VaultFolders } from "../../src/entries/folders.js";
 import { Vault } from "../../src/generated/custodian/vault/v1/vault_pb.js";
 import { hashOf } from "../../src/vault/formats/forms.js";
 import { sealPadded } from "../../src/vault/formats/jose.js";
 import { withOwn } from "../../src/vault/formats/keyring.js";
-import type { VaultClient } from "../../src/vault/index.js";
+import type { VaultClient } from "../../src/entries/vault.js";
 import { VAULT } from "../harness/line.js";
 import { opened } from "../vault/opened.js";
 import { friends, sharedText } from "../vault/people.js";

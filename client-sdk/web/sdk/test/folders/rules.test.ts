@@ -4,7 +4,7 @@ import { applyEdits, type FolderEdit } from "../../src/folders/edits.js";
 import { NO_INDEX, parseIndex } from "../../src/folders/format.js";
 import { indexOf, layoutOf } from "../../src/folders/layout.js";
 import { folderPathFrom, foldOf, isFolderPath } from "../../src/folders/paths.js";
-import { FieldError } from "../../src/vault/index.js";
+import { FieldError } from "../../src/entries/vault.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 

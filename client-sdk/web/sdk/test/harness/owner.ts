@@ -1,6 +1,6 @@
 import { expect } from "vitest";
-import { makeRoot, type RootHolder } from "../../src/new-key/index.js";
-import { VaultClient, type VaultItem } from "../../src/vault/index.js";
+import { makeRoot, type RootHolder } from "../../src/entries/new-key.js";
+import { VaultClient, type VaultItem } from "../../src/entries/vault.js";
 import { Person, SECRET } from "./person.js";
 
 export const NEW_SECRET = "harbour thistle marble fiddle";

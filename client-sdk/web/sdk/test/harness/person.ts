@@ -1,10 +1,10 @@
 import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { CustodianClient, type CustodianClientOptions, CustodianSet, ServiceCustody } from "../../src/custody/index.js";
-import { CustodianLogin, OpenIdTokens } from "../../src/login/index.js";
-import { makeRoot } from "../../src/new-key/index.js";
-import { VaultClient, type VaultOptions, VaultPlace } from "../../src/vault/index.js";
+import { CustodianClient, type CustodianClientOptions, CustodianSet, ServiceCustody } from "../../src/entries/custody.js";
+import { CustodianLogin, OpenIdTokens } from "../../src/entries/login.js";
+import { makeRoot } from "../../src/entries/new-key.js";
+import { VaultClient, type VaultOptions, VaultPlace } from "../../src/entries/vault.js";
 import { logInAt } from "./person-at-provider.js";
 import { APP } from "./servers.js";
 import { CHEAP, PATIENT, realm } from "./user.js";

@@ -1,7 +1,7 @@
 /** A user who makes recovery sheets, and the people who hold them. */
 import { expect } from "vitest";
-import { CustodianSet } from "../../src/custody/index.js";
-import { makeRoot } from "../../src/new-key/index.js";
+import { CustodianSet } from "../../src/entries/custody.js";
+import { makeRoot } from "../../src/entries/new-key.js";
 import {
   beginSheet,
   listSheets,
@@ -12,8 +12,8 @@ import {
   SheetCode,
   SheetHolder,
   type SheetHolderOptions,
-} from "../../src/sheets/index.js";
-import { VaultClient } from "../../src/vault/index.js";
+} from "../../src/entries/sheets.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { Line } from "./line.js";
 import { PATIENT, realm, User } from "./user.js";
 

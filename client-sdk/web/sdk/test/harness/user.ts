@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { SignJWT } from "jose";
 import { inject } from "vitest";
-import { CustodianClient, type CustodianClientOptions, CustodianSet } from "../../src/custody/index.js";
-import { type VaultOptions, VaultPlace } from "../../src/vault/index.js";
+import { CustodianClient, type CustodianClientOptions, CustodianSet } from "../../src/entries/custody.js";
+import { type VaultOptions, VaultPlace } from "../../src/entries/vault.js";
 import { PROGRAMS } from "./repository.js";
 import { run } from "./servers.js";
 

@@ -1,6 +1,6 @@
 /** The walk to a new key on a new device, with a person who answers as the test says. */
 import { expect } from "vitest";
-import { type LockOut, type NewKeyOptions, type NewKeyQuestions, replaceKey } from "../../src/new-key/index.js";
+import { type LockOut, type NewKeyOptions, type NewKeyQuestions, replaceKey } from "../../src/entries/new-key.js";
 import { Line, VAULT } from "./line.js";
 import { NEW_SECRET, Owner, THIRD_SECRET } from "./owner.js";
 import { SECRET } from "./person.js";

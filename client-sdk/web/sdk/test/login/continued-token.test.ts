@@ -1,6 +1,6 @@
 import { decodeJwt } from "jose";
 import { expect, test } from "vitest";
-import { CustodianLogin, wrapAccessToken } from "../../src/login/index.js";
+import { CustodianLogin, wrapAccessToken } from "../../src/entries/login.js";
 import { readJson } from "../harness/repository.js";
 
 const { continues, header, cases } = readJson("docs/spec/vectors/continued-token-v1.json");

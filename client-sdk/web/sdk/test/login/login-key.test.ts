@@ -2,7 +2,7 @@ import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK } from "jose
 import { expect, onTestFinished, test, vi } from "vitest";
 import { toBase64Url } from "../../src/base/base64.js";
 import { fromHex } from "../../src/base/bytes.js";
-import { CustodianLogin, OpenIdTokens } from "../../src/login/index.js";
+import { CustodianLogin, OpenIdTokens } from "../../src/entries/login.js";
 import { drawLoginKey, nonceOf, signToken } from "../../src/login/login-key.js";
 import { readJson } from "../harness/repository.js";
 

@@ -1,9 +1,9 @@
 import { decodeJwt } from "jose";
 import { afterEach, expect, test, vi } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
-import { CustodianLogin, type OpenIdOptions, OpenIdTokens } from "../../src/login/index.js";
+import { CustodianLogin, type OpenIdOptions, OpenIdTokens } from "../../src/entries/login.js";
 import { defaultStore } from "../../src/login/login-store.js";
-import { VaultClient } from "../../src/vault/index.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { logInAt } from "../harness/person-at-provider.js";
 import { realm, User } from "../harness/user.js";
 

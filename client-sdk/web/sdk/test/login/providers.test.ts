@@ -1,7 +1,7 @@
 /** The login at stand-ins for providers that differ from the standard. */
 import { decodeJwt, UnsecuredJWT } from "jose";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { CustodianLogin, OpenIdTokens } from "../../src/login/index.js";
+import { CustodianLogin, OpenIdTokens } from "../../src/entries/login.js";
 
 /** A device, and a provider whose `iat` lies `iatLagS` before the device's time. */
 function device(fields: Record<string, unknown> = {}, iatLagS = 0) {

@@ -2,9 +2,9 @@
 import { compactDecrypt, importJWK } from "jose";
 import { expect, test } from "vitest";
 import { PUBLIC_SECRET } from "../../src/custody/secrets/advice.js";
-import { destroyFormerKey, madeFor, makeRoot, opensVault } from "../../src/new-key/index.js";
+import { destroyFormerKey, madeFor, makeRoot, opensVault } from "../../src/entries/new-key.js";
 import { keyOfRoot } from "../../src/vault/formats/keyring.js";
-import { VaultClient } from "../../src/vault/index.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { Line, VAULT } from "../harness/line.js";
 import { Owner, shareWithBen } from "../harness/owner.js";
 import { Person, SECRET } from "../harness/person.js";

@@ -1,8 +1,8 @@
 // Stage: web-theft
 import { expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
-import { canChangeForgottenSecret, changeForgottenSecret, keepOwnerKey, makeRoot } from "../../src/new-key/index.js";
-import { findSlots, VaultClient } from "../../src/vault/index.js";
+import { canChangeForgottenSecret, changeForgottenSecret, keepOwnerKey, makeRoot } from "../../src/entries/new-key.js";
+import { findSlots, VaultClient } from "../../src/entries/vault.js";
 import { Line } from "../harness/line.js";
 import { NEW_SECRET, THIRD_SECRET } from "../harness/owner.js";
 import { Person, SECRET } from "../harness/person.js";

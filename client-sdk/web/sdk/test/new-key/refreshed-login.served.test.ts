@@ -1,11 +1,11 @@
 // Stage: web-theft
 /** A lock-out at real servers, where the provider gives the client refresh tokens. */
 import { expect, test } from "vitest";
-import { CustodianClient, CustodianSet } from "../../src/custody/index.js";
-import { CustodianLogin, OpenIdTokens } from "../../src/login/index.js";
+import { CustodianClient, CustodianSet } from "../../src/entries/custody.js";
+import { CustodianLogin, OpenIdTokens } from "../../src/entries/login.js";
 import type { LoginStore } from "../../src/login/login-store.js";
-import { lockOut } from "../../src/new-key/index.js";
-import { VaultPlace } from "../../src/vault/index.js";
+import { lockOut } from "../../src/entries/new-key.js";
+import { VaultPlace } from "../../src/entries/vault.js";
 import { nextSecond, Person } from "../harness/person.js";
 import { logInAt } from "../harness/person-at-provider.js";
 import { PATIENT, realm } from "../harness/user.js";

@@ -1,8 +1,8 @@
 // Stage: web-theft
 /** A new key, and then the vault is again under a former one. A client cannot tell a restored backup from a forgery. */
 import { expect, test } from "vitest";
-import { makeRoot, opensVault } from "../../src/new-key/index.js";
-import { VaultClient } from "../../src/vault/index.js";
+import { makeRoot, opensVault } from "../../src/entries/new-key.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { NEW_SECRET, Owner, shareWithBen } from "../harness/owner.js";
 import { claimAndOpen, holderOf, openVaultBy, printSheet, SHORT } from "../harness/sheet-owner.js";
 import { Walker, withSecret } from "../harness/walker.js";

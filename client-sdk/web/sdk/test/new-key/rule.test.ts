@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { LeftoverRecord } from "../../src/custody/index.js";
+import type { LeftoverRecord } from "../../src/entries/custody.js";
 import { contentTypeOf, isWalkUnfinished, mayBeginVault, parseTag } from "../../src/new-key/replacement-tag.js";
 import { mayDestroy, planOf } from "../../src/new-key/rule.js";
 import { readJson } from "../harness/repository.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changeForgottenSecret } from "../../src/new-key/index.js";
+import { changeForgottenSecret } from "../../src/entries/new-key.js";
 import { NEW_SECRET, Owner, THIRD_SECRET } from "../harness/owner.js";
 import { Walker } from "../harness/walker.js";
 

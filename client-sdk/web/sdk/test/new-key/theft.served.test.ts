@@ -1,8 +1,8 @@
 // Stage: web-theft
 import { expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
-import { canChangeForgottenSecret, lockOut, makeRoot } from "../../src/new-key/index.js";
-import { VaultClient } from "../../src/vault/index.js";
+import { canChangeForgottenSecret, lockOut, makeRoot } from "../../src/entries/new-key.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { VAULT } from "../harness/line.js";
 import { NEW_SECRET, Owner, shareWithBen, THIRD_SECRET } from "../harness/owner.js";
 import { Person, SECRET } from "../harness/person.js";

@@ -1,8 +1,8 @@
 // Stage: web-theft
 import { setTimeout } from "node:timers/promises";
 import { expect, test } from "vitest";
-import type { EnrollmentRefusedError } from "../../src/custody/index.js";
-import { destroyFormerKey, type NewKeyStep } from "../../src/new-key/index.js";
+import type { EnrollmentRefusedError } from "../../src/entries/custody.js";
+import { destroyFormerKey, type NewKeyStep } from "../../src/entries/new-key.js";
 import { NEW_SECRET, Owner, THIRD_SECRET } from "../harness/owner.js";
 import { realm } from "../harness/user.js";
 import { brokenOff, finish, NODES, Walker, withSecret } from "../harness/walker.js";

@@ -2,9 +2,9 @@ import { create } from "@bufbuild/protobuf";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { UnsecuredJWT } from "jose";
 import { expect, test } from "vitest";
-import { type AddressChange, changeAddresses, CustodianClient, CustodianSet, type NoticeOverview } from "../../src/custody/index.js";
+import { type AddressChange, changeAddresses, CustodianClient, CustodianSet, type NoticeOverview } from "../../src/entries/custody.js";
 import { NoticeStateSchema } from "../../src/generated/custodian/v1/notices_pb.js";
-import { readNotices, sendTestMail, VaultPlace } from "../../src/vault/index.js";
+import { readNotices, sendTestMail, VaultPlace } from "../../src/entries/vault.js";
 import { END, refusal, ScriptedNotices, type ScriptedServer } from "../harness/scripted-notices.js";
 
 const [ANNA, WORK, THIEF] = ["anna@example.com", "work@example.com", "thief@example.com"];

@@ -1,6 +1,6 @@
 /** The scenarios are those of the C# SDK. */
 import { expect, test } from "vitest";
-import { FieldError, mainAccountOf, parseAddress } from "../../src/custody/index.js";
+import { FieldError, mainAccountOf, parseAddress } from "../../src/entries/custody.js";
 import { checkChange, nextAddresses, questionOf } from "../../src/notices/rule.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";

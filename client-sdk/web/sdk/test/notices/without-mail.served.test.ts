@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changeAddresses } from "../../src/custody/index.js";
+import { changeAddresses } from "../../src/entries/custody.js";
 import { Line } from "../harness/line.js";
 import { User } from "../harness/user.js";
 

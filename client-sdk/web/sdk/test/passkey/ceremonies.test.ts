@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { fromBase64Url } from "../../src/base/base64.js";
-import { createPasskey, touchPasskey } from "../../src/passkey/index.js";
+import { createPasskey, touchPasskey } from "../../src/entries/passkey.js";
 import { drawPasskey } from "./touches.js";
 
 const OPTIONS = { rpId: "vault.example", appName: "Acme", userName: "anna" };

@@ -4,7 +4,7 @@ import { decodeJwt } from "jose";
 import { expect, test } from "vitest";
 import { toBase64Url } from "../../src/base/base64.js";
 import { bytesOf, randomBytes } from "../../src/base/bytes.js";
-import { createPasskey, FieldError, openRoot, parseSealedRoot, sealRoot } from "../../src/passkey/index.js";
+import { createPasskey, FieldError, openRoot, parseSealedRoot, sealRoot } from "../../src/entries/passkey.js";
 import { Draws } from "../harness/draws.js";
 import { ROOT } from "../harness/repository.js";
 import { drawPasskey } from "./touches.js";

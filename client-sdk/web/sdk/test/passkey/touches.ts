@@ -1,6 +1,6 @@
 import { toBase64Url } from "../../src/base/base64.js";
 import { randomBytes } from "../../src/base/bytes.js";
-import type { PasskeyTouch } from "../../src/passkey/index.js";
+import type { PasskeyTouch } from "../../src/entries/passkey.js";
 
 /** A passkey outside a browser. Each call gives a new copy of the same touch. */
 export function drawPasskey(): (changes?: Partial<PasskeyTouch>) => PasskeyTouch {

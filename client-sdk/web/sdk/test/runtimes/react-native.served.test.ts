@@ -4,7 +4,7 @@ import { readFile, stat } from "node:fs/promises";
 import { runInContext } from "node:vm";
 import { beforeAll, expect, test } from "vitest";
 import { stretchHere } from "../../src/cryptography/argon2id.js";
-import type { Argon2id } from "../../src/index.js";
+import type { Argon2id } from "../../src/entries/index.js";
 import { Line } from "../harness/line.js";
 import { tool, UNPINNED_SET } from "../harness/runtimes.js";
 import { run } from "../harness/servers.js";

@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import { expect, test } from "vitest";
-import { SheetCode, SheetCodeError } from "../../src/sheets/index.js";
+import { SheetCode, SheetCodeError } from "../../src/entries/sheets.js";
 import { Draws } from "../harness/draws.js";
 
 const ALPHABET = [..."0123456789ABCDEFGHJKMNPQRSTVWXYZ"];

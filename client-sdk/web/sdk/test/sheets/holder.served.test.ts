@@ -2,8 +2,8 @@
 import { fromBinary, toBinary } from "@bufbuild/protobuf";
 import { expect, test, vi } from "vitest";
 import { RecordHeaderSchema, SheetState } from "../../src/generated/custodian/v1/messages_pb.js";
-import { makeRoot, mayBecomeRoot } from "../../src/new-key/index.js";
-import { deleteSheet, stopSheet, tidySheets } from "../../src/sheets/index.js";
+import { makeRoot, mayBecomeRoot } from "../../src/entries/new-key.js";
+import { deleteSheet, stopSheet, tidySheets } from "../../src/entries/sheets.js";
 import { Line } from "../harness/line.js";
 import { ALL, claimAndOpen, holderOf, openVaultBy, SheetOwner, SHORT } from "../harness/sheet-owner.js";
 import { PATIENT, realm, User } from "../harness/user.js";

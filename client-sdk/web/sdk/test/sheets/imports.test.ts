@@ -21,8 +21,8 @@ function loadedBy(...files: string[]): string[] {
 test("Sheets_InAnAppWithoutAVault_LoadNoMoreOfTheVaultThanCustodyDoes", () => {
   const ofVault = (entry: string) => loadedBy(entry).filter((file) => file.startsWith("vault/"));
 
-  expect(ofVault("sheets/index.ts").sort()).toEqual(ofVault("custody/index.ts").sort());
-  expect(ofVault("sheets/index.ts")).not.toContain("vault/account/session.ts");
+  expect(ofVault("entries/sheets.ts").sort()).toEqual(ofVault("entries/custody.ts").sort());
+  expect(ofVault("entries/sheets.ts")).not.toContain("vault/account/session.ts");
 });
 
 test("ListingAndStopping_BeforeUnlocking_LoadNeitherVaultNorHolderNorMaking", () => {
@@ -35,7 +35,7 @@ test("ListingAndStopping_BeforeUnlocking_LoadNeitherVaultNorHolderNorMaking", ()
 test("Account_UntilAStepNeedsIt_LoadsNoCodeOfTheVault", () => {
   const ofVault = (entry: string) => loadedBy(entry).filter((file) => /^vault\/(client|account\/session|flows)|^new-key\/walk/.test(file));
 
-  expect([ofVault("account/index.ts"), ofVault("account/unlocked-account.ts")]).toEqual([[], []]);
+  expect([ofVault("entries/account.ts"), ofVault("account/unlocked-account.ts")]).toEqual([[], []]);
   expect(ofVault("account/vault-code.ts")).toContain("vault/account/session.ts");
-  expect(loadedBy("account/index.ts")).not.toContain("account/unlocked-account.ts");
+  expect(loadedBy("entries/account.ts")).not.toContain("account/unlocked-account.ts");
 });

@@ -3,8 +3,8 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
-import { CustodianLogKeys } from "../../src/custody/index.js";
-import { makeRoot } from "../../src/new-key/index.js";
+import { CustodianLogKeys } from "../../src/entries/custody.js";
+import { makeRoot } from "../../src/entries/new-key.js";
 import {
   beginSheet,
   deleteSheet,
@@ -14,7 +14,7 @@ import {
   resumeSheet,
   stopSheet,
   tidySheets,
-} from "../../src/sheets/index.js";
+} from "../../src/entries/sheets.js";
 import { VAULT } from "../harness/line.js";
 import { ScriptedNotices } from "../harness/scripted-notices.js";
 import { ALL, claimAndOpen, holderOf, SheetOwner, SHORT } from "../harness/sheet-owner.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { stopSheet, tidySheets } from "../../src/sheets/index.js";
+import { stopSheet, tidySheets } from "../../src/entries/sheets.js";
 import { Line } from "../harness/line.js";
 import { ALL, claimAndOpen, holderOf, openVaultBy, SheetOwner, SHORT } from "../harness/sheet-owner.js";
 

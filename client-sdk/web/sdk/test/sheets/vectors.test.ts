@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { toHex } from "../../src/base/bytes.js";
-import { SheetCode } from "../../src/sheets/index.js";
+import { SheetCode } from "../../src/entries/sheets.js";
 import { CodeKeys } from "../../src/sheets/keys.js";
 import { labelIn, saltWithLabel, sheetLabelOf } from "../../src/sheets/label.js";
 import { recoveryKeyOf } from "../../src/sheets/recovery-key.js";

@@ -1,7 +1,7 @@
 // Stage: web-sheets
 import { expect, test } from "vitest";
-import { makeRoot } from "../../src/new-key/index.js";
-import { listSheets, type OwnSheet } from "../../src/sheets/index.js";
+import { makeRoot } from "../../src/entries/new-key.js";
+import { listSheets, type OwnSheet } from "../../src/entries/sheets.js";
 import { Owner } from "../harness/owner.js";
 import { holderOf, printSheet } from "../harness/sheet-owner.js";
 import { Walker } from "../harness/walker.js";

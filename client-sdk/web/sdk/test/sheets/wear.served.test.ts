@@ -1,9 +1,9 @@
 // Stage: web-sheets
 /** Sheets and addresses while custodians leave. */
 import { expect, test } from "vitest";
-import { CustodianAccount } from "../../src/account/index.js";
-import { changeAddresses } from "../../src/custody/index.js";
-import { deleteSheet, listSheets, resumeSheet, stopSheet } from "../../src/sheets/index.js";
+import { CustodianAccount } from "../../src/entries/account.js";
+import { changeAddresses } from "../../src/entries/custody.js";
+import { deleteSheet, listSheets, resumeSheet, stopSheet } from "../../src/entries/sheets.js";
 import { SECRET } from "../harness/person.js";
 import { ScriptedNotices } from "../harness/scripted-notices.js";
 import { ALL, claimAndOpen, holderOf, setWithLeavers, SheetOwner, SHORT } from "../harness/sheet-owner.js";

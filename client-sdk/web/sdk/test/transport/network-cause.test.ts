@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { Vault } from "../../src/generated/custodian/vault/v1/vault_pb.js";
-import { CustodianLogin, OpenIdTokens } from "../../src/login/index.js";
+import { CustodianLogin, OpenIdTokens } from "../../src/entries/login.js";
 import { Server } from "../../src/transport/server.js";
-import { fetchContactFile, type VaultOptions } from "../../src/vault/index.js";
+import { fetchContactFile, type VaultOptions } from "../../src/entries/vault.js";
 import { askSite } from "../../src/vault/sharing/asker-site.js";
 import { makeCertificates } from "../harness/servers.js";
 

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
-import type { VaultOptions } from "../../src/vault/index.js";
+import type { VaultOptions } from "../../src/entries/vault.js";
 import { askSite } from "../../src/vault/sharing/asker-site.js";
 
 const PATIENT = { attemptTimeoutMs: 120_000 } as VaultOptions;

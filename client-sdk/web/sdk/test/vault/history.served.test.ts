@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
-import type { VaultHistory, VaultShare } from "../../src/vault/index.js";
+import type { VaultHistory, VaultShare } from "../../src/entries/vault.js";
 import { Line, VAULT } from "../harness/line.js";
 import { eventually, LIES, VAULT_KEYS } from "../harness/logs.js";
 import { friends, sharedText } from "./people.js";

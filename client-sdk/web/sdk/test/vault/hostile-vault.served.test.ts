@@ -2,7 +2,7 @@
 /** The vault is real, and the line changes its answers. */
 import { beforeAll, expect, test } from "vitest";
 import { bytesOf, concat, labelled, u32, u8, unshared } from "../../src/base/bytes.js";
-import { VaultClient, type VaultItem } from "../../src/vault/index.js";
+import { VaultClient, type VaultItem } from "../../src/entries/vault.js";
 import { Draws } from "../harness/draws.js";
 import { Line, VAULT } from "../harness/line.js";
 import { namesIn, opened, textOf } from "./opened.js";

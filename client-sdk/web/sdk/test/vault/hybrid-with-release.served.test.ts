@@ -5,7 +5,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { beforeAll, expect, test } from "vitest";
-import type { VaultClient } from "../../src/vault/index.js";
+import type { VaultClient } from "../../src/entries/vault.js";
 import { ROOT } from "../harness/repository.js";
 import { custody, realm } from "../harness/user.js";
 import { namesIn } from "./opened.js";

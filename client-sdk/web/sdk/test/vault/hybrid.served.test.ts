@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
-import { VaultClient } from "../../src/vault/index.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { VAULT } from "../harness/line.js";
 import { User } from "../harness/user.js";
 import { opened } from "./opened.js";

@@ -5,7 +5,7 @@ import { FieldError } from "../../src/base/json.js";
 import { publicKeyOf } from "../../src/vault/formats/hybrid-jwe.js";
 import { kidOf } from "../../src/vault/formats/hybrid-key.js";
 import { open, seal } from "../../src/vault/formats/jose.js";
-import type { VaultOptions } from "../../src/vault/index.js";
+import type { VaultOptions } from "../../src/entries/vault.js";
 import { readingKeyOf } from "../../src/vault/sharing/reading-key.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";

@@ -1,7 +1,7 @@
 // Stage: web-rest
 import { expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
-import { VaultClient } from "../../src/vault/index.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { namesIn, opened, textOf } from "./opened.js";
 
 test("ChangeRoot_UntilItIsSettled_BothRootsReadAndNoneChanges", async () => {

@@ -1,5 +1,5 @@
 import { randomBytes } from "../../src/base/bytes.js";
-import { VaultClient, type VaultOptions, type VaultStore } from "../../src/vault/index.js";
+import { VaultClient, type VaultOptions, type VaultStore } from "../../src/entries/vault.js";
 import { Line } from "../harness/line.js";
 import { User } from "../harness/user.js";
 

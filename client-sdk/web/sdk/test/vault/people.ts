@@ -3,7 +3,7 @@ import { openState } from "../../src/vault/account/device-state.js";
 import { findInvitation, contactFileOf } from "../../src/vault/formats/invitation.js";
 import { keyOfRoot, type Keyring, keyrings } from "../../src/vault/formats/keyring.js";
 import { type Request, requests } from "../../src/vault/formats/request.js";
-import type { VaultClient } from "../../src/vault/index.js";
+import type { VaultClient } from "../../src/entries/vault.js";
 import { type Line, VAULT } from "../harness/line.js";
 import { realm } from "../harness/user.js";
 import { memoryStore, opened } from "./opened.js";

@@ -2,7 +2,7 @@
 import { setTrailerStatus } from "@connectrpc/connect/protocol-grpc-web";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
-import { type NewItem, type PutOutcome, VaultClient, VaultPlace } from "../../src/vault/index.js";
+import { type NewItem, type PutOutcome, VaultClient, VaultPlace } from "../../src/entries/vault.js";
 import { Line, VAULT } from "../harness/line.js";
 import { refusal } from "../harness/scripted-notices.js";
 import { startVault } from "../harness/servers.js";

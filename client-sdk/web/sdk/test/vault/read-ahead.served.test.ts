@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { VaultClient } from "../../src/vault/index.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { Line, VAULT } from "../harness/line.js";
 import { memoryStore, namesIn, opened } from "./opened.js";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { bytesOf } from "../../src/base/bytes.js";
 import { FieldError } from "../../src/base/json.js";
-import { CustodianLogKeys, VaultReceipt } from "../../src/vault/index.js";
+import { CustodianLogKeys, VaultReceipt } from "../../src/entries/vault.js";
 import { possibleSigners } from "../../src/vault/receipts/signer.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";

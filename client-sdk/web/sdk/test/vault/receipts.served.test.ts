@@ -3,7 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { drawId } from "../../src/vault/formats/forms.js";
-import { type VaultClient, VaultReceipt, type VaultShare } from "../../src/vault/index.js";
+import { type VaultClient, VaultReceipt, type VaultShare } from "../../src/entries/vault.js";
 import { Line, VAULT } from "../harness/line.js";
 import { VAULT_KEYS, VAULT_KEYS_FILE } from "../harness/logs.js";
 import { PROGRAMS } from "../harness/repository.js";

@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from "vitest";
 import { openAsReader, readAnswer } from "../../src/vault/formats/answer.js";
 import { readConsent } from "../../src/vault/formats/consent.js";
 import { grants } from "../../src/vault/formats/grant.js";
-import type { VaultOptions } from "../../src/vault/index.js";
+import type { VaultOptions } from "../../src/entries/vault.js";
 import { VAULT } from "../harness/line.js";
 import { opened } from "./opened.js";
 import { contactFileBy, DAY_MS, keyringOf, linkBy, meet, partsOf, type Person, record, WORDS } from "./people.js";

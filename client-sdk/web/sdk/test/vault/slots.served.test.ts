@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { bytesOf, randomBytes } from "../../src/base/bytes.js";
 import { Vault } from "../../src/generated/custodian/vault/v1/vault_pb.js";
-import { openRoot, type PasskeyTouch } from "../../src/passkey/index.js";
+import { openRoot, type PasskeyTouch } from "../../src/entries/passkey.js";
 import { Calls } from "../../src/vault/account/calls.js";
 import { drawPoint } from "../../src/vault/formats/keys.js";
-import { findSlots, VaultClient, type VaultOptions } from "../../src/vault/index.js";
+import { findSlots, VaultClient, type VaultOptions } from "../../src/entries/vault.js";
 import { signedSlots } from "../../src/vault/slots/slots.js";
 import { VAULT } from "../harness/line.js";
 import { drawPasskey } from "../passkey/touches.js";

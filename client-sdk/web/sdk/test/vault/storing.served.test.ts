@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { bytesOf } from "../../src/base/bytes.js";
 import { bytesIn } from "../../src/vault/formats/content.js";
 import { hashOf } from "../../src/vault/formats/forms.js";
-import { VaultClient, type VaultProgress } from "../../src/vault/index.js";
+import { VaultClient, type VaultProgress } from "../../src/entries/vault.js";
 import { Draws } from "../harness/draws.js";
 import { VAULT } from "../harness/line.js";
 import { safariFile } from "../harness/safari.js";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { FieldError, TabKeys } from "../../src/vault/index.js";
+import { FieldError, TabKeys } from "../../src/entries/vault.js";
 import { opened } from "./opened.js";
 
 const MINUTES_15 = 900_000;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
-import { VaultClient } from "../../src/vault/index.js";
+import { VaultClient } from "../../src/entries/vault.js";
 import { Line, VAULT } from "../harness/line.js";
 import { namesIn, opened } from "./opened.js";
 

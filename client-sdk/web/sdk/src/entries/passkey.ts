@@ -19,6 +19,6 @@ export {
   type PasskeyOptions,
   type PasskeyTouch,
   touchPasskey,
-} from "./ceremonies.js";
-export { PasskeyError, type PasskeyFailure } from "./errors.js";
+} from "../passkey/ceremonies.js";
+export { PasskeyError, type PasskeyFailure } from "../passkey/errors.js";
 export { openRoot, parseSealedRoot, type PasskeyOwner, type SealedRoot, sealRoot } from "../vault/slots/sealing.js";

@@ -1,0 +1,13 @@
+export { FieldError } from "../base/json.js";
+export { makeRoot, type RootHolder } from "../keys/roots.js";
+export type { AppStorage } from "../account/app-storage.js";
+export type { Attention, AttentionKind, NextStep } from "../account/attention.js";
+export { CustodianAccount } from "../account/custodian-account.js";
+export { AccountError, type AccountProblem } from "../account/errors.js";
+export type { AccountLogin, FilesOptions, PublishedFiles } from "../account/files.js";
+export { type AccountNotes, IndexedDbNoteStore, type NoteStore } from "../account/notes.js";
+export type { AccountNotices } from "../account/notices.js";
+export type * from "../account/options.js";
+export type { AccountSheets } from "../account/sheets.js";
+export { type AccountState, isVaultInUse, type KeptStart, type Starts } from "../account/state.js";
+export type { UnlockedAccount } from "../account/unlocked-account.js";

@@ -1,0 +1,18 @@
+export { FieldError } from "../base/json.js";
+export { CustodianLogKeys } from "../log/log-keys.js";
+export * from "../notices/index.js";
+export type { TrustOptions } from "../transport/address.js";
+export type { NodeCondition, NodeOutcome, NodeRefusal } from "../transport/outcome.js";
+export { type AttemptStore, MemoryAttemptStore, StorageAttemptStore } from "../custody/attempt-store.js";
+export { CustodianClient, type RecoverySession } from "../custody/client.js";
+export * from "../custody/errors.js";
+export type * from "../custody/history/results.js";
+export { mainAccountOf } from "../custody/main-account.js";
+export type * from "../custody/options.js";
+export type { StretchingCost } from "../cryptography/header.js";
+export type { RecoverResult } from "../custody/recover-result.js";
+export type * from "../custody/results.js";
+export { hintsAfterWrong, type LookAlike, lookAlikesIn, type SecretHint, throwIfWeak } from "../custody/secrets/advice.js";
+export type { Argon2id } from "../custody/secrets/foreign-argon2id.js";
+export { ServiceCustody, type ServiceCustodyOptions } from "../custody/service-custody.js";
+export { type CustodianNode, CustodianSet, type NodeId } from "../custody/set.js";

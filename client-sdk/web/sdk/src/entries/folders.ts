@@ -1,0 +1,4 @@
+export type { FolderEdit } from "../folders/edits.js";
+export { VaultFolders } from "../folders/folders.js";
+export { folderPathFrom, isFolderName, isFolderPath } from "../folders/paths.js";
+export type * from "../folders/results.js";

@@ -1,0 +1,13 @@
+export type { UserServers } from "../servers/user-servers.js";
+export { SHORTEST_ROOT } from "../vault/formats/root.js";
+export { NewKeyError } from "../new-key/errors.js";
+export { destroyFormerKey } from "../new-key/former-key.js";
+export { lockOut } from "../new-key/lock-out.js";
+export { isBeingReplaced, isWalkUnfinished, mayBeginVault, type RecoveredRecord } from "../new-key/replacement-tag.js";
+export type * from "../new-key/options.js";
+export { canChangeForgottenSecret, changeForgottenSecret, type ForgottenSecretOptions, keepOwnerKey } from "../new-key/owner-key.js";
+export { madeFor, makeRoot, type RootHolder, rootInFile } from "../keys/roots.js";
+export type { NewKeyGoal, NewKeyObstacle, NewKeyStep } from "../new-key/rule.js";
+export { opensVault } from "../new-key/saved-keys.js";
+export { mayBecomeRoot } from "../new-key/sheets.js";
+export { replaceKey } from "../new-key/walk.js";

@@ -1,0 +1,1 @@
+export * from "../self-test/self-test.js";

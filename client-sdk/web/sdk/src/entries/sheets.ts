@@ -1,0 +1,14 @@
+export { SheetCode, SheetCodeError, type SheetCodeFault } from "../sheets/code.js";
+export { deleteSheet, deleteSheets } from "../sheets/deletion.js";
+export { beginSheet, type SheetDraft } from "../sheets/draft.js";
+export { SheetError, type SheetProblem } from "../sheets/errors.js";
+export { readSheetHistory } from "../sheets/history.js";
+export { SheetHolder } from "../sheets/holder.js";
+export { sheetLabelOf } from "../sheets/label.js";
+export { listSheets } from "../sheets/listing.js";
+export type { OpenedSheet } from "../keys/opened-sheet.js";
+export type * from "../sheets/options.js";
+export type * from "../sheets/results.js";
+export { resumeSheet, stopSheet } from "../sheets/stopping.js";
+export { DEFAULT_WAIT_MS, LONGEST_WAIT_MS } from "../sheets/terms.js";
+export { tidySheets } from "../sheets/tidying.js";
