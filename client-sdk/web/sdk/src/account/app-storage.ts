@@ -4,7 +4,10 @@ import { type AttemptStore, MOST_DIGESTS } from "../custody/attempt-store.js";
 import type { VaultStore } from "../vault/options.js";
 import type { AccountNotes, NoteStore } from "./notes.js";
 
-/** Keeps texts on this device, as React Native's `AsyncStorage` does. It gets no secret. Only one process or tab may use it at a time. */
+/**
+ * Keeps texts on this device, as React Native's `AsyncStorage` does. The SDK stores nothing secret in it. Only one process or tab may use
+ * it at a time.
+ */
 export interface AppStorage {
   getItem(name: string): string | null | undefined | Promise<string | null | undefined>;
   /** If this returns a promise, the SDK waits for it. */
@@ -12,7 +15,7 @@ export interface AppStorage {
   removeItem(name: string): unknown;
 }
 
-/** The last step at each storage. A storage has no transactions, so two changes at once would lose one. */
+/** The last queued operation of each storage. Operations run one at a time, because two concurrent updates would overwrite each other. */
 const lastSteps = new WeakMap<AppStorage, Promise<unknown>>();
 
 /** One object in a storage, as JSON. */
@@ -24,7 +27,7 @@ class Entry<T> {
     kind: string,
     owner: string,
   ) {
-    // The hash makes a name that is also valid for a file.
+    // The user's name is hashed, so that the item's name is also a valid file name.
     this.#name = `custodian-${kind}-${toHex(sha256(bytesOf(owner)))}`;
   }
 
@@ -49,7 +52,7 @@ class Entry<T> {
     try {
       return { ...(JSON.parse(text ?? "{}") as Partial<T>) };
     } catch {
-      // To go on as a new device would hide a rollback.
+      // A damaged item is an error. If it counted as empty, the device would forget what it has seen, and miss a server's rollback.
       throw new TypeError(`the item ${this.#name} of storage should be JSON`);
     }
   }

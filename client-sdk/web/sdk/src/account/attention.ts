@@ -1,4 +1,4 @@
-/** What the user must know about an unlocked account, and what helps. Pure. */
+/** Computes the warnings for the user of an unlocked account, each with the step that resolves it. It does no I/O. */
 import type { AccountDescription, RecordId } from "../custody/results.js";
 import type { CustodianNode, NodeId } from "../custody/set.js";
 import type { RootHolder } from "../keys/roots.js";
@@ -9,13 +9,15 @@ import type { VaultError } from "../vault/errors.js";
 import type { AccountNotes } from "./notes.js";
 import { doubtIn } from "./state.js";
 
-/** From the most urgent to the least. */
+/** The kinds of warning, from the most urgent to the least. */
 const KINDS = [
-  /** No secret would bring the key back. This device may have the only copy. */
+  /** The custodians have no record that a secret could still open. This device may have the only copy of the key. */
   "keyNotKept",
-  /** The account has renewed, and the key has not come back from the new record. This device may have the only copy. */
+  /**
+   * A renewal stored the key in a new record, but the test recovery of that record failed. This device may have the only copy of the key.
+   */
   "renewalUnchecked",
-  /** Somebody has claimed the `sheet`. It opens at its `until`. */
+  /** Somebody has started the waiting time of the recovery `sheet`. They can get the key from the sheet's `until` on. */
   "claim",
   /** Somebody has asked the vault for a reset. It sets the vault aside at `time`. */
   "reset",
@@ -23,65 +25,67 @@ const KINDS = [
   "sheetOpened",
   /** The vault does not open, because of the `error`. */
   "vaultClosed",
-  /** The vault is from before the user's new key: a restored backup, or a forgery. Let the user check the items first. */
+  /** The vault shows a state from before the key was replaced: a restored backup, or a forgery. Let the user check the items first. */
   "beforeNewKey",
-  /** A walk to a new key has begun, and is not finished. */
+  /** The replacement of the user's key has begun, and is not finished. */
   "unfinishedWalk",
-  /** `count` attempts came from other devices. Somebody may be guessing. */
+  /** `count` attempts at the secret came from other devices. Somebody may be guessing. */
   "unknownAttempts",
-  /** The custodians keep a second key, whose secret can replace or delete this one. */
+  /** The custodians keep a second record. Whoever knows its secret can replace or delete the present key. */
   "leftover",
-  /** The custodians still keep a key, although only the user should have one. */
+  /** The custodians still keep a key, although the user has moved to a key file. */
   "formerKey",
   /** These `nodes` gave false answers. */
   "faultyNodes",
-  /** The key is with these `nodes`, which the app's set lacks. No change works until the app has the present set. */
+  /** The user's record names these `nodes`, which the app's set file lacks. No change works until the app has the present set file. */
   "outdatedSet",
   /** The `custodians` keep a record that the user cannot replace. The user must ask their operators to destroy it. */
   "foreignRecord",
   /**
-   * These `nodes` lack the key, or have left, and the account has not renewed by itself. Name the `custodians`, who would get a share for
-   * the first time, and ask for the secret once.
+   * These `nodes` lack their key share or have left the set, and no automatic renewal has fixed that. Show the user the `custodians` who
+   * would get a share for the first time, and ask for the secret once.
    */
   "renewalDue",
-  /** The `custodians` did not store the key when this device sent it. `count` others may still close. */
+  /**
+   * The `custodians` did not store their key shares when this device sent them. The key survives the loss of only `count` more custodians.
+   */
   "smallMargin",
   /** The `sheet` gives the key, but opens no vault: the vault lacks its pass. If there is an `error`, it says why. */
   "sheetWithoutPass",
-  /** The `sheet` has lost custodians. */
+  /** Some custodians of the recovery `sheet` have left or no longer have it, so the user should replace the sheet. */
   "sheetWorn",
-  /** These `nodes` have no address for warnings, although other servers have one. */
+  /** These `nodes` have no mail address for warning the user, although other servers have one. */
   "addressesMissing",
-  /** Nobody can read the user's shares until the next change of the vault. */
+  /** Nobody can read the items that the user has shared, until the user next changes the vault. */
   "sharingPaused",
-  /** Servers did not answer, so the list may lack entries. */
+  /** Some servers did not answer, so the list of warnings may be incomplete. */
   "unchecked",
 ] as const;
 
 export type AttentionKind = (typeof KINDS)[number];
 
-/** Most are named like the method of the account that takes them. */
+/** The step that resolves a warning. Most values are named after the method of `UnlockedAccount` to call. */
 export type NextStep =
   | "renew"
   | "changeForgottenSecret"
   | "freshStart"
   | "stopSheet"
   | "replaceSheet"
-  /** Show `notices.toConfirm()`. */
+  /** Show the user the question that `notices.toConfirm()` returns. */
   | "confirmAddresses"
   | "undoReset"
   | "openVault"
   | "believeVault"
   /**
-   * With the secret or the key file that the user got last. After `beforeNewKey`: with the secret, because the move
-   * to the file was abandoned.
+   * Have the user unlock with their newest secret or key file. For the warning `beforeNewKey`, they must use the secret, because the move
+   * to a key file was abandoned.
    */
   | "unlockAgain"
-  /** With the goal `theft`. */
+  /** Call `replaceKey` with the goal `theft`. */
   | "replaceKey"
-  /** `replaceKey` with the goal `finish`. */
+  /** Call `replaceKey` with the goal `finish`. */
   | "finishWalk"
-  /** `confirm` with the secret that the user chose last. It finishes a change that was broken off. */
+  /** Call `confirm` with the secret that the user chose last. That finishes an interrupted change. */
   | "confirm"
   | "destroyFormerKey"
   | "checkHistory"
@@ -90,7 +94,7 @@ export type NextStep =
   | "updateApp"
   | "askAgain";
 
-/** One entry of the list. Its kind says which of the other fields it has. */
+/** One warning for the user. Its `kind` determines which of the optional fields are set. */
 export interface Attention {
   readonly kind: AttentionKind;
   readonly next: NextStep;
@@ -109,30 +113,33 @@ export interface Findings {
   readonly isEndangered: boolean;
   readonly mayBeginVault: boolean;
   readonly isTheftUnfinished: boolean;
-  /** The account renews in the background, so the custodians may show two records. */
+  /** Whether a renewal is planned or running in the background. A second record at the custodians is then expected. */
   readonly isRenewing: boolean;
-  /** What the custodians show now. Undefined if they were not asked. */
+  /** The custodians' present description of the user's records. Undefined if they were not asked. */
   readonly custody: AccountDescription | undefined;
   /** The present and retired nodes of the set. */
   readonly custodians: readonly CustodianNode[];
   readonly missed?: AccountNotes["missed"];
   readonly isRenewalUnchecked: boolean;
-  /** The step that would give the key a secret again. Undefined if it needs none, or if servers are silent. */
+  /** The step that makes the key recoverable by a secret again. Undefined if no step is needed, or if servers did not answer. */
   readonly stepToNewSecret?: NextStep;
   /** The records that the last recovery has proved to hold the same key. */
   readonly sameKey: readonly RecordId[];
-  /** The counts of each node, from the last recovery and from now. One attempt goes to every node, so the highest counts. */
+  /**
+   * Each node's count of attempts from other devices, at the last recovery and now. One attempt goes to every node, so the user is shown
+   * the highest count and not the sum.
+   */
   readonly foreignAttempts: readonly number[];
   readonly faulty: readonly NodeId[];
   readonly sheets: readonly OwnSheet[];
-  /** Undefined unless the vault is open, and a sheet holds the key. */
+  /** The result of repairing the recovery sheets' passes. Undefined unless the vault is open, and a sheet holds the user's key. */
   readonly tidied?: TidiedSheets | undefined;
   readonly withoutAddress?: readonly NodeId[];
   readonly vault: Pick<VaultClient, "resetTime" | "isPaused" | "isRootChanging" | "hasFormerKeys" | "isFromBeforeNewKey"> | undefined;
   readonly vaultError: Error | undefined;
   /** Why the open vault could not be read just now. */
   readonly refreshError: Error | undefined;
-  /** Whether enough nodes are silent to open a sheet by themselves. */
+  /** Whether so many nodes did not answer that somebody could claim and open a recovery sheet at those nodes unnoticed. */
   readonly couldHideClaim: boolean;
 }
 
@@ -150,14 +157,14 @@ export function attentionOf(found: Findings): Attention[] {
     found.isRenewalUnchecked && { kind: "renewalUnchecked", next: "confirm" },
     ofBlockedNodes(found),
     ...found.sheets.flatMap(ofSheet),
-    // A vault that does not open has its own entry, and that step comes first.
+    // Missing passes are not reported while the vault does not open. That has its own warning, which the user must resolve first.
     ...(vaultError || !tidied ? [] : ofMissingPasses(tidied)),
     found.withoutAddress && { kind: "addressesMissing", next: "confirmAddresses", nodes: found.withoutAddress },
     count > 0 && { kind: "unknownAttempts", next: "checkHistory", count },
     faulty.length > 0 && { kind: "faultyNodes", next: "tellOperator", nodes: faulty },
     vaultError && { kind: "vaultClosed", next: stepForVault(vaultError, mayBeginVault), error: vaultError },
     vault?.resetTime && { kind: "reset", next: "undoReset", time: vault.resetTime },
-    // During a walk, the pause comes from locking the thief out.
+    // Paused sharing is not reported during a key replacement, because locking the thief out has caused the pause.
     vault?.isPaused && !walk && { kind: "sharingPaused", next: "checkShares" },
     (isVaultSilent || arePassesUnchecked || found.couldHideClaim || (custody && doubtIn(custody))) && {
       kind: "unchecked",
@@ -178,7 +185,10 @@ function ofWalk({ vault, level, custody, isTheftUnfinished }: Findings): Attenti
   return isTheftUnfinished || vault?.isRootChanging ? { kind: "unfinishedWalk", next: "replaceKey" } : undefined;
 }
 
-/** Only the first thing to do. A renewal needs a record that stands alone, and a walk ends with one. */
+/**
+ * Returns only the most urgent warning about the custodians' records, because the fixes depend on each other. For example, a renewal works
+ * only without a second record, and a key replacement removes a second record anyway.
+ */
 function ofCustody(found: Findings, isWalking: boolean): Attention | undefined {
   const { custody, level, hasSecret, isEndangered, isRenewing, sameKey } = found;
   if (!custody) {
@@ -203,7 +213,8 @@ function ofCustody(found: Findings, isWalking: boolean): Attention | undefined {
   if (level === "own") {
     return { kind: "formerKey", next: "destroyFormerKey" };
   }
-  // An interrupted renewal leaves a second record of this key. The secret alone ends that only if no node is down or holds it up.
+  // An interrupted renewal leaves a second record of the same key. It is reported only if typing the secret would remove it: every node
+  // answers, and the renewal needs no explicit request.
   const canSecretFinish = [...custody.nodes.values()].every(({ condition }) => condition === "answered") && !custody.renewalNeedsRequest;
   const waiting = canSecretFinish ? [] : sameKey;
   if (leftovers.some(({ nodes, record }) => nodes.length >= record.threshold && !waiting.includes(record.id))) {
@@ -222,12 +233,14 @@ function ofBlockedNodes({ level, custody, custodians, isRenewing }: Findings): A
   return nodes.length > 0 ? { kind: "foreignRecord", next: "tellOperator", nodes, custodians: named } : undefined;
 }
 
+/** Warns if nodes failed to store the record that this device made, and may still lack it. */
 function ofMissedNodes({ missed, custodians }: Findings, custody: AccountDescription): Attention | undefined {
   const { record, missingAt, blockedAt, nodes: outcomes } = custody;
   if (!missed || missed.record !== record?.id) {
     return undefined;
   }
-  // Gone nodes have no outcome. A node whose answer to the Deposit was lost shows the record.
+  // Nodes that have closed for good are not asked, so they have no outcome. A node that was noted as missed and shows the record now is not
+  // reported: only its answer to the Deposit was lost.
   const asked = record.participants.filter((node) => outcomes.has(node));
   const silent = asked.filter((node) => outcomes.get(node)?.condition !== "answered");
   const nodes = missed.nodes.filter((node) => missingAt.includes(node) || silent.includes(node));
@@ -239,7 +252,7 @@ function ofMissedNodes({ missed, custodians }: Findings, custody: AccountDescrip
   return { kind: "smallMargin", next, count, nodes, custodians: custodians.filter(({ id }) => nodes.includes(id)) };
 }
 
-/** A claim counts also for a sheet of another key, which may open a former vault. */
+/** The warnings about one recovery sheet. A claim is reported also for a sheet of another key, because that key may open a former vault. */
 function ofSheet(sheet: OwnSheet): (Attention | false | undefined)[] {
   const { state, holdsKey, evaluatedByToken: time, canBeHeld, shouldBeReplaced } = sheet;
   return [

@@ -30,9 +30,9 @@ export class Context {
   readonly notes: NoteStore;
   readonly tokens = new TokenCache();
   readonly inTurn: NonNullable<AccountOptions["inTurn"]>;
-  /** For the steps that the user waits for. */
+  /** The app's progress callback and abort signal. They are passed to the calls that the user waits for. */
   readonly reporting: CallOptions;
-  /** The number that the user has picked. The device notes it once it has proved right. */
+  /** The fresh start number that the user has picked. The device stores it only after an enrolment or a recovery has worked under it. */
   chosenStart: number | undefined;
 
   constructor(
@@ -46,11 +46,12 @@ export class Context {
     if (vault && options.ownerKeyStore) {
       throw new TypeError("ownerKeyStore is for an account without a vault");
     }
-    // The service's public secret would use up the attempts of users who have custodians.
+    // With the same set_id, the service's public secret would be tried at the custodians' record, and use up the user's attempts.
     if (service && custodians && ownNameOf(service.custodians.id) === ownNameOf(custodians.custodians.id)) {
       throw new RangeError("the set_id of service should differ from that of custodians");
     }
-    // The app may log in somebody else later. This user's secret and key must never go to that account.
+    // `login: {}` binds each client to the user of its first token. The app may log in somebody else later, and this user's secret and key
+    // must never go to that person's account.
     this.servers = {
       ...servers,
       custodians: custodians?.with({ login: {}, tokenCache: this.tokens }),
@@ -70,6 +71,7 @@ export class Context {
     return given(this.servers.vault, "vault");
   }
 
+  /** The custodians' client for a fresh start number, or for the user's first key if `start` is 0. */
   custodians(start: number): CustodianClient {
     const client = given(this.servers.custodians, "custodians");
     const first = client.with({
@@ -83,13 +85,13 @@ export class Context {
     return this.chosenStart ?? (await this.notes.read()).restart ?? 0;
   }
 
-  /** The user goes on under this number, also if the device cannot store that. */
+  /** Switches to this fresh start number, and stores it on the device. The switch holds also if storing fails. */
   async rememberStart(start: number): Promise<void> {
     this.chosenStart = start;
     return this.note({ restart: start });
   }
 
-  /** A device that cannot store a note must still go on. */
+  /** Stores notes on the device. It ignores a failure, because a full or broken storage must not block the user. */
   async note(notes: AccountNotes): Promise<void> {
     return this.notes.note(notes).catch(() => undefined);
   }
@@ -102,7 +104,7 @@ export class Context {
     return {
       present: await this.start(),
       kept: all.flatMap(({ record }, number) => (record ? [{ number, created: record.created }] : [])),
-      // The remains of a record open nothing, and still keep an enrolment out.
+      // A number with an incomplete record is not free: the record gives no key, but its nodes would refuse a new enrolment.
       free: all.flatMap(({ record, leftovers }, number) => (record || leftovers.length > 0 ? [] : [number])),
     };
   }
@@ -115,17 +117,20 @@ export class Context {
     return start;
   }
 
-  /** A sealed owner key lets its keeper test guesses of the user's key. So that key must be random. */
+  /**
+   * Whether an owner key may be encrypted under this key of the user. The key must be random, because whoever stores the ciphertext can
+   * test guesses of the key against it.
+   */
   maySealUnder(key: Uint8Array): boolean {
     return key.length >= SHORTEST_ROOT && (this.options.isKeyRandom === true || madeFor(key) === "custodians");
   }
 
-  /** Throws unless the service says what it keeps. */
+  /** Describes the user's record at the service. It throws if too few nodes answer to tell whether a record exists. */
   async describeService(): Promise<AccountDescription> {
     return this.service.describe().then(requireKnownState).catch(ofService);
   }
 
-  /** False if the user has a vault that this key does not open. One that a reset has replaced counts as opened. */
+  /** False if the user has a vault that this key does not open. It is enough if the key opens a vault that a reset has set aside. */
   async fitsVault(key: Uint8Array): Promise<boolean> {
     const { vault } = this.servers;
     if (!vault || key.length < SHORTEST_ROOT) {

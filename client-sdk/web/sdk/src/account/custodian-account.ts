@@ -16,7 +16,7 @@ import type { AccountOptions, KeyOptions, OwnerKeyOptions } from "./options.js";
 import type { AccountState, Starts } from "./state.js";
 import type { UnlockedAccount } from "./unlocked-account.js";
 
-/** A first screen does not wait for this code. */
+/** Loads `UnlockedAccount` on demand, so that an app's first screen does not wait for its code. */
 const unlockedCode = async (): Promise<typeof UnlockedAccount> => (await import("./unlocked-account.js")).UnlockedAccount;
 
 /**
@@ -32,19 +32,19 @@ const unlockedCode = async (): Promise<typeof UnlockedAccount> => (await import(
  * unlocked.dispose();
  * ```
  *
- * Each way in gives an {@link UnlockedAccount}, and takes all steps that a safe unlocking needs. A key that you pass stays yours: the
- * account works on a copy.
+ * Each method that creates or unlocks returns an {@link UnlockedAccount}, and takes all steps that a safe unlocking needs. A key that you
+ * pass stays yours: the account works on a copy.
  *
  * A refusal is an {@link AccountError}. Failures of nodes and vault are a `CustodyError` or a `VaultError`.
  */
 export class CustodianAccount {
   readonly #context: Context;
   readonly #finder: LevelFinder;
-  /** The recovery that began while the user typed. */
+  /** The recovery that {@link prepare} began while the user typed the secret, and its fresh start number. */
   #prepared: { readonly start: number; readonly recovery: RecoverySession } | undefined;
   #readAhead: ReadAhead | undefined;
 
-  /** For an app that makes the clients itself. Pass the custodians' client for the first key, and none of `forRestart`. */
+  /** For an app that makes the clients itself. Pass the custodians' main client, and not a client from `forRestart`. */
   constructor(
     readonly servers: UserServers,
     options: AccountOptions = {},
@@ -54,7 +54,8 @@ export class CustodianAccount {
   }
 
   /**
-   * The account of the user who is logged in now. It remembers its notes, its attempts and the vault's list in `storage`, or in IndexedDB.
+   * The account of the user who is logged in now. It keeps the device's notes, its attempts and the vault's list of items in `storage`, or
+   * in IndexedDB.
    * @throws {FieldError} It names the file and the first field that is wrong. If the login gives no token, its own failure is thrown.
    */
   static async fromFiles(
@@ -66,33 +67,35 @@ export class CustodianAccount {
     return new CustodianAccount(servers, { notes, ownerKeyStore: options.ownerKeyStore, isKeyRandom: options.isKeyRandom });
   }
 
-  /** Says whether the user is new or locked, and at which level. It costs no attempt, and throws nothing. */
+  /** Says whether the user is new or has a key to unlock, and who keeps that key. It costs no attempt, and never throws. */
   async look(): Promise<AccountState> {
     const [state, startsToChoose] = await this.#call(() =>
       Promise.all([
         this.#finder.find().catch((error: unknown) => ({ status: "unknown" as const, error: error as Error, start: 0 })),
-        // A failure here must not keep anybody from their first key.
+        // A failure to list the fresh starts is ignored, so that the user can still unlock their first key.
         this.#finder.startsToChoose().catch(() => []),
       ]),
     );
     return { ...state, startsToChoose };
   }
 
-  /** The numbers under which the custodians keep a key. It costs no attempt. */
+  /** Lists the user's first key (number 0) and fresh starts (1 to 9) at the custodians, and the unused numbers. It costs no attempt. */
   async starts(): Promise<Starts> {
     return this.#call(() => this.#context.starts());
   }
 
   /**
-   * Goes on under a number that the user has picked. Never try numbers for them: a thief of the login could have put a guess of the secret
-   * under any other.
-   * @param number Undefined takes the choice back.
+   * Selects the fresh start that later calls use. Pass only a number that the user has picked. A thief of the login could enrol a guessed
+   * secret under another number, and would learn from a try there whether the guess is right.
+   * @param number Undefined clears the choice.
    */
   chooseStart(number: number | undefined): void {
     this.#context.chosenStart = number;
   }
 
-  /** Makes {@link unlock} faster; call it when the user begins to type. It gives the attempts and the delay as they are now. */
+  /**
+   * Makes {@link unlock} faster; call it when the user begins to type. It returns the attempts left, and the wait before the next attempt.
+   */
   async prepare(): Promise<AccountState> {
     const start = await this.#context.start();
     const recovery = await this.#context.custodians(start).prepareRecovery();
@@ -100,7 +103,10 @@ export class CustodianAccount {
     return { status: "locked", level: "custodians", description: recovery.account, start, startsToChoose: [] };
   }
 
-  /** Loads the code behind the secret. A new device also fetches the vault's encrypted list. Call it while the user types. */
+  /**
+   * Loads the code that is needed after unlocking. A new device also fetches the vault's encrypted list of items. Call it while the user
+   * types the secret.
+   */
   async readAhead(): Promise<void> {
     const { vault } = this.servers;
     const [code] = await Promise.all([vault && vaultCode(), unlockedCode()]);
@@ -108,10 +114,10 @@ export class CustodianAccount {
   }
 
   /**
-   * Has the custodians keep a new user's key under this secret. The vault begins only after the key has come back once. A crash before
-   * the enrolment leaves nothing. After it, the secret unlocks.
-   * @param key The app's own key. For a vault it needs 32 random bytes, and if the user has a vault, it must open that one. Default: the
-   * SDK makes one. Only such a key lets the vault change a forgotten secret.
+   * Has the custodians keep a new user's key under this secret. The vault is created only after a test recovery of the key has worked. A
+   * crash before the enrolment leaves nothing. After it, the secret unlocks.
+   * @param key The app's own key. For a vault it needs 32 random bytes, and if the user has a vault, it must open that vault. Default: the
+   * SDK generates a key. Only a generated key lets the vault change a forgotten secret.
    * @throws {AccountError} `notNew`, `shortKey`
    */
   async create(secret: string, key?: Uint8Array): Promise<UnlockedAccount> {
@@ -137,7 +143,8 @@ export class CustodianAccount {
       if (!(await this.#finder.requireNew()).mayUseService) {
         throw new AccountError("notAtService");
       }
-      // This device may remember the level of a vault that was deleted elsewhere. After a crash, it must find the new record.
+      // Note the level before enrolling. The device may remember another level, of a vault that was deleted elsewhere. After a crash it
+      // would then never ask the service, and miss the new record.
       await this.#context.notes.note({ level: "service" });
       const { service } = this.#context;
       const root = makeRoot("service");
@@ -150,7 +157,7 @@ export class CustodianAccount {
   }
 
   /**
-   * Begins a vault under a key that only the user keeps.
+   * Creates a vault under a key that only the user keeps.
    * @param file Make a key with `makeRoot("own")`, have the user save it and pick that file again, and pass its content.
    * @throws {AccountError} `notNew`
    */
@@ -171,8 +178,9 @@ export class CustodianAccount {
   }
 
   /**
-   * Gets the key back from the custodians. Once it is back, nothing throws it away: if the vault does not open, `attention` says so.
-   * If custodians have changed, the account then moves the key to the present ones in the background. Wait for `idle` before you end.
+   * Recovers the key from the custodians. If the vault then fails to open, the call still succeeds, and `attention` reports the failure. If
+   * the set of custodians has changed, the account moves the key to the present ones in the background. Wait for `idle` before your program
+   * exits.
    * @throws {WrongSecretError | LockedError | RecordNotFoundError | RecordLostError | TooFewNodesError}
    */
   async unlock(secret: string): Promise<UnlockedAccount> {
@@ -180,7 +188,7 @@ export class CustodianAccount {
   }
 
   /**
-   * Unlocks with the content of a key file, or with a key that the app has kept. It never begins a vault.
+   * Unlocks with the content of a key file, or with a key that the app has kept. It never creates a vault.
    * @throws {AccountError} `otherKey`. An account without a vault cannot check the key.
    */
   async unlockWithKey(key: Uint8Array, options: KeyOptions = {}): Promise<UnlockedAccount> {
@@ -188,8 +196,10 @@ export class CustodianAccount {
   }
 
   /**
-   * Unlocks with the code of one of the user's own recovery sheets. One for the drawer opens at once; claim any other with `SheetHolder`.
-   * @throws {SheetCodeError | SheetError | AccountError} `otherSheet`: anybody can make a sheet with a key of their choice.
+   * Unlocks with the code of one of the user's own recovery sheets. A sheet of the kind `drawer` opens at once. For any other sheet, start
+   * its waiting time with `SheetHolder`.
+   * @throws {SheetCodeError | SheetError | AccountError} `otherSheet`: the sheet is another user's, or does not open the vault. Anybody can
+   * make a sheet with a key of their choice.
    */
   async unlockWithSheet(code: string): Promise<UnlockedAccount> {
     return this.#call(async () => {
@@ -199,8 +209,8 @@ export class CustodianAccount {
   }
 
   /**
-   * Unlocks with one touch. It needs only the vault, so it works while the custodians are down.
-   * @param touch Its output is zeroed. Default: the browser asks for one of the user's passkeys.
+   * Unlocks with a passkey. It needs only the vault, so it works while the custodians are down.
+   * @param touch A passkey's answer, whose output this call zeroes. Default: the browser asks for one of the user's passkeys.
    * @throws {PasskeyError | AccountError} `passkeyRemoved`, `otherPasskey`
    */
   async unlockWithPasskey(touch?: PasskeyTouch): Promise<UnlockedAccount> {
@@ -212,11 +222,11 @@ export class CustodianAccount {
 
   /**
    * Gets the key from the service. It needs only the login.
-   * @throws {AccountError} `notAtService`: the user is at another level. Look again.
+   * @throws {AccountError} `notAtService`: the service does not keep this user's key. Call {@link look} again.
    */
   async unlockWithService(): Promise<UnlockedAccount> {
     return this.#call(async () => {
-      // Another device may have moved up since the last look.
+      // Check the level again: another device may have moved the key away from the service since the app called `look`.
       if ((await this.#finder.find()).level !== "service" && !(await this.isMoveBrokenOff())) {
         throw new AccountError("notAtService");
       }
@@ -224,7 +234,10 @@ export class CustodianAccount {
     });
   }
 
-  /** Only then may somebody who has a key with the custodians use {@link unlockWithService}. They can only read, and move again. */
+  /**
+   * Whether a move of the key away from the service was interrupted. Only in that case may a user who has a key with the custodians call
+   * {@link unlockWithService}. They can then only read the vault, and begin the move again.
+   */
   async isMoveBrokenOff(): Promise<boolean> {
     const context = this.#context;
     return (
@@ -239,12 +252,12 @@ export class CustodianAccount {
     return this.#context.fitsVault(key);
   }
 
-  /** The secret may open several records. The user needs the key that opens their vault. */
+  /** Recovery options that select the key that opens the user's vault, because one secret may open several records. */
   get #choosing(): RecoverOptions {
     return { accept: (key) => this.fitsVault(key), acceptsOnlyRecord: true };
   }
 
-  /** One call asks the app once for each token. */
+  /** Runs one public call with a token cache, so that the app is asked only once for each server's token. */
   async #call<T>(work: () => Promise<T>): Promise<T> {
     return this.#context.tokens.during(work);
   }
@@ -259,11 +272,12 @@ export class CustodianAccount {
       if (context.options.ownerKeyStore && !context.maySealUnder(root)) {
         throw new RangeError("with ownerKeyStore, key should have 32 random bytes or more, and isKeyRandom should be set");
       }
-      // Another device may have been faster.
+      // Check again that the user is new, because another device may have created a key meanwhile.
       const { status, level, loss, start } = await this.#finder.find(isFreshStart ? await context.freeStart() : undefined);
-      // The remains of a lost key stay, because a gone node may come back. That user makes a fresh start.
+      // A record whose custodians have closed is not overwritten, because a closed node may come back. Its user must make a fresh start.
       const hasOwnKey = level === "own" && loss !== "certain";
-      // Custodians would add nothing to a key that the service knows.
+      // A user with a key file may enrol that key, unless it was made for the service: custodians cannot protect a key that the service
+      // knows.
       const isKeyOfVault = hasOwnKey && key !== undefined && madeFor(root) !== "service" && (await context.fitsVault(root));
       if (status !== "new" && !isKeyOfVault) {
         throw new AccountError("notNew");
@@ -279,7 +293,8 @@ export class CustodianAccount {
   async #enterWith(key: Uint8Array, { isCopy = false, level }: KeyOptions): Promise<UnlockedAccount> {
     const [given, normalised] = [copyOf(key), rootInFile(key)];
     try {
-      // An editor may have changed the line ends of the file, or the vault may have begun under that very spelling.
+      // Use the normalised key, because an editor may have changed the file's line ends. But keep the exact bytes if they open a vault: it
+      // was then created from the changed file.
       const { vault } = this.servers;
       const isExact = vault && !equalBytes(given, normalised) && (await (await vaultCode()).opensVault(given, vault));
       const root = isExact ? given : normalised;
@@ -294,7 +309,7 @@ export class CustodianAccount {
 
   async #recover(secret: string, beginsVault: boolean): Promise<UnlockedAccount> {
     const context = this.#context;
-    // The code loads first. If the network went after the last attempt, nothing could hold the key.
+    // Load the code before the recovery. If the download failed after the user's last attempt, the recovered key would be lost.
     const [start, Unlocked] = await Promise.all([context.start(), unlockedCode()]);
     const recovery = this.#prepared?.start === start ? this.#prepared.recovery : context.custodians(start);
     const recovered = await recovery

@@ -1,4 +1,6 @@
-/** Deletes the recovery sheets and the vault, and then the key. Any other order could leave what nobody can open or delete. */
+/**
+ * Deletes the recovery sheets and the vault, and then the key. The key comes last, because nobody can open or delete the rest without it.
+ */
 import { SeveralKeysError, TooFewNodesError } from "../custody/errors.js";
 import type { RemovalResult } from "../custody/results.js";
 import type { CustodianSet } from "../custody/set.js";
@@ -14,18 +16,18 @@ export async function deleteEverything(held: HeldKey): Promise<Pick<SheetsDeleti
   const { custodians, vault: options } = context.servers;
   const hasVault = options && (await (await vaultCode()).VaultClient.describe(options)).hasAccount;
   const vault = hasVault ? held.vaultOrThrow : undefined;
-  // Once the key's deletion has begun, the custodians may no longer show its record. A second call must still finish it.
+  // A repeated call skips the check: after a partial deletion, too few custodians may show the record, and the call must still finish.
   if (!held.isBeingDeleted) {
     await requireDeletableKey(held);
   }
-  // Only this key can delete its sheets, so they go first. Their passes go with the vault.
+  // The recovery sheets are deleted first, because only this key can delete them. Deleting the vault removes their passes.
   const { left = [], missing = [] } = custodians ? await deleteSheets({ custodians, key: held.key }) : {};
 
   held.mayBeginVault = false;
-  // A device that remembered the vault after a crash would take its absence for an attack.
+  // Clear the device's copy first. If it survived a crash, the device would report the deleted vault as an attack.
   await options?.store?.clear?.();
   await vault?.deleteAccount();
-  // A later change would begin another vault, under the key that is about to go.
+  // Close the vault's client. A later write would create a new vault, under the key that is about to be deleted.
   held.vault?.dispose();
   await options?.store?.clear?.();
 
@@ -36,10 +38,10 @@ export async function deleteEverything(held: HeldKey): Promise<Pick<SheetsDeleti
   return { left, missing };
 }
 
-/** The vault stays if the key's level would refuse its part. */
+/** Throws if the custodians or the service could not delete the key now. It runs first, so that the vault is not deleted in that case. */
 async function requireDeletableKey(held: HeldKey): Promise<void> {
   if (held.level === "service") {
-    // Neither the service nor a vault has vouched for this key. The service may keep another, which a vault needs.
+    // This key neither came from the service nor opened a vault. So the service may keep a different key, which a vault still needs.
     if (!held.isFromHolder && !held.vault) {
       throw new AccountError("otherKey");
     }
@@ -69,7 +71,7 @@ async function deleteKey(held: HeldKey): Promise<void> {
   if (level === "own") {
     return;
   }
-  // A reset may have set another vault aside, under the same key.
+  // The key is not deleted while it opens another vault, which a reset has set aside.
   if (vault && (await held.withKey(async (key) => (await vaultCode()).opensVault(key, vault)))) {
     throw new AccountError("keyStillNeeded");
   }
@@ -82,14 +84,15 @@ async function deleteKey(held: HeldKey): Promise<void> {
 
 async function deleteAtService(context: Context): Promise<void> {
   const { record, isExhausted } = await context.describeService();
-  // A thief of the login can lock the record. Then nobody can open or delete it.
+  // A record with no attempts left is skipped, because nobody can open or delete it. A thief of the login can cause that.
   if (record && !isExhausted) {
     requireComplete(await context.service.delete(), context.service.custodians);
   }
 }
 
 function requireComplete({ isComplete, remaining, nodes }: RemovalResult, { minThreshold }: CustodianSet): void {
-  // No owner key reaches what these nodes keep, so no repeat would remove it. If they are few, it opens nothing.
+  // A node that answered and still keeps a record has one whose owner key this device lacks, so a retry would not help. That is harmless if
+  // such nodes are too few to recover a key.
   const outOfReach = remaining.filter((node) => nodes.get(node)?.condition === "answered");
   const isHarmless = outOfReach.length === remaining.length && outOfReach.length < minThreshold;
   if (!isComplete && !isHarmless) {

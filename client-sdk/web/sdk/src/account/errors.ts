@@ -19,7 +19,9 @@ const PROBLEMS = {
 
 export type AccountProblem = keyof typeof PROBLEMS;
 
-/** An account refuses a step. Failures of nodes and vault are a `CustodyError` or a `VaultError`, as always. */
+/**
+ * The account refuses a call, and `problem` says why. A failure of the nodes or the vault is a `CustodyError` or a `VaultError` instead.
+ */
 export class AccountError extends Error {
   override readonly name = "AccountError";
 
@@ -33,7 +35,8 @@ export class AccountError extends Error {
 }
 
 /**
- * A user of the service has no custodians and no secret, so an app must not take its failures for theirs.
+ * Rethrows a failure of the service's nodes as `serviceFails`. Otherwise the app would tell the user about custodians or a secret, and a
+ * user of the service has neither.
  * @internal
  */
 export function ofService(thrown: unknown): never {

@@ -15,7 +15,10 @@ import { type VaultOptions, VaultPlace, type VaultStore } from "../vault/options
 import type { AppStorage } from "./app-storage.js";
 import { IndexedDbNoteStore, type NoteStore } from "./notes.js";
 
-/** Each is a file's text, or its parsed JSON. Ship them with the app: whoever can change them can take the keys of all users. */
+/**
+ * The operator's configuration files, each as text or parsed JSON. Ship them with the app: whoever can change them can take the keys of all
+ * users.
+ */
 export interface PublishedFiles {
   /** `custodians.json` */
   readonly custodians?: string | object;
@@ -38,7 +41,9 @@ export type FilesOptions = TrustOptions &
   CallOptions &
   Omit<CustodianClientOptions, "token" | "logKeys" | "attemptStore"> &
   Pick<VaultOptions, "publishHybridKey" | "requireHybridKey"> & {
-    /** Keeps the account's notes, its attempts and the vault's list. Default: IndexedDB, or the memory where that is missing. */
+    /**
+     * Keeps the device's notes, its attempts and the vault's list of items. Default: IndexedDB, or memory on a platform without IndexedDB.
+     */
     readonly storage?: AppStorage;
   };
 
@@ -73,7 +78,10 @@ export async function partsOf(files: PublishedFiles, login: AccountLogin, option
   return [{ custodians, service: service && new ServiceCustody(service, ofNodes), vault, progress, signal }, notes];
 }
 
-/** Another tab may log in somebody else later. This user's secret and key must never go to that account. */
+/**
+ * Finds out who is logged in, and wraps `token` so that it refuses tokens of any other user. Another tab may log in somebody else later,
+ * and this user's secret and key must never go to that person's account.
+ */
 async function forOneUser(
   token: Token,
   servers: readonly string[],
@@ -83,7 +91,7 @@ async function forOneUser(
   const checked = async (server: string, user?: User): Promise<User & { text: string }> =>
     checkToken(await token(server), audience(server), claim, user);
   const tries = servers.map((server) => checked(server));
-  // If no server gets a token, the first one's failure says why.
+  // One valid token is enough to identify the user. If there is none, throw the failure for the first server.
   const first = await Promise.any(tries).catch(() => tries[0]);
   const user = first && { issuer: first.issuer, subject: first.subject };
   return { user, token: async (server) => (await checked(server, user)).text };
@@ -96,7 +104,7 @@ interface Stores {
 
 async function storesIn(storage: AppStorage | undefined): Promise<Stores | undefined> {
   if (storage) {
-    // A web app need not load this code.
+    // Loaded on demand, because an app that uses IndexedDB never needs this code.
     const { notesIn, vaultStoreIn } = await import("./app-storage.js");
     return { notes: (owner) => notesIn(storage, owner), vault: (owner) => vaultStoreIn(storage, owner) };
   }

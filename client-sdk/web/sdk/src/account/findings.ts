@@ -1,4 +1,4 @@
-/** Gathers what the rule of the attention list needs to know. It costs no attempt. */
+/** Asks the servers for the facts from which `attentionOf` computes the user's warnings. It costs no attempt. */
 import type { AccountDescription } from "../custody/results.js";
 import { listSheets } from "../sheets/listing.js";
 import type { Findings, NextStep } from "./attention.js";
@@ -25,9 +25,9 @@ export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: Acco
       (thrown: unknown) => thrown as Error,
     ),
   ]);
-  // The tidying in the background tells nobody of a failure. This one tries again, and does.
+  // Repair the sheets' passes again here. The repair in the background ignores failures, and the user must hear of them.
   const tidied = vault && list?.sheets.some(({ holdsKey }) => holdsKey) ? await sheets.list() : undefined;
-  // A recovery gives the attempts back, so only it remembers those before it.
+  // A recovery resets the nodes' attempt counters. So earlier attempts from other devices are known only from that recovery's reports.
   const attempts = hasSecret ? [beforeRenewal, recovered, settled, found] : [];
   const couldHideClaim = list !== undefined && list.silent.length >= (custodians?.custodians.minThreshold ?? 0);
   return {
@@ -51,7 +51,10 @@ export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: Acco
   };
 }
 
-/** If some nodes answer before a renewal and the others after it, neither record may seem held. A second look shows the new one. */
+/**
+ * Describes the user's records, and asks again if a renewal may have hidden them. If some nodes answer before the renewal and the others
+ * after it, neither the former nor the new record may reach its threshold.
+ */
 async function describe(held: HeldKey): Promise<AccountDescription> {
   const found = await held.custodians.describeAfter(held.recovered);
   return found.record || !held.beforeRenewal ? found : held.custodians.describeAfter(held.recovered);

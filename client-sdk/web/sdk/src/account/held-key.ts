@@ -15,7 +15,7 @@ import { requireKnownState } from "./state.js";
 
 /** @internal */
 export interface KeySource {
-  /** The account takes a copy. */
+  /** The user's key. `HeldKey` copies it, so the caller still zeroes these bytes. */
   readonly key: Uint8Array;
   readonly level: RootHolder;
   readonly isFromHolder: boolean;
@@ -26,7 +26,7 @@ export interface KeySource {
 export type Opener = (client: typeof VaultClient, key: Uint8Array, options: VaultOptions) => Promise<VaultClient>;
 
 /**
- * The key that is back, where it came from, and the vault that it opens.
+ * The state of an unlocked account: the user's key, where it came from, and the vault that it opens.
  * @internal
  */
 export class HeldKey {
@@ -35,22 +35,25 @@ export class HeldKey {
   mayBeginVault: boolean;
   /** The last recovery from the custodians, if the user has typed the secret. */
   recovered: RecoverResult | undefined;
-  /** What the recovery before an unasked renewal has found. */
+  /** The report of the recovery that preceded an automatic renewal. Its foreign attempts and faulty nodes are still shown to the user. */
   beforeRenewal: SettlementReport | undefined;
-  /** The last recovery took the last attempt, and too few custodians have given it back. */
+  /**
+   * Whether the last recovery used the record's last attempt, and too few custodians have reset their counters. This device may then have
+   * the only copy of the key.
+   */
   isEndangered = false;
   /** The custodians have been asked to delete the key. */
   isBeingDeleted = false;
   vault: VaultClient | undefined;
   /** Why the vault is not open. */
   vaultError: Error | undefined;
-  /** It never rejects. If storing the owner key fails, the next recovery tries again. */
+  /** Resolves when storing the owner key has ended. It never rejects: after a failure, the next recovery tries again. */
   ownerKeyStored: Promise<unknown> = Promise.resolve();
   #key: Uint8Array | undefined;
 
   constructor(
     readonly context: Context,
-    /** The number under which the custodians keep the key. */
+    /** The fresh start number under which the custodians keep the key, or 0 for the user's first key. */
     public start: number,
     source: KeySource,
   ) {
@@ -58,7 +61,7 @@ export class HeldKey {
     this.#key = source.key.slice();
   }
 
-  /** It throws once the key is zeroed. Otherwise a late step could store zeros in its place. */
+  /** The user's key. It throws after {@link dispose}, because a step that is still running could otherwise store zeros as the key. */
   get key(): Uint8Array {
     if (!this.#key) {
       throw new TypeError("the account is disposed");
@@ -70,12 +73,14 @@ export class HeldKey {
     return !this.#key;
   }
 
-  /** Its description waits for every custodian, and so tells a slow one from one that is down. */
+  /** The custodians' client for this key. Its `describe` waits for slow nodes, so that they are not reported as down. */
   get custodians(): CustodianClient {
     return this.context.custodians(this.start).patient();
   }
 
-  /** A key that was made for custodians counts also if they have lost it. */
+  /**
+   * Whether custodians keep the key under a secret, or should: it is also true for a key that was made for them, and that they have lost.
+   */
   get hasSecret(): boolean {
     return this.context.servers.custodians !== undefined && (this.level === "custodians" || madeFor(this.key) === "custodians");
   }
@@ -87,7 +92,7 @@ export class HeldKey {
     return this.recovered;
   }
 
-  /** Undefined if the app has no vault. */
+  /** The open vault, or undefined if the app has no vault. If opening has failed, it throws that error. */
   get vaultOrThrow(): VaultClient | undefined {
     if (this.vaultError) {
       throw this.vaultError;
@@ -95,13 +100,16 @@ export class HeldKey {
     return this.vault;
   }
 
-  /** Gives work a copy of the key, which {@link dispose} does not reach. */
+  /** Runs `work` with a copy of the key, which stays intact if the account is disposed meanwhile. It zeroes the copy afterwards. */
   async withKey<T>(work: (key: Uint8Array) => Promise<T>): Promise<T> {
     const copy = this.key.slice();
     return work(copy).finally(() => zero(copy));
   }
 
-  /** Goes on with a recovery of this same key, and takes it over. After a last attempt, it waits until that is given back. */
+  /**
+   * Adopts a new recovery of the same key, and disposes it later. If the recovery used the last attempt, this waits to see whether the
+   * nodes reset their counters.
+   */
   async keep(recovered: RecoverResult): Promise<void> {
     this.recovered?.dispose();
     [this.recovered, this.level, this.isFromHolder, this.mayBeginVault] = [recovered, "custodians", true, mayBeginVault(recovered)];
@@ -123,7 +131,7 @@ export class HeldKey {
       return;
     }
     const saving = recovered.use(async ({ header, owner, payload: { secret: key } }) => {
-      // A former owner key must not arrive after this one.
+      // Wait for the previous save, so that an older owner key cannot overwrite this one.
       const [{ leftovers }] = await Promise.all([recovered.settlement, former]);
       if (context.maySealUnder(key) && (isAlone || !leftovers.some(({ isHeld }) => isHeld))) {
         await store.save(await sealForApp(owner.privateKey, key, header));
@@ -132,7 +140,7 @@ export class HeldKey {
     await (this.ownerKeyStored = saving.catch(() => undefined));
   }
 
-  /** Goes on with the key that a walk has given, and takes it over. The vault must open again. */
+  /** Switches to the new key after a key replacement, and zeroes it later. The caller must then open the vault again. */
   replaceBy(key: Uint8Array, level: RootHolder): void {
     const { isDisposed } = this;
     zero(this.#key);
@@ -144,7 +152,7 @@ export class HeldKey {
     }
   }
 
-  /** If it fails, the key stays, and {@link vaultError} says why. */
+  /** Opens the vault with the key. After a failure, the account stays unlocked, and {@link vaultError} has the thrown error. */
   async openVault(opener: Opener): Promise<void> {
     try {
       this.context.options.onOpeningVault?.();
@@ -152,7 +160,8 @@ export class HeldKey {
         if (key.length < SHORTEST_ROOT) {
           throw new AccountError("shortKey");
         }
-        // The vault's client knows the service's roots of this SDK by itself, and so notices when the user moves up.
+        // `platform` tells businesses that the service keeps the key. It is set only for a key without the service's first line. The
+        // vault's client recognises that line itself, and so stays correct after the user leaves the service.
         const holder = this.level === "service" && madeFor(key) !== "service" ? "platform" : "user";
         return opener((await vaultCode()).VaultClient, key, { ...this.context.vault, holder, createAccount: false });
       });
@@ -168,11 +177,14 @@ export class HeldKey {
       return;
     }
     this.#storeOwnerKey();
-    // A move that is not finished may still be undone.
+    // The device does not note the new level during an unfinished move, because the move may still be undone.
     await this.context.note(this.vault.hasFormerKeys ? {} : { level: this.level });
   }
 
-  /** Another device may have deleted the key since the unlocking. While its level is silent, no vault begins. */
+  /**
+   * Asks the key's holder whether a new vault may still be created under the key, which another device may have deleted since the
+   * unlocking. False if the holder does not answer.
+   */
   async mayStillBeginVault(): Promise<boolean> {
     try {
       const { isKept = true, isInEffect = true } = this.mayBeginVault && this.level !== "own" ? await this.#askLevel() : {};
@@ -184,7 +196,10 @@ export class HeldKey {
     }
   }
 
-  /** Locking a thief out leaves no trace at the servers. The invitation changes when the vault gets new keys. */
+  /**
+   * Notes on this device that the present key is stolen, because the servers do not show that. The note names the key by the vault's
+   * invitation, or else by the record's id. Both change when the key is replaced, so the note then stops matching.
+   */
   async noteTheft(): Promise<void> {
     const [stolen] = await this.#namesOfKeys();
     return this.context.note(stolen ? { stolen } : {});
@@ -199,7 +214,7 @@ export class HeldKey {
     if (!recovered || !isWalkUnfinished({ contentType: recovered.contentType, leftovers: (await recovered.settlement).leftovers })) {
       return false;
     }
-    // The walk may have ended since that recovery.
+    // Ask the custodians again, because the key replacement may have finished since the recovery.
     const { record, leftovers } = await this.custodians.describe();
     return !record || isWalkUnfinished({ contentType: recovered.contentType, leftovers });
   }

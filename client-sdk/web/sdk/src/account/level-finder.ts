@@ -13,7 +13,9 @@ export class LevelFinder {
 
   constructor(private readonly context: Context) {}
 
-  /** It asks the custodians first. Somebody who has a key there must never be led to the service. */
+  /**
+   * Finds the user's status and level. It asks the custodians first, because a user who has a key there must never be sent to the service.
+   */
   async find(number?: number): Promise<Omit<AccountState, "startsToChoose">> {
     const { context } = this;
     const { custodians, vault } = context.servers;
@@ -40,7 +42,10 @@ export class LevelFinder {
     return state;
   }
 
-  /** It asks again only if the last look found no record. So a passkey or a file never waits for custodians that are down. */
+  /**
+   * Whether the custodians certainly keep no key of the user. It asks them only if {@link find} last found no record, so that unlocking
+   * with a passkey or a key file does not wait for custodians that are down.
+   */
   async lacksRecord(): Promise<boolean> {
     const { context } = this;
     if (!this.context.servers.custodians || !this.hasNoRecord) {
@@ -49,13 +54,19 @@ export class LevelFinder {
     return (await context.custodians(await context.start()).describe()).absence?.name === "RecordNotFoundError";
   }
 
-  /** False if this device has seen the user at a higher level. The service could pretend that they never left. */
+  /**
+   * Whether the service may be asked for the key. False once this device has seen the user with custodians or a key file, because the
+   * service could pretend that the user never left it.
+   */
   async mayAskService(): Promise<boolean> {
     const { level = "service" } = await this.context.notes.read();
     return this.context.servers.service !== undefined && level === "service";
   }
 
-  /** Names the other fresh starts in the error of a recovery, and throws it. The secret may be that of one of them. */
+  /**
+   * Rethrows a recovery's error. For a wrong secret or a locked record, it adds the user's other fresh starts, because the typed secret may
+   * belong to one of them.
+   */
   async throwWithFreshStarts(thrown: unknown, start: number): Promise<never> {
     if (thrown instanceof WrongSecretError || thrown instanceof LockedError) {
       const found = await this.context
@@ -70,7 +81,10 @@ export class LevelFinder {
     throw thrown;
   }
 
-  /** A new device does not know the user's number, and neither does a browser that has cleared its storage, as Safari does. */
+  /**
+   * Lists the user's fresh starts if this device does not know which one they use. That happens on a new device, and in a browser that has
+   * cleared its storage, as Safari does.
+   */
   async startsToChoose(): Promise<KeptStart[]> {
     const { restart = this.context.chosenStart, level = "custodians" } = await this.context.notes.read();
     const found = restart === undefined && level === "custodians" ? await this.context.servers.custodians?.describeRestarts() : undefined;

@@ -1,4 +1,4 @@
-/** The walk to a new key, and its loose ends, for an unlocked account. */
+/** Replaces the key of an unlocked account, and cleans up after a replacement that left work undone. */
 import { MOST_RECORDS_FOR_WORDS } from "../custody/account/renewal.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { LoginsEnded, NewKeyOptions } from "../new-key/options.js";
@@ -13,7 +13,7 @@ export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Pro
   const walk: NewKeyOptions = {
     ...{ ...options, ...context.servers, holder: held.level, leavesVaultOut: false },
     custodians: context.servers.custodians && context.custodians(start).patient(),
-    // The user has just unlocked with the secret that they chose for this move.
+    // To finish a move, reuse the recovery that unlocked the account, so that the user need not type the new secret again.
     recovered: (goal === "finish" && held.recovered) || options.recovered,
     keepOwnerKey: (recovered, isAlone) => held.giveOwnerKeyToApp(recovered, isAlone),
     onLockOut(result) {
@@ -21,7 +21,7 @@ export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Pro
       options.onLockOut?.(result);
     },
     onStep(at, steps) {
-      // From these steps on, the next start of this device needs the new number and the new level.
+      // Store the fresh start number and the level as soon as they apply, so that the device finds the key after a crash.
       if (steps[at] === "recover" && options.start !== undefined) {
         void context.rememberStart(start);
       } else if (steps[at] === "destroyFormer" || goal === "undo") {
@@ -38,7 +38,7 @@ export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Pro
 }
 
 /**
- * Locks a thief out of the custodians that were down during the walk.
+ * Ends a thief's logins at the custodians that were down when the key was replaced. Nodes that fail again stay noted for the next try.
  * @internal
  */
 export async function endLoginsLate(context: Context): Promise<void> {
@@ -66,13 +66,15 @@ export async function destroyAtService({ context, level, vault }: HeldKey): Prom
 }
 
 /**
- * Renews the service's record if that is due, and disposes the recovery. No user is asked to look after the service's nodes.
+ * Renews the service's record if that is due, and disposes the recovery. It never asks the user, who is not responsible for the service's
+ * nodes.
  * @internal
  */
 export async function renewAtService(context: Context, recovered: RecoverResult): Promise<void> {
   try {
     const { missingAt, isRenewalDue, leftovers } = await recovered.settlement;
-    // Nobody could be asked about a large change, and the service has the key anyway.
+    // Renew whenever a node has left, even if most nodes are new. At the custodians, that would need the user's consent. Here it risks
+    // nothing, because the service has the key anyway.
     const haveNodesLeft = recovered.record.participants.some((node) => context.service.custodians.standingOf(node) !== "present");
     const isCrowded = 1 + leftovers.filter(({ isHeld }) => isHeld).length >= MOST_RECORDS_FOR_WORDS;
     if (isRenewalDue || haveNodesLeft || (missingAt.length > 0 && !isCrowded)) {

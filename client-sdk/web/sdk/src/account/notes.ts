@@ -4,24 +4,24 @@ import type { RootHolder } from "../keys/roots.js";
 
 /** What a device remembers of one user. Nothing in it is secret. */
 export interface AccountNotes {
-  /** The level at which the vault was last open. Without it, a service could pretend that the user never left it. */
+  /** Who kept the key when the vault was last open. Without this note, the service could pretend that the user never left it. */
   readonly level?: RootHolder;
   /** The number of the fresh start that the user uses, or 0. */
   readonly restart?: number;
-  /** Names the keys that the user has reported as stolen: the vault's invitation, or the record's id. */
+  /** Identifies the key that the user has reported as stolen, by the vault's invitation or the record's id at that time. */
   readonly stolen?: string;
-  /** The custodians to which the user has declined to give their addresses. */
+  /** The custodians to which the user has declined to give their mail addresses. */
   readonly declinedNodes?: readonly string[];
-  /** The custodians that were down after a theft, and may still take the thief's login. */
+  /** The custodians that were down after a theft, and may still accept the thief's login. */
   readonly loginsToEnd?: readonly string[];
-  /** The last record that this device made, the nodes that have not stored it, and whether it has tried a renewal for them. */
+  /** The last record that this device could not store at every node, the nodes that missed it, and whether a renewal was tried for them. */
   readonly missed?: { readonly record: string; readonly nodes: readonly string[]; readonly isTried?: boolean };
 }
 
 /** Keeps one user's notes on this device. */
 export interface NoteStore {
   read(): Promise<AccountNotes>;
-  /** The other notes stay. */
+  /** Stores the given fields, and leaves the other fields unchanged. */
   note(notes: AccountNotes): Promise<void>;
   forget(): Promise<void>;
 }
@@ -42,13 +42,13 @@ type Stored<Notes> = Partial<Notes> & { readonly attempts?: readonly string[] };
 export class IndexedDbNoteStore<Notes extends AccountNotes = AccountNotes> implements NoteStore {
   readonly #people: UseStore;
 
-  /** For the option `attemptStore`. */
+  /** This device's attempts at the secret. Pass it as the option `attemptStore`. */
   readonly attempts: AttemptStore = {
     add: (digests) => this.#change(({ attempts = [] }) => ({ attempts: [...attempts, ...digests].slice(-MOST_DIGESTS) })),
     all: async () => (await this.read()).attempts ?? [],
   };
 
-  /** @param user Another for each user, such as their issuer and subject. */
+  /** @param user A text that is unique to the user, such as their issuer and subject. */
   constructor(
     private readonly user: string,
     database = "custodian-account",

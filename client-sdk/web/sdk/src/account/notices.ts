@@ -7,8 +7,8 @@ import type { OwnSheet } from "../sheets/results.js";
 import type { HeldKey } from "./held-key.js";
 
 /**
- * The addresses to which the servers send warnings. Only a server that keeps something of the user's learns one; the others would drop it
- * after 30 days. A server that fails throws nothing: the result names it.
+ * The mail addresses to which the servers send warnings. Only servers that keep data of the user are told an address; the others would drop
+ * it after 30 days. If a server fails, the methods do not throw: the result names that server.
  */
 export class AccountNotices {
   readonly #held: HeldKey;
@@ -24,6 +24,7 @@ export class AccountNotices {
   }
 
   /**
+   * Adds or removes mail addresses at the servers.
    * @param options With `isForSheet`, it also tells custodians who are about to keep the user's first sheet.
    * @throws {FieldError} An address or the language is wrong.
    */
@@ -31,19 +32,19 @@ export class AccountNotices {
     return changeAddresses(await this.#servers(isForSheet), change);
   }
 
-  /** Each server sends one, at most once a day. Only the mail shows that warnings arrive. */
+  /** Has each server send a test mail, at most once a day. Only a received mail proves that warnings arrive. */
   async sendTestMail(): Promise<NoticeOverview> {
     return sendTestMail(await this.#servers());
   }
 
   /**
-   * A new custodian has no address. Show the user the question, and confirm it with `change({ add: addresses })`, or call {@link decline}.
-   * Undefined if there is nothing to ask.
+   * Returns a question for the user if some custodians, such as new ones, lack the user's mail addresses. If the user agrees, call
+   * `change({ add: addresses })`. Otherwise call {@link decline}. Undefined if there is nothing to ask.
    */
   async toConfirm(): Promise<AddressQuestion | undefined> {
     const [servers, { context, level }] = [await this.#servers(), this.#held];
     const { declinedNodes = [] } = await context.notes.read();
-    // The successor of a worn sheet goes to every present node.
+    // If a recovery sheet should be replaced, every present node needs the address, because each will keep the new sheet.
     const willKeep = (node: string): boolean =>
       level === "custodians" || this.#sheets.some(({ nodes, shouldBeReplaced }) => shouldBeReplaced || nodes.includes(node));
     const present = servers.custodians?.custodians.participants.map(({ id }) => id) ?? [];
@@ -51,7 +52,9 @@ export class AccountNotices {
     return keeping.length > 0 ? questionOf((await readNotices(servers)).servers, keeping) : undefined;
   }
 
-  /** This device does not ask again for the custodians that {@link toConfirm} names now. */
+  /**
+   * Notes that the user will not give their addresses to the custodians that {@link toConfirm} names now. This device does not ask again.
+   */
   async decline(): Promise<void> {
     const [{ nodes = [] } = {}, { context }] = [await this.toConfirm(), this.#held];
     const { declinedNodes = [] } = await context.notes.read();
@@ -62,12 +65,12 @@ export class AccountNotices {
     const { context, level } = this.#held;
     const { custodians, service, vault } = context.servers;
     const keepsSomething = level === "custodians" || isForSheet || (await this.#keepSheets());
-    // A retired node may hold the record of a fresh start.
+    // Use the user's fresh start number, because a retired node is checked for a record under that number.
     const asked = custodians && keepsSomething ? context.custodians(await context.start()) : undefined;
     return { custodians: asked, service: level === "service" ? service : undefined, vault };
   }
 
-  /** If no custodian answers, their last word counts. */
+  /** Whether the custodians keep a recovery sheet of the user. If no custodian answers, it uses the list from the previous call. */
   async #keepSheets(): Promise<boolean> {
     const { custodians } = this.#held.context.servers;
     const list = custodians && (await listSheets(custodians));

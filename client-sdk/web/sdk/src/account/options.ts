@@ -2,11 +2,11 @@ import type { RootHolder } from "../keys/roots.js";
 import type { NewKeyOptions } from "../new-key/options.js";
 import type { NoteStore } from "./notes.js";
 
-/** Keeps one text for one user, on the device or at the app's backend. Without the user's key, the text tells nothing. */
+/** Keeps one user's encrypted owner key as a text, on the device or at the app's backend. Only the user's key decrypts it. */
 export interface OwnerKeyStore {
   /** The text that was saved last, if there is one. */
   load(): string | null | undefined | Promise<string | null | undefined>;
-  /** It is called after each use of the secret. If it fails, the account goes on. */
+  /** Stores the encrypted owner key. The account calls it after each use of the secret, and ignores a failure. */
   save(sealed: string): unknown;
 }
 
@@ -21,26 +21,29 @@ export interface OwnerKeyOptions {
 }
 
 export interface AccountOptions extends OwnerKeyOptions {
-  /** Default: the account remembers its notes only while it lives. */
+  /** Where the device keeps its notes about the user. Default: in memory, for the life of the account object. */
   readonly notes?: NoteStore;
-  /** Runs a change that the account makes in the background. An app with several tabs can take a lock here. Default: it runs at once. */
+  /**
+   * Wraps each change of the key that the account makes in the background. An app with several tabs can take a lock here. Default: the
+   * change runs at once.
+   */
   readonly inTurn?: (change: () => Promise<unknown>) => Promise<unknown>;
-  /** The key is back, and the vault begins to open. A large one takes a while. */
+  /** Called when the account has the key and begins to open the vault. A large vault takes a while to open. */
   readonly onOpeningVault?: () => void;
 }
 
 export interface KeyOptions {
   /** The key comes from the app's own storage, and not from the user's file. Default false. */
   readonly isCopy?: boolean;
-  /** Who keeps the key. Default: what its first line says. In doubt, the custodians. */
+  /** Who keeps the key. Default: the holder that the key's first line names, or in doubt the custodians. */
   readonly level?: RootHolder;
 }
 
-/** The account fills in the servers, the level and the present key. */
+/** The options of `UnlockedAccount.replaceKey`. The account supplies the servers, the present holder and the present key. */
 export interface ReplaceKeyOptions extends Omit<
   NewKeyOptions,
   "custodians" | "service" | "vault" | "holder" | "root" | "leavesVaultOut" | "progress" | "signal"
 > {
-  /** A free number of `starts`, if the key moves to custodians who keep another one. */
+  /** An unused fresh start number from `starts`. It is needed if the key moves to custodians who already keep another key of the user. */
   readonly start?: number;
 }

@@ -25,7 +25,8 @@ export async function keyOfSheet(context: Context, typed: string): Promise<Uint8
 }
 
 /**
- * It asks the vault for the slots each time, because the user may have removed the passkey since the screen was drawn.
+ * Decrypts the user's key with a passkey. It fetches the list of passkeys from the vault each time, because the user may have removed this
+ * passkey since the screen was drawn.
  * @internal
  */
 export async function keyOfPasskey(context: Context, touch: PasskeyTouch | undefined): Promise<Uint8Array> {

@@ -1,4 +1,7 @@
-/** The renewal that follows a recovery in the background. A tab that closes at any step loses nothing, and the next unlock goes on. */
+/**
+ * The automatic renewal, which stores the key in a new record at the present nodes. It runs in the background after a recovery. If the tab
+ * closes at any step, nothing is lost, and the next unlock continues.
+ */
 import type { RecoverResult } from "../custody/recover-result.js";
 import { vaultCode } from "./context.js";
 import type { HeldKey } from "./held-key.js";
@@ -9,7 +12,7 @@ interface Reason {
 }
 
 /**
- * Keeps an unasked renewal and the user's own changes of the key apart.
+ * Runs automatic renewals, and makes sure that none overlaps with a change of the key that the user has asked for.
  * @internal
  */
 export class Renewals {
@@ -36,7 +39,7 @@ export class Renewals {
     }
   }
 
-  /** Runs a change of the user's, after a renewal that has begun. */
+  /** Runs a change that the user has asked for. It first waits for a running renewal, and no renewal starts until the change has ended. */
   async apart<T>(change: () => Promise<T>): Promise<T> {
     this.#changes++;
     try {
@@ -47,7 +50,10 @@ export class Renewals {
     }
   }
 
-  /** It gives way, and never waits: a change may be waiting for the app's lock, which this has. */
+  /**
+   * Starts the renewal, or skips it if the user is changing the key or has recovered again. Waiting could deadlock: the renewal holds the
+   * app's lock, and the user's change may be waiting for that lock.
+   */
   async #begin(recovered: RecoverResult, secret: string, reason: Reason): Promise<void> {
     if (this.#changes === 0 && this.held.recovered === recovered) {
       const renewal = renew(this.held, recovered, secret, reason);
@@ -59,7 +65,8 @@ export class Renewals {
 
 async function reasonToRenew(held: HeldKey, recovered: RecoverResult, isNewRecord: boolean): Promise<Reason | undefined> {
   const { vault, vaultError } = held;
-  // A closed vault would miss the new owner key, and could hide a walk.
+  // Do not renew during a key replacement. Nor renew if the vault failed to open: it could not store the new owner key, and might be in the
+  // middle of a replacement.
   if (vaultError || vault?.isRootChanging || vault?.hasFormerKeys || vault?.isFromBeforeNewKey) {
     return undefined;
   }
@@ -68,7 +75,10 @@ async function reasonToRenew(held: HeldKey, recovered: RecoverResult, isNewRecor
   return (isRenewalDue || sawDepositFail) && !(await held.isTheftUnfinished()) ? { sawDepositFail } : undefined;
 }
 
-/** The device that saw a Deposit fail has one try for a renewal. It keeps that try until every present node answers. */
+/**
+ * Whether to renew now for nodes that failed to store this device's record. The device tries that only once, so it waits for an unlock at
+ * which every present node answers.
+ */
 async function hasTryForMissedNodes({ context, custodians }: HeldKey, { record }: RecoverResult): Promise<boolean> {
   const { missed } = await context.notes.read();
   if (missed?.record !== record.id || missed.isTried) {
@@ -80,21 +90,21 @@ async function hasTryForMissedNodes({ context, custodians }: HeldKey, { record }
 
 async function renew(held: HeldKey, recovered: RecoverResult, secret: string, unasked: Reason): Promise<void> {
   const quietly = { signal: held.context.reporting.signal };
-  // The new record knows nothing of the guesses and lies that this recovery has met.
+  // Keep the recovery's report, because the new record will not show the foreign attempts and faulty nodes that it found.
   held.beforeRenewal = await recovered.settlement;
-  // The former owner key must not arrive in the vault after the new one.
+  // Wait until the former owner key is stored, so that it cannot overwrite the new owner key.
   await held.ownerKeyStored;
   const { missed } = await held.context.notes.read();
   if (missed && unasked.sawDepositFail && !held.isDisposed) {
     await held.context.note({ missed: { ...missed, isTried: true } });
   }
   const { record } = await held.custodians.with({ allowPartial: true, unasked }).renew(recovered, secret, quietly);
-  // If the next recovery fails, a change must ask for the secret: the former recovery is of a destroyed record.
+  // Recover the new record. If that fails, drop the former recovery, whose record is destroyed. A later change then asks for the secret.
   await confirm(held, secret, quietly).catch(() => {
     recovered.dispose();
     held.recovered = held.recovered === recovered ? undefined : held.recovered;
   });
-  // The app has locked the account meanwhile. Without the new owner key, nobody could change a forgotten secret.
+  // If the app has locked the account meanwhile, still store the new owner key. Without it, nobody could change a forgotten secret.
   const { vault } = held.context.servers;
   if (held.isDisposed && vault) {
     const servers = { custodians: held.custodians, vault: { ...vault, store: undefined } };

@@ -1,4 +1,4 @@
-/** What a user who has their key can do about its secret. */
+/** The operations of an unlocked account on its secret: confirm it, change it, renew its record, and make a fresh start. */
 import { equalBytes } from "../base/bytes.js";
 import { RecordChangedError } from "../custody/errors.js";
 import type { ForgottenSecretOptions } from "../new-key/owner-key.js";
@@ -9,7 +9,8 @@ import { AccountError } from "./errors.js";
 import type { HeldKey } from "./held-key.js";
 
 /**
- * Recovers the key that this device has. Another device may have put another key under this secret.
+ * Checks the secret by a recovery, and keeps that recovery for later changes. It throws if the recovered key differs from the account's
+ * key, because another device may have stored another key under this secret.
  * @internal
  */
 export async function confirm(held: HeldKey, secret: string, how = held.context.reporting): Promise<void> {
@@ -21,14 +22,14 @@ export async function confirm(held: HeldKey, secret: string, how = held.context.
     throw new RecordChangedError(recovered.nodes);
   }
   await held.keep(recovered);
-  // After a passkey, this is the first time that the number has proved right.
+  // Store the fresh start number: if the user unlocked with a passkey, no recovery has verified that number before.
   await Promise.all([context.rememberStart(start), held.ownerKeyStored]);
 }
 
 /** @internal */
 export async function changeSecret(held: HeldKey, secret: string): Promise<boolean> {
   await held.custodians.replace(held.recoveredOrThrow, held.key, secret, held.context.reporting);
-  // The new secret counts by now. So a failure here must not look as if the change had failed.
+  // The new secret is already valid. So a failed test recovery returns false: an error would look as if the secret were unchanged.
   return confirm(held, secret).then(
     async () => (await held.recoveredOrThrow.settlement).leftovers.every(({ isHeld }) => !isHeld),
     () => false,
@@ -77,13 +78,14 @@ export async function changeForgottenSecret(held: HeldKey, secret: string): Prom
 }
 
 /**
- * A crash before the enrolment leaves nothing. After it, the new secret unlocks under that number.
+ * Enrols the same key under a new secret and an unused fresh start number, and returns the number. A crash before the enrolment leaves
+ * nothing. After it, the new secret unlocks under that number.
  * @internal
  */
 export async function freshStart(held: HeldKey, secret: string, number: number | undefined): Promise<number> {
   requireSecret(held);
   const { context } = held;
-  // Another device may have replaced this key.
+  // Check that the key still opens the vault, because another device may have replaced it.
   if (!(await held.withKey((key) => context.fitsVault(key)))) {
     throw new AccountError("otherKey");
   }
@@ -92,19 +94,22 @@ export async function freshStart(held: HeldKey, secret: string, number: number |
   await context.rememberStart(start);
   held.recovered?.dispose();
   [held.start, held.recovered, held.level, held.isFromHolder] = [start, undefined, "custodians", false];
-  // The user needs the number by now, also if this fails.
+  // A failed test recovery is ignored: the record exists, so the user must be told its number.
   await confirm(held, secret).catch(() => undefined);
   return start;
 }
 
-/** Custodians would add nothing to a key that the service knows, and would lower the level of one that only the user has. */
+/**
+ * Throws unless the key is meant for custodians. They cannot protect a key that the service knows, and they would weaken a key that only
+ * the user has.
+ */
 function requireSecret({ hasSecret }: HeldKey): void {
   if (!hasSecret) {
     throw new AccountError("noSecret");
   }
 }
 
-/** A Confirm may have arrived although its answer was lost, and so may an earlier renewal. */
+/** Asks whether the record still has no attempts left. A Confirm or an earlier renewal may have worked although its answer was lost. */
 async function isStillExhausted({ custodians }: HeldKey): Promise<boolean> {
   const { absence, isExhausted } = await custodians.describe();
   if (absence) {
@@ -126,11 +131,14 @@ async function changeWithoutVault(held: HeldKey, secret: string): Promise<void> 
   await held
     .withKey((key) => held.custodians.replaceAsOwner(owner, key, secret, held.context.reporting))
     .finally(() => owner.key.dispose());
-  // The new secret counts by now. If this recovery fails, the next one gives the app the new owner key.
+  // The new secret is already valid. If this recovery fails, the next one gives the app the new owner key.
   await confirm(held, secret).catch(() => undefined);
 }
 
-/** The text opens only under the key that its record holds. So a wrong key cannot take the place of the user's. */
+/**
+ * Loads the owner key from the app's store. Only the key that the record holds decrypts it, so an account that was unlocked with a wrong
+ * key cannot overwrite the user's record.
+ */
 async function ownerFromApp(held: HeldKey): Promise<FoundOwner["owner"]> {
   const { options, reporting } = held.context;
   await held.ownerKeyStored;

@@ -8,10 +8,13 @@ import { resumeSheet, stopSheet } from "../sheets/stopping.js";
 import { tidySheets } from "../sheets/tidying.js";
 import type { HeldKey } from "./held-key.js";
 
-/** The user's recovery sheets. The account keeps the vault's passes in step with them. A node that fails throws nothing. */
+/**
+ * The user's recovery sheets. The account also updates their passes, which let a sheet read the vault without a login. If a node fails, the
+ * result names it.
+ */
 export class AccountSheets {
   readonly #held: HeldKey;
-  /** The last tidying. They take turns, so that two of them do not add the same pass. */
+  /** The last queued repair of sheets and passes. Repairs run one at a time, so that two of them do not add the same pass. */
   #tidying: Promise<unknown> | undefined;
 
   /** @internal */
@@ -19,7 +22,10 @@ export class AccountSheets {
     this.#held = held;
   }
 
-  /** It also repairs the passes, and deletes what is left of sheets that were never finished. Show the user its `withoutPass`. */
+  /**
+   * Lists the recovery sheets. It also repairs their passes, and deletes the remains of sheets that were never finished. Warn the user of
+   * the sheets in `withoutPass`, which cannot open the vault.
+   */
   async list(): Promise<TidiedSheets> {
     const listing = Promise.resolve(this.#tidying).then(() => this.#tidy());
     this.#tidying = listing.catch(() => undefined);
@@ -32,7 +38,7 @@ export class AccountSheets {
   }
 
   /**
-   * Draws a code. Print it, and call the draft's `finish`; nothing is stored before that.
+   * Generates the code of a new recovery sheet. Print it, and call the draft's `finish`; nothing is stored before that.
    * @throws {SheetError | TooFewNodesError}
    */
   async begin(options: Omit<NewSheetOptions, keyof OwnerOptions>): Promise<SheetDraft> {
@@ -40,10 +46,10 @@ export class AccountSheets {
     return beginSheet({ ...options, ...this.#owner, vault: this.#held.vaultOrThrow });
   }
 
-  /** Ends a claim, and refuses further ones. If the result is not complete, call this again. */
+  /** Blocks a recovery sheet: it cancels a running claim, and refuses new claims. If the result is not complete, call this again. */
   async stop(sheet: SheetName): Promise<SheetChange> {
     const { custodians, vault } = this.#owner;
-    // The user wants the sheet closed. So its pass goes, also if tidying would keep it.
+    // The user wants the sheet blocked. So remove its pass for the vault in any case, also where the usual repair would keep the pass.
     const removePass = (): Promise<void> => removePasses(vault?.passes, custodians.custodians.id, [sheet]).catch(() => undefined);
     return this.#thenTidy(stopSheet(custodians, sheet).finally(removePass));
   }
@@ -53,13 +59,16 @@ export class AccountSheets {
     return this.#thenTidy(resumeSheet(this.#owner.custodians, sheet));
   }
 
-  /** @throws {SheetError} `otherKey` */
+  /**
+   * Deletes a recovery sheet for good.
+   * @throws {SheetError} `otherKey`: the sheet holds another key, and only that key can delete it.
+   */
   async delete(sheet: SheetName): Promise<SheetChange> {
     return this.#thenTidy(deleteSheet(this.#owner, sheet));
   }
 
   /**
-   * Tidies, unless the app has been faster. It never rejects.
+   * Repairs the sheets and their passes, unless a call of {@link list} has already begun that. It never rejects.
    * @internal
    */
   async tidyOnce(): Promise<unknown> {

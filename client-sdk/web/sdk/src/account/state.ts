@@ -1,4 +1,4 @@
-/** Where a user stands before unlocking (keys.md, section 4). Pure. */
+/** Decides from the servers' answers whether a user is new, and who keeps their key (keys.md, section 4). It does no I/O. */
 import type { AccountDescription } from "../custody/results.js";
 import type { CustodianSet } from "../custody/set.js";
 import type { RootHolder } from "../keys/roots.js";
@@ -7,18 +7,24 @@ import type { VaultDescription } from "../vault/results.js";
 export interface AccountState {
   /** `new`: the user has neither a key nor a vault. `unknown`: a server did not say what it holds, so never treat the user as new. */
   readonly status: "new" | "locked" | "unknown";
-  /** With `locked`: who keeps the key. So the user needs their secret, only their login, or their key file. */
+  /**
+   * For the status `locked`: who keeps the key. The user needs the secret for `custodians`, the login for `service`, or the key file for
+   * `own`.
+   */
   readonly level?: RootHolder;
-  /** At the level `custodians`: the attempts that are left, the delay, and attempts from elsewhere. */
+  /** For the level `custodians`: the attempts that are left, the wait before the next attempt, and attempts from other devices. */
   readonly description?: AccountDescription;
-  /** With `new`: false after a fresh start, because the custodians keep an earlier key, and if the service keeps a locked one. */
+  /**
+   * For the status `new`: whether the service may keep the new key. False under a fresh start, because the custodians keep an earlier key.
+   * Also false if the service has a record with no attempts left.
+   */
   readonly mayUseService?: boolean;
   /**
-   * With the level `own`: so many custodians have closed that no secret gives the key back. Offer a passkey, a key file and a sheet.
-   * `possible`: no custodian shows a key, and all of the user's may have closed.
+   * Set, with the level `own`, if too few of the user's custodians are left for the secret to work. Offer to unlock with a passkey, a key
+   * file or a recovery sheet. `possible`: no custodian shows a record, but all custodians that had it may have closed.
    */
   readonly loss?: "certain" | "possible";
-  /** With `unknown`: the failure. */
+  /** For the status `unknown`: the error that kept the account from finding the status. */
   readonly error?: Error;
   /** The number of the fresh start that this state is about, or 0. */
   readonly start: number;
@@ -27,24 +33,24 @@ export interface AccountState {
 }
 
 export interface KeptStart {
-  /** The first key has the number 0, and each fresh start another. */
+  /** 0 for the user's first key, and 1 to 9 for a fresh start. */
   readonly number: number;
-  /** As the device that stored it has claimed. */
+  /** When the key was stored, according to the device that stored it. */
   readonly created: Date | undefined;
 }
 
 /** The keys that the custodians keep for a user. */
 export interface Starts {
-  /** The number that this device uses now. */
+  /** The fresh start number that this device uses now, or 0 for the first key. */
   readonly present: number;
   readonly kept: readonly KeptStart[];
-  /** The numbers under which the custodians certainly keep nothing. */
+  /** The fresh start numbers under which the custodians certainly keep nothing. */
   readonly free: readonly number[];
 }
 
 /**
- * For a user whose custodians keep no key under this number.
- * @param service Undefined if it was not asked.
+ * The status and level of a user whose custodians keep no key under the fresh start number `start`.
+ * @param service Undefined if the service was not asked.
  * @param vault Undefined if the app has no vault.
  * @internal
  */
@@ -64,7 +70,7 @@ export function stateWithoutCustodians(
 }
 
 /**
- * Corrects that state for a user whose custodians may have closed. Nobody whose key is lost is new.
+ * Adds `loss` to a user's state if their custodians have closed, or may have. A user whose record is lost is never reported as new.
  * @internal
  */
 export function withLoss<State extends Pick<AccountState, "status" | "level">>(
@@ -87,7 +93,7 @@ export function isVaultInUse({ hasAccount, resetTime }: VaultDescription, now: n
 }
 
 /**
- * The failure of a description that does not say whether the nodes keep a key.
+ * Returns the description's error if too few nodes answered to tell whether they keep a key. Otherwise it returns undefined.
  * @internal
  */
 export function doubtIn({ absence }: AccountDescription): Error | undefined {
@@ -95,7 +101,7 @@ export function doubtIn({ absence }: AccountDescription): Error | undefined {
 }
 
 /**
- * Throws unless the nodes have said what they keep.
+ * Returns the description, or throws if too few nodes answered to tell whether they keep a key.
  * @internal
  */
 export function requireKnownState(found: AccountDescription): AccountDescription {

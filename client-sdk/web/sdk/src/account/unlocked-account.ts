@@ -23,23 +23,25 @@ import { canChangeForgottenSecret, changeForgottenSecret, changeSecret, confirm,
 import { AccountSheets } from "./sheets.js";
 
 interface Opening {
-  /** Whether the user expects a new vault. Otherwise one that is missing may be lost, and they must hear of that. */
+  /**
+   * Whether to create the vault if there is none. Only a new user expects that. For anybody else, a missing vault is reported as an error.
+   */
   readonly beginsVault?: boolean;
   readonly readAhead?: ReadAhead;
-  /** Only the vault can tell that this key is the user's. */
+  /** Whether unlocking fails if the vault refuses the key. Set for a key from a file, sheet or passkey, which no recovery has verified. */
   readonly checksKey?: boolean;
-  /** The recovery from the service. The account takes it over. */
+  /** The recovery that got the key from the service. The account disposes it. */
   readonly atService?: RecoverResult;
 }
 
-/** After these failures, the vault has not refused the key, and the user must decide something. */
+/** The vault failures that do not mean a wrong key. The account still unlocks, so that the user can decide, for example to undo a reset. */
 const TO_DECIDE = ["notFound", "replaced", "untrustworthy", "accountGone"];
 
 /**
- * An account whose key is back. Show {@link attention} after unlocking, and dispose the account to lock it.
+ * An account that has the user's key in memory. Show {@link attention} after unlocking, and dispose the account to lock it.
  *
- * Make one change of the key at a time. Whoever holds this object can make any. So if it has been unlocked for a while, first have the
- * user {@link confirm} the secret, or show their passkey or key file again.
+ * Make one change of the key at a time. Whoever holds this object can make any change. So if it has been unlocked for a while, first have
+ * the user {@link confirm} the secret, or show their passkey or key file again.
  */
 export class UnlockedAccount {
   readonly sheets: AccountSheets;
@@ -68,10 +70,11 @@ export class UnlockedAccount {
     const account = new UnlockedAccount(held);
     account.#settlement = recovered.settlement;
     await held.keep(recovered);
-    // A record that is only PENDING answers a recovery, and its enrolment can still withdraw it.
+    // Create a vault only once enough nodes have the record ACTIVE. A PENDING record can be recovered, but its enrolment may still delete
+    // it.
     const beginsVault = opening.beginsVault && (await recovered.settlement).isInEffect;
     await Promise.all([context.rememberStart(start), account.#begin({ ...opening, beginsVault })]);
-    // A new user may forget their secret before they ever type it again.
+    // For a new user, wait until the owner key is stored. They may forget the secret before they ever type it again.
     await (opening.beginsVault ? held.ownerKeyStored : undefined);
     account.#later(account.#renewals.after(secret, opening.beginsVault));
     return account;
@@ -130,28 +133,40 @@ export class UnlockedAccount {
     return this.#held.hasSecret;
   }
 
-  /** False after a passkey, a sheet, a spare file and a copy. Those do not show that the level still has the key. */
+  /**
+   * Whether the key came from its holder. False after unlocking with a passkey, a sheet, a spare key file or the app's copy, because those
+   * do not prove that the holder still has the key.
+   */
   get isFromHolder(): boolean {
     return this.#held.isFromHolder;
   }
 
-  /** Whether {@link believeVault} would begin a vault if there is none. */
+  /** Whether {@link believeVault} would create a vault if there is none. */
   get mayBeginVault(): boolean {
     return this.#held.mayBeginVault;
   }
 
-  /** The secret took the last attempt, and the custodians have not given it back. Do not lock the account before {@link renew} works. */
+  /**
+   * Whether the recovery used the last attempt, and too few custodians have reset their counters. This device may then have the only copy
+   * of the key, so do not lock the account before {@link renew} has succeeded.
+   */
   get isEndangered(): boolean {
     return this.#held.isEndangered;
   }
 
-  /** The lower level, such as for `history`. Its custodians' client has the user's number. It lacks the account's guards. */
+  /**
+   * The underlying clients, for calls such as `history`. The custodians' client uses the user's fresh start number. Calls on these clients
+   * bypass the account's safety checks.
+   */
   get servers(): UserServers {
     const { servers } = this.#held.context;
     return { ...servers, custodians: servers.custodians && this.#held.custodians };
   }
 
-  /** The nodes give the attempt of the unlocking back in the background. Keep the page until then. It never rejects. */
+  /**
+   * Resolves once the nodes were told that the secret was right, which resets their attempt counters. Keep the page open until then. It
+   * never rejects.
+   */
   get settlement(): Promise<unknown> {
     return Promise.resolve(this.#settlement);
   }
@@ -161,19 +176,19 @@ export class UnlockedAccount {
     await Promise.all([this.#settlement, this.#background, this.#held.ownerKeyStored]);
   }
 
-  /** All that the user must know, the most urgent entry first. It asks the servers, waits for slow ones, and costs no attempt. */
+  /** Lists the warnings for the user, the most urgent first. It asks the servers, waits for slow ones, and costs no attempt. */
   async attention(): Promise<Attention[]> {
     return attentionOf(await this.#call(() => findingsOf(this.#held, this.#renewals, this.sheets)));
   }
 
-  /** Tries to open the vault again, with the key that is back. */
+  /** Tries to open the vault again after a failure. It needs no new recovery of the key. */
   async openVault(): Promise<void> {
     return this.#call(() => this.#open((client, key, options) => client.open(key, options)));
   }
 
   /**
-   * Takes the vault's word for a vault that is gone or shows older data, and begins one if there is none. Call it only if the user expects
-   * that, such as after a restore that the operator has confirmed. Then show them the vault's `lost`.
+   * Accepts that the vault is missing, or has older data than this device saw. It creates a missing vault if {@link mayBeginVault}. Call it
+   * only if the user expects that, such as after a restore that the operator has confirmed. Then show them `vault.lost`.
    */
   async believeVault(): Promise<void> {
     return this.#call(async () => {
@@ -182,22 +197,22 @@ export class UnlockedAccount {
     });
   }
 
-  /** Ends a reset that somebody has asked for, or brings back the vault that it has set aside. */
+  /** Cancels a reset of the vault that somebody has asked for, or brings back the vault that a reset has set aside. */
   async undoReset(): Promise<void> {
     return this.#call(async () => {
       const { context, recovered, vault, isFromHolder } = this.#held;
       if (!vault) {
         return this.#open((client, key, options) => client.undoReset(key, options, recovered ? !isBeingReplaced(recovered) : isFromHolder));
       }
-      // The key may have been back for hours, so it must not decide between two roots.
+      // The key is not passed as freshly recovered, because it may be hours old. If two roots open the vault, this call then drops neither.
       (await this.#held.withKey(async (key) => (await vaultCode()).VaultClient.undoReset(key, context.vault))).dispose();
       await vault.refresh();
     });
   }
 
   /**
-   * Has the user show that they know the secret. It costs an attempt if it is wrong. A renewal that is due follows in the background.
-   * @throws {WrongSecretError | RecordChangedError} The second: the secret opens another key by now.
+   * Checks that the user knows the secret. A wrong secret costs an attempt. A renewal that is due follows in the background.
+   * @throws {WrongSecretError | RecordChangedError} `RecordChangedError`: the secret opens another key by now.
    */
   async confirm(secret: string): Promise<void> {
     return this.#call(async () => {
@@ -206,7 +221,7 @@ export class UnlockedAccount {
     });
   }
 
-  /** The same for a user who keeps their own key: whether this content of a file has it. */
+  /** Like {@link confirm}, for a user who keeps their own key file: returns whether `file` contains the account's key. */
   confirmKey(file: Uint8Array): boolean {
     const shown = rootInFile(file);
     const isConfirmed = this.level === "own" && equalBytes(shown, this.key);
@@ -216,15 +231,18 @@ export class UnlockedAccount {
   }
 
   /**
-   * After a crash, the former secret or the new one unlocks, and the new one finishes the change.
+   * Changes the secret. After a crash, the former or the new secret unlocks, and unlocking with the new secret finishes the change.
    * @returns Whether the change is known to be finished. If not, the user should keep both secrets until the new one has unlocked.
-   * @throws {AccountError} `needsSecret`: the user has not typed the present one. Call {@link confirm} first.
+   * @throws {AccountError} `needsSecret`: the user has not typed the present secret. Call {@link confirm} first.
    */
   async changeSecret(newSecret: string): Promise<boolean> {
     return this.#change(() => changeSecret(this.#held, newSecret));
   }
 
-  /** Brings the key to the present custodians, with all attempts. Whenever this breaks off, the same secret unlocks. */
+  /**
+   * Stores the key in a new record at the present custodians, with all attempts unused. If it is interrupted, the same secret still
+   * unlocks.
+   */
   async renew(secret: string): Promise<void> {
     return this.#change(() => renew(this.#held, secret));
   }
@@ -235,7 +253,7 @@ export class UnlockedAccount {
   }
 
   /**
-   * Gives the key a new secret without the former one, which ends. It also cures a key that has no attempts left.
+   * Sets a new secret without asking for the former secret, which stops working. This also replaces a record that has no attempts left.
    * @throws {AccountError} `needsFreshStart`: neither the vault nor the `ownerKeyStore` has the owner key of this record.
    */
   async changeForgottenSecret(newSecret: string): Promise<void> {
@@ -244,15 +262,16 @@ export class UnlockedAccount {
 
   /**
    * Has the custodians keep the same key a second time, under a new secret. The former record and its secret stay.
-   * @param number One of the free `starts`. Default the lowest.
-   * @returns The number. Tell the user: a new device asks for it.
+   * @param number An unused fresh start number from `starts`. Default: the lowest.
+   * @returns The fresh start number. Tell it to the user, because a new device asks for it.
    */
   async freshStart(newSecret: string, number?: number): Promise<number> {
     return this.#change(() => freshStart(this.#held, newSecret, number));
   }
 
   /**
-   * Gives the user a new key, after a theft or for another level, and goes on with that. If it fails, nothing is lost: call it again.
+   * Replaces the user's key, after a theft or to change its holder. The account then uses the new key. If the call fails, nothing is lost:
+   * call it again.
    * @throws {NewKeyError | CustodyError | VaultError}
    */
   async replaceKey(options: ReplaceKeyOptions): Promise<void> {
@@ -262,19 +281,22 @@ export class UnlockedAccount {
     });
   }
 
-  /** Keeps the walk on the list of {@link attention} until the key is replaced. Call it if you lock a thief out before the walk. */
+  /**
+   * Notes on this device that the key is stolen, so that {@link attention} warns until it is replaced. Call it if you use `lockOut` before
+   * {@link replaceKey}.
+   */
   async noteTheft(): Promise<void> {
     return this.#held.noteTheft();
   }
 
-  /** Whether the user has reported a theft or begun its walk, and the stolen key still counts. */
+  /** Whether the user has reported a theft or begun to replace the stolen key, and that key is still valid. */
   async isTheftUnfinished(): Promise<boolean> {
     return this.#held.isTheftUnfinished();
   }
 
   /**
    * Destroys the key that the custodians still keep after a move. It needs that key's secret.
-   * @returns False if they keep the vault's present key. That one stays.
+   * @returns False if the custodians keep the vault's present key, which is not destroyed.
    */
   async destroyFormerKey(options: Pick<FormerKeyOptions, "ask" | "recovered">): Promise<boolean> {
     return (await vaultCode()).destroyFormerKey({ ...options, ...this.servers, holder: "custodians" });
@@ -290,12 +312,15 @@ export class UnlockedAccount {
     return this.#change(() => deleteEverything(this.#held));
   }
 
-  /** Zeroes the keys. A renewal that has begun keeps its copies until {@link idle}. The next unlocking takes the other steps. */
+  /**
+   * Locks the account, and zeroes its keys. A running renewal keeps its copies until {@link idle} resolves. The next unlocking repeats any
+   * other unfinished background work.
+   */
   dispose(): void {
     this.#held.dispose();
   }
 
-  /** One call asks the app once for each token. */
+  /** Runs one public call with a token cache, so that the app is asked only once for each server's token. */
   async #call<T>(work: () => Promise<T>): Promise<T> {
     return this.#held.context.tokens.during(work);
   }
@@ -304,7 +329,10 @@ export class UnlockedAccount {
     return this.#call(() => this.#renewals.apart(change));
   }
 
-  /** A vault that does not open must not cost the key, so it throws nothing. */
+  /**
+   * Opens the vault, if the app has one, and starts the cleanup. It never throws, so that a failing vault does not discard the recovered
+   * key.
+   */
   async #begin({ beginsVault = false, readAhead }: Opening): Promise<void> {
     if (!this.#held.context.servers.vault) {
       this.#tidy();
@@ -319,7 +347,10 @@ export class UnlockedAccount {
     this.#tidy();
   }
 
-  /** The user does not wait for this, and the nodes give the attempt back first. */
+  /**
+   * Starts the cleanup in the background: the sheets' passes, a former key at the service, and a thief's logins. The passes wait until the
+   * nodes have reset their attempt counters.
+   */
   #tidy(): void {
     const held = this.#held;
     this.#later(this.settlement.then(() => held.context.servers.custodians && this.sheets.tidyOnce()));
@@ -327,7 +358,7 @@ export class UnlockedAccount {
     this.#later(endLoginsLate(held.context));
   }
 
-  /** If a step fails, the next unlocking takes it again. */
+  /** Adds a background step that {@link idle} waits for. A failure is ignored, because the next unlocking repeats the step. */
   #later(step: Promise<unknown>): void {
     this.#background = Promise.all([this.#background, this.#held.context.tokens.keepFor(() => step).catch(() => undefined)]);
   }

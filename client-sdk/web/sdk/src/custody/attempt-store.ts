@@ -1,12 +1,12 @@
 /** Remembers the attempts that this device made. Each is named by a digest in hexadecimal, which tells nothing of the secret. */
 export interface AttemptStore {
-  /** The client waits for this before it sends the attempt. */
+  /** Stores the digests of a new attempt. The client waits for this call before it sends the attempt. */
   add(digests: readonly string[]): void | Promise<void>;
   all(): Iterable<string> | Promise<Iterable<string>>;
 }
 
 /**
- * More than a hundred attempts at sixteen nodes.
+ * How many digests a store keeps. An attempt has one digest for each node, so this covers over a hundred attempts at sixteen nodes.
  * @internal
  */
 export const MOST_DIGESTS = 2000;

@@ -30,11 +30,11 @@ import type { CustodianSet } from "./set.js";
 
 const FRESH_STARTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
-/** A recovery that has asked the nodes while the user types. */
+/** A recovery that has already fetched the user's records from the nodes, and only needs the secret. */
 export interface RecoverySession {
-  /** Show its attempts and its delay before the user types. */
+  /** The user's records. Show the remaining attempts and the delay before the user types the secret. */
   readonly account: AccountDescription;
-  /** It may be called again after a wrong secret. */
+  /** Recovers the key. After a wrong secret, you can call it again. */
   recover(secret: string, options?: RecoverOptions): Promise<RecoverResult>;
 }
 
@@ -53,7 +53,8 @@ export interface RecoverySession {
  * A recovery needs the secret and a threshold of nodes. It costs an attempt, which the nodes give back if the secret was right.
  *
  * An enrolment, a change and a deletion need every present node, but see `allowPartial`. They refuse if another record could hold another
- * key, and then change nothing. If one is broken off, the former secret or the new one recovers. A recovery with the new one finishes it.
+ * key, and then change nothing. If a change is interrupted, the former or the new secret recovers the key. A recovery with the new secret
+ * finishes the change.
  *
  * Failures of the protocol are a {@link CustodyError}. Wrong arguments are a `TypeError` or a `RangeError`.
  */
@@ -81,7 +82,7 @@ export class CustodianClient {
   }
 
   /**
-   * Keeps the key of a user who has none with these custodians.
+   * Stores a key under a secret, for a user who has no key with these custodians yet.
    * @throws {AlreadyEnrolledError}
    * @throws {SeveralKeysError} The remains of a former record are in the way. Make a fresh start.
    */
@@ -114,20 +115,20 @@ export class CustodianClient {
     return { account, recover: async (secret, later = options) => this.#recover(secret, later, recordsToTry(view)[0]?.header) };
   }
 
-  /** Shows that the secret gets the key back, and does not hand the key out. */
+  /** Checks that the secret recovers the key, without returning the key. */
   async check(secret: string, options: RecoverOptions = {}): Promise<CheckResult> {
     return this.#withRecovered(secret, options, async ({ record, settlement }) => ({ record, settlement: await settlement }));
   }
 
-  /** Keeps the same key under another secret. */
+  /** Stores the same key under another secret. */
   async changeSecret(oldSecret: string, newSecret: string, options: ReplaceOptions = {}): Promise<EnrollResult> {
-    // A new secret that is refused must cost no attempt.
+    // Validate the new secret before the recovery, so that a refused new secret costs no attempt.
     this.newSecret(newSecret).dispose();
     return this.#withRecovered(oldSecret, options, (recovered) => this.replace(recovered, recovered.privateKey, newSecret, options));
   }
 
   /**
-   * Replaces a recovered record by one with this key and this secret. Either may be the former one.
+   * Replaces a recovered record by a new record with this key and this secret. The key or the secret may stay the same.
    * @throws {SeveralKeysError | RecordChangedError | EnrollmentRefusedError | TooFewNodesError}
    */
   async replace(recovered: RecoverResult, key: Uint8Array, secret: string, options: ReplaceOptions = {}): Promise<EnrollResult> {
@@ -146,7 +147,7 @@ export class CustodianClient {
     );
   }
 
-  /** Destroys leftover records for good, such as one that `keepFormerRecord` kept. Every node must have the recovered one in effect. */
+  /** Destroys leftover records for good, such as one that `keepFormerRecord` kept. Every node must have activated the recovered record. */
   async retire(recovered: RecoverResult, records: readonly RecordId[], options: CallOptions = {}): Promise<RemovalResult> {
     return recovered.use((opened) => retire(this.begin(options), opened, records));
   }
@@ -154,7 +155,8 @@ export class CustodianClient {
   /**
    * Destroys the user's record at all nodes, for good. If the result is not complete, call this again with the same recovery: the secret
    * alone may no longer open what is left. Recovery sheets stay, and still give the key back, so delete them first.
-   * @throws {SeveralKeysError} Also with `giveUp`, if a newer record is in effect. Give that one up in {@link renew}, and recover again.
+   * @throws {SeveralKeysError} Also with `giveUp`, if a newer record is active. Pass that record as `giveUp` to {@link renew}, and recover
+   * again.
    */
   async delete(recovered: RecoverResult, options: RemoveOptions = {}): Promise<RemovalResult> {
     return recovered.use((opened) => deleteAll(this.begin(options), opened, options.giveUp));
@@ -162,7 +164,8 @@ export class CustodianClient {
 
   /**
    * The client for a user who has lost the secret, still has the key, and makes a fresh start. Use only a number that the user has picked:
-   * a thief of the login could have enrolled a guess of the secret under any other.
+   * a thief of the login could have enrolled a guess of the secret under another number, and would learn from a try there whether the guess
+   * is right.
    * @param number 1 to 9.
    */
   forRestart(number: number): CustodianClient {
@@ -182,7 +185,8 @@ export class CustodianClient {
   }
 
   /**
-   * Replaces a record whose owner key is known. The caller vouches that it holds this key.
+   * Replaces a record by means of its owner key, without its secret. The caller must make sure that the record holds `key`, because this
+   * call cannot check that.
    * @internal
    */
   async replaceAsOwner(
@@ -199,7 +203,7 @@ export class CustodianClient {
   }
 
   /**
-   * Asks what the nodes hold, and uses what a recovery has proved about the records.
+   * Like {@link describe}, but also uses what a recovery has revealed: the owner keys, and which records hold the same key.
    * @internal
    */
   async describeAfter(recovered: RecoverResult | undefined): Promise<AccountDescription> {
@@ -207,7 +211,7 @@ export class CustodianClient {
   }
 
   /**
-   * The same client, but its description waits for slow nodes as long as for one sending.
+   * A copy of this client whose {@link describe} waits for slow nodes as long as the timeout of one request.
    * @internal
    */
   patient(): CustodianClient {
@@ -231,7 +235,7 @@ export class CustodianClient {
   }
 
   /**
-   * Throws unless a new record may have this secret.
+   * Validates and normalises the secret for a new record. It throws for a weak secret, unless `allowWeakSecret` is set.
    * @internal
    */
   newSecret(secret: string): TypedSecret {
@@ -248,12 +252,12 @@ export class CustodianClient {
     return { view, account: describe(view, await ownAttempts(operation), operation.outcomes, Date.now(), recovered?.facts) };
   }
 
-  /** @param expected The secret is stretched for this record while the nodes tell what they hold now. */
+  /** @param expected The record that will probably be tried. To save time, Argon2id runs for it while the nodes are asked again. */
   #recover(secret: string, options: RecoverOptions, expected?: Header): Promise<RecoverResult> {
     return using(new TypedSecret(secret), (typed) => {
       const recovery = new Recovery(this.begin(options), typed, options);
       if (expected) {
-        // The recovery meets a failure of this itself.
+        // A failure of this early stretching is ignored here. The recovery gets the same failure when it tries the record.
         typed.stretchedFor(expected, options.signal, this.#settings.argon2id).catch(() => undefined);
       }
       return recovery.run();
@@ -274,7 +278,7 @@ export class CustodianClient {
     });
   }
 
-  /** Works on a copy of the key, so that the caller may zero its own at once. */
+  /** Validates the input for a new record, and runs `work` on a copy of the key, so that the caller may zero its own bytes at once. */
   async #withNew<T>(
     key: Uint8Array,
     secret: string,

@@ -19,7 +19,10 @@ export abstract class CustodyError extends Error {
 /** The secret opens no record. This cost an attempt. */
 export class WrongSecretError extends CustodyError {
   override readonly name = "WrongSecretError";
-  /** From a `CustodianAccount`: the numbers of other fresh starts. Ask the user whether they made one, and only then choose it. */
+  /**
+   * Set by a `CustodianAccount`: the numbers of the user's other fresh starts, to which the secret may belong. Call `chooseStart` only
+   * after the user confirms that they made that fresh start.
+   */
   freshStarts: readonly number[] = [];
   readonly attemptsLeft: number;
   /** The wait before the next attempt. */
@@ -27,9 +30,9 @@ export class WrongSecretError extends CustodyError {
 
   constructor(
     attempts: RecordAttempts,
-    /** False if a lying or silent node could be the cause. */
+    /** Whether the secret is certainly wrong. False if a node that lied or did not answer could have caused the failure. */
     readonly isCertain: boolean,
-    /** The secret may be that of another record, which has no attempts left. */
+    /** Whether the secret may belong to another record that could not be tried, for example because it has no attempts left. */
     readonly mayBeLocked: boolean,
     nodes: NodeOutcomes,
   ) {
@@ -42,15 +45,15 @@ export class WrongSecretError extends CustodyError {
   }
 }
 
-/** The record takes no attempt now, so the secret was not tried at it. */
+/** The secret was not tried, because the record has no attempts left or a delay is running. */
 export class LockedError extends CustodyError {
   override readonly name = "LockedError";
-  /** As in {@link WrongSecretError}. */
+  /** The numbers of the user's other fresh starts, as in {@link WrongSecretError}. */
   freshStarts: readonly number[] = [];
   override readonly isTransient: boolean;
   readonly attemptsLeft: number;
   readonly delayMs: number;
-  /** No wait helps. Somebody who still has the key can make a fresh start. */
+  /** Whether all attempts are used up, so that waiting does not help. A user who still has the key can make a fresh start. */
   readonly isExhausted: boolean;
 
   constructor({ attemptsLeft, delayMs, isExhausted }: RecordAttempts, nodes: NodeOutcomes) {
@@ -70,7 +73,10 @@ export class TooFewNodesError extends CustodyError {
     readonly needed: number,
     readonly answered: number,
     nodes: NodeOutcomes,
-    /** Some nodes have charged the try, and only a recovery gives it back. Further tries can lock the key, also with the right secret. */
+    /**
+     * Whether some nodes have counted the attempt. Only a successful recovery resets their counters, so further tries can lock the key,
+     * even with the right secret.
+     */
     readonly costAttempt = false,
   ) {
     const cost = costAttempt ? "; this cost an attempt, so do not try again before the nodes are back" : "";
@@ -79,7 +85,7 @@ export class TooFewNodesError extends CustodyError {
   }
 }
 
-/** Too few nodes took the user's tokens. Usually the user must log in again. */
+/** Too few nodes accepted the user's tokens. Usually the user must log in again. */
 export class TokenRejectedError extends CustodyError {
   override readonly name = "TokenRejectedError";
 
@@ -135,7 +141,7 @@ export class EnrollmentRefusedError extends CustodyError {
   override readonly isTransient = true;
 
   constructor(
-    /** The wait that a node named, for example after another enrolment was broken off. */
+    /** How long a node has asked the client to wait before a retry, for example after another enrolment was interrupted. */
     readonly retryAfterMs: number | undefined,
     nodes: NodeOutcomes,
   ) {

@@ -15,19 +15,27 @@ export interface CustodianClientOptions extends TransportOptions {
   readonly token: (node: NodeId) => string | Promise<string>;
   /** The `aud` of a node's token. It must differ from node to node. Default the node's name. */
   readonly audience?: (node: NodeId) => string;
-  /** It enters the account's name, so never change it for users who have enrolled. Default `sub`. */
+  /**
+   * The token's claim that identifies the user. The account's id depends on it, so never change it after users have enrolled. Default
+   * `sub`.
+   */
   readonly subjectClaim?: SubjectClaim;
-  /** How the secret of a new record is stretched. A change keeps a higher cost. Default 64 MiB, 3 iterations, 4 lanes. */
+  /**
+   * The Argon2id cost for a new record's secret. A change keeps the former record's cost if that is higher. Default 64 MiB, 3 iterations, 4
+   * lanes.
+   */
   readonly stretching?: StretchingCost;
-  /** The app's own Argon2id. It must give a known answer before it gets a secret. Default: the platform's, or else WebAssembly. */
+  /**
+   * The app's own Argon2id. The SDK checks it with a test vector before passing it a secret. Default: the platform's, or else WebAssembly.
+   */
   readonly argon2id?: Argon2id;
-  /** How many wrong secrets in a row a new record takes, 1 to 100. A change keeps a lower number. Default 10. */
+  /** How many wrong secrets in a row lock a new record, 1 to 100. A change keeps the former record's limit if that is lower. Default 10. */
   readonly maxAttempts?: number;
-  /** Takes a new secret that {@link throwIfWeak} refuses. Default false. */
+  /** Accepts a new secret that {@link throwIfWeak} refuses. Default false. */
   readonly allowWeakSecret?: boolean;
   /**
-   * An enrolment and a change go on with ceil((n+t)/2) nodes, such as 4 of 5. A later renewal brings the others in. A deletion still needs
-   * every node. Default false; in a `CustodianAccount`, true.
+   * Lets an enrolment or a change succeed with only ceil((n+t)/2) nodes, such as 4 of 5. A later renewal gives the other nodes their key
+   * shares. A deletion still needs every node. Default false; in a `CustodianAccount`, true.
    */
   readonly allowPartial?: boolean;
   /** Remembers this device's attempts, so that yesterday's typo is not reported as somebody's guess. Default: in memory. */
@@ -42,7 +50,7 @@ export interface CustodianClientOptions extends TransportOptions {
 
 export interface CallOptions {
   readonly progress?: (progress: CustodyProgress) => void;
-  /** Ends the operation, unless that would waste an attempt or leave a change half made. */
+  /** Aborts the operation, unless that would waste an attempt or leave a change half made. */
   readonly signal?: AbortSignal;
 }
 
@@ -53,7 +61,8 @@ export interface RecoverOptions extends CallOptions {
    */
   readonly accept?: (key: Uint8Array) => boolean | Promise<boolean>;
   /**
-   * Does not ask {@link accept} if the nodes show no other record. They give the attempt back only after its answer.
+   * Skips {@link accept} if the user has only one record. The nodes' attempt counters are then reset sooner, because that step waits for
+   * `accept`.
    * @internal
    */
   readonly acceptsOnlyRecord?: boolean;
@@ -79,6 +88,8 @@ export interface RemoveOptions extends CallOptions {
 }
 
 export interface ReplaceOptions extends EnrollOptions, RemoveOptions {
-  /** Keeps the replaced record while the app moves its data to the new key. End that with `retire`. Default false. */
+  /**
+   * Keeps the replaced record while the app moves its data to the new key. Afterwards, destroy that record with `retire`. Default false.
+   */
   readonly keepFormerRecord?: boolean;
 }

@@ -6,25 +6,25 @@ import type { NodeId } from "./set.js";
 
 type Findings = Pick<RecoverResult, "isAccepted" | "wasLastAttempt" | "leftovers" | "foreignAttempts" | "nodes" | "settlement">;
 
-/** A recovered key. It can change or delete its record until it is disposed. */
+/** A recovered key. Until you dispose this result, you can pass it to the client to change or delete its record. */
 export class RecoverResult {
-  /** {@link dispose} zeroes these bytes. */
+  /** The user's key. {@link dispose} zeroes these bytes. */
   readonly privateKey: Uint8Array<ArrayBuffer>;
   readonly contentType: string;
   readonly label: string;
   readonly record: RecordSummary;
-  /** False if the option `accept` refused every key that the secret opened. This is then the first of them. */
+  /** False if the option `accept` refused every key that the secret opened. The result then has the first of those keys. */
   readonly isAccepted: boolean;
   /** @internal */
   readonly wasLastAttempt: boolean;
   /** Other records that may hold another key. Warn the user if there are any. */
   readonly leftovers: readonly LeftoverRecord[];
-  /** For each node that has some, the attempts that this device did not make. Somebody may have been guessing. */
+  /** How many attempts other devices made, for each node that counted any. Somebody may have been guessing the secret. */
   readonly foreignAttempts: ReadonlyMap<NodeId, number>;
   readonly nodes: NodeOutcomes;
   /**
-   * The nodes give the attempt back in the background, and slow ones still answer. It never rejects. Wait for it before the page goes
-   * away; else the attempt counts until the next recovery.
+   * Resolves when slow nodes have answered, and the nodes were told to reset their attempt counters. It never rejects. Wait for it before
+   * the page closes; otherwise the attempt stays used up until the next recovery.
    */
   readonly settlement: Promise<SettlementReport>;
 
@@ -63,7 +63,8 @@ export class RecoverResult {
   }
 
   /**
-   * Lends the record to a change, once the recovery is settled. Without this loan, an early dispose would make the change store zeros.
+   * Waits for the settlement, and runs `change` with the opened record. A {@link dispose} in the meantime zeroes that record only after the
+   * change has ended, because the change would otherwise store zeros as the key.
    * @internal
    */
   async use<T>(change: (opened: OpenedRecord) => Promise<T>): Promise<T> {

@@ -1,7 +1,7 @@
 import type { NodeOutcome } from "../transport/outcome.js";
 import type { NodeId } from "./set.js";
 
-/** 32 hexadecimal digits. */
+/** A record's id, as 32 hexadecimal digits. */
 export type RecordId = string;
 
 export type NodeOutcomes = ReadonlyMap<NodeId, NodeOutcome>;
@@ -10,14 +10,14 @@ export type NodeOutcomes = ReadonlyMap<NodeId, NodeOutcome>;
 export interface RecordSummary {
   readonly id: RecordId;
   readonly generation: bigint;
-  /** As the device that made it claimed. */
+  /** When the record was made, according to the device that made it. */
   readonly created: Date | undefined;
   readonly threshold: number;
   readonly maxAttempts: number;
   readonly participants: readonly NodeId[];
 }
 
-/** The attempts of a record. One lying node cannot make them look worse. */
+/** How often and when a secret can still be tried at a record. One lying node cannot make these values look worse. */
 export interface RecordAttempts {
   readonly attemptsLeft: number;
   /** The wait before the next attempt; 0 if there is none. */
@@ -25,28 +25,28 @@ export interface RecordAttempts {
   readonly isExhausted: boolean;
 }
 
-/** A record beside the present one. If it is held, its secret can replace or delete the present key: warn the user. */
+/** A record of the user other than the present record. If it `isHeld`, its secret can replace or delete the present key: warn the user. */
 export interface LeftoverRecord {
   readonly record: RecordSummary;
-  /** The nodes that show it. */
+  /** The nodes that show this record. */
   readonly nodes: readonly NodeId[];
-  /** Whether enough nodes may have it to give its key back. */
+  /** Whether enough nodes may have this record to recover its key. */
   readonly isHeld: boolean;
   readonly isNewer: boolean;
 }
 
 /** What the nodes hold for a user. Reading it costs no attempt. */
 export interface AccountDescription extends RecordAttempts {
-  /** Undefined if the nodes keep no key, or if too few have answered: {@link absence} says which. */
+  /** The present record. Undefined if the nodes keep no key, or if too few have answered: {@link absence} says which. */
   readonly record: RecordSummary | undefined;
   /** The error that a recovery would throw for lack of a record. */
   readonly absence: Error | undefined;
   readonly leftovers: readonly LeftoverRecord[];
   /** Nodes that lack the record. A renewal brings it there. */
   readonly missingAt: readonly NodeId[];
-  /** Nodes at which the record has no attempt left. A renewal cures that. */
+  /** Nodes at which the record has no attempt left. A renewal gives them a new record with all attempts. */
   readonly exhaustedAt: readonly NodeId[];
-  /** The nodes for which a renewal is due. It is empty while a present node is silent. */
+  /** The nodes because of which a renewal is due. The list is empty while a present node does not answer. */
   readonly renewalFor: readonly NodeId[];
   /** @internal */
   readonly renewalNeedsRequest: boolean;
@@ -55,29 +55,29 @@ export interface AccountDescription extends RecordAttempts {
    * @internal
    */
   readonly blockedAt: readonly NodeId[];
-  /** Participants that the set lacks: the set file is out of date. Recovery works, and no change does. */
+  /** Nodes that a record names and the set file lacks, so the file is out of date. A recovery still works, but changes are refused. */
   readonly unknownNodes: readonly NodeId[];
   /**
    * So many nodes have the record ACTIVE that no enrolment can withdraw or displace it.
    * @internal
    */
   readonly isInEffect: boolean;
-  /** For each node that has some, the attempts that this device did not make. Somebody may be guessing. */
+  /** How many attempts other devices made, for each node that counted any. Somebody may be guessing the secret. */
   readonly foreignAttempts: ReadonlyMap<NodeId, number>;
   readonly nodes: NodeOutcomes;
 }
 
-/** What happened after a recovery gave the key. */
+/** The result of the background work that follows a recovery. */
 export interface SettlementReport {
-  /** Nodes that gave the attempts back. */
+  /** Nodes that have learned that the secret was right, and have reset their attempt counters. */
   readonly confirmed: readonly NodeId[];
-  /** Nodes that lied, also those that were found out late. */
+  /** Nodes that gave a false answer, including answers that arrived after the key was recovered. */
   readonly faulty: readonly NodeId[];
   /** Nodes that destroyed a former record. */
   readonly retired: readonly NodeId[];
   readonly leftovers: readonly LeftoverRecord[];
   readonly missingAt: readonly NodeId[];
-  /** Whether to renew now, without asking the user. The account does that by itself. */
+  /** Whether the record should be renewed now, without asking the user. `CustodianAccount` does that by itself. */
   readonly isRenewalDue: boolean;
   /** @internal */
   readonly isInEffect: boolean;
@@ -85,7 +85,7 @@ export interface SettlementReport {
   readonly nodes: NodeOutcomes;
 }
 
-/** The secret is right. */
+/** The result of `check` for a right secret. A wrong secret throws instead. */
 export interface CheckResult {
   readonly record: RecordSummary;
   readonly settlement: SettlementReport;
@@ -94,9 +94,11 @@ export interface CheckResult {
 /** Every node has stored the new record, or enough of them with `allowPartial`. Its secret recovers it. */
 export interface EnrollResult {
   readonly record: RecordSummary;
-  /** Whether every node has put it into effect, and has destroyed what it replaces. If not, the next recovery goes on with that. */
+  /**
+   * Whether every node has activated the new record, and has destroyed the replaced records. If not, the next recovery continues that work.
+   */
   readonly isComplete: boolean;
-  /** Nodes that have put it into effect. */
+  /** Nodes that have activated the new record. */
   readonly active: readonly NodeId[];
   /** Nodes that may still hold a former record. */
   readonly stillHoldingOld: readonly NodeId[];
@@ -105,9 +107,9 @@ export interface EnrollResult {
 
 /** The result of a deletion, or of retiring records. */
 export interface RemovalResult {
-  /** If it is false, make the same call again. */
+  /** Whether the removal is finished. If not, make the same call again. */
   readonly isComplete: boolean;
-  /** Nodes that may still hold what was to go. */
+  /** Nodes that may still hold a record that should have been destroyed. */
   readonly remaining: readonly NodeId[];
   readonly nodes: NodeOutcomes;
 }
@@ -115,7 +117,7 @@ export interface RemovalResult {
 export type CustodyStage =
   "describing" | "stretching" | "preparing" | "depositing" | "activating" | "evaluating" | "confirming" | "retiring" | "deleting";
 
-/** A stage has begun, or one node has ended it. */
+/** A progress report: a stage of the operation has begun, or one node has finished that stage. */
 export interface CustodyProgress {
   readonly stage: CustodyStage;
   readonly node?: NodeId;

@@ -32,7 +32,7 @@ export class ServiceCustody {
     return this.client.describe(options);
   }
 
-  /** Every opening is in it. */
+  /** Lists the user's events from the logs of the service's nodes. They include every recovery of the key. */
   async history(options: CallOptions = {}): Promise<AccountHistory> {
     return this.client.history(options);
   }
@@ -47,25 +47,25 @@ export class ServiceCustody {
     return this.client.recover(PUBLIC_SECRET, { ...options, tryOlderRecords: true });
   }
 
-  /** Makes a new record, for nodes that lack it. */
+  /** Stores the same key in a new record, so that nodes that lack the present record get a key share. */
   async renew(recovered: RecoverResult, options: CallOptions = {}): Promise<EnrollResult> {
     return this.client.renew(recovered, PUBLIC_SECRET, options);
   }
 
-  /** Keeps another key beside the recovered one, until {@link retireOthers}. It gives up all further keys. */
+  /** Stores a new key, and keeps the recovered key until {@link retireOthers}. Any other keys of the user are destroyed. */
   async add(recovered: RecoverResult, key: Uint8Array, options: CallOptions = {}): Promise<EnrollResult> {
     const giveUp = await othersBeside(recovered);
     return this.client.replace(recovered, key, PUBLIC_SECRET, { ...options, keepFormerRecord: true, giveUp });
   }
 
-  /** Destroys every key that was there beside the recovered one. */
+  /** Destroys the user's other records that existed at the time of this recovery. The recovered key stays. */
   async retireOthers(recovered: RecoverResult, options: CallOptions = {}): Promise<RemovalResult> {
     return this.client.retire(recovered, await othersBeside(recovered), options);
   }
 
   /**
    * Destroys every key of the user, for good.
-   * @throws {RecordNotFoundError} If none is left.
+   * @throws {RecordNotFoundError} If the service keeps no key of the user.
    */
   async delete(options: CallOptions = {}): Promise<RemovalResult> {
     const newest = await this.recover(options);

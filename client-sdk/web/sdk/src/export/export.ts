@@ -16,7 +16,7 @@ import { jsonOf, textOfEvent, textOfGiven, textOfReceived } from "./texts.js";
 /** The export waits for a vault that does not answer, for a minute in all. */
 const PAUSES_MS = [1000, 2000, 3000, 4000, 10_000, 10_000, 15_000, 15_000];
 
-/** A call can fail for ever with a failure that usually passes, while the vault answers all else. */
+/** How often the export tries to read one part. Without a limit, a part that is always `unavailable` would block the whole export. */
 const MOST_TRIES = 3;
 
 const PARTS = { folders: "your folders", received: "what others share with you", history: "your history" };

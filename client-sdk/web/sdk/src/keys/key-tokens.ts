@@ -10,7 +10,7 @@ const LIFE_S = 300;
 export class KeyTokens {
   /**
    * @param key It is disposed with this object.
-   * @param owner For a pass. A claim key's token names nobody.
+   * @param owner The sheet's owner, whom the token of a pass names. A claim key's token names nobody.
    */
   constructor(
     private readonly key: SigningKey,

@@ -7,7 +7,7 @@ export class OpenedSheet {
   /** {@link dispose} zeroes these bytes. */
   readonly key: Uint8Array<ArrayBuffer>;
   readonly number: number;
-  /** With `subject`, the owner's login. */
+  /** The identity provider of the sheet's owner. Together with `subject`, it identifies the owner. */
   readonly issuer: string;
   readonly subject: string;
   /** Whether the owner is the user who is logged in. */
@@ -15,7 +15,7 @@ export class OpenedSheet {
   #pass: SigningKey | undefined;
 
   /**
-   * Takes the key and the pass over.
+   * Keeps the key and the pass without a copy, and zeroes both on {@link dispose}.
    * @internal
    */
   constructor(found: Pick<OpenedSheet, "key" | "number" | "issuer" | "subject" | "isOwn">, pass: SigningKey) {
@@ -28,7 +28,7 @@ export class OpenedSheet {
   }
 
   /**
-   * They have a copy of the pass, for the caller to dispose.
+   * Returns a signer of tokens for the vault. It has its own copy of the sheet's pass, so the caller must dispose it.
    * @internal
    */
   passTokens(): KeyTokens {

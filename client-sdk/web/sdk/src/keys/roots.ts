@@ -1,4 +1,4 @@
-/** The roots that a client makes (keys.md, section 2). They are texts, so that their files survive a mail or a printer. Pure, but for the drawing. */
+/** Generates and recognises the root keys of vaults (keys.md, section 2). They are text, so that a key file survives mail or printing. */
 import { bytesOf, equalBytes, zero } from "../base/bytes.js";
 
 /** Who keeps a root: the service's own nodes, custodians under the user's secret, or the user alone, in a file. */
@@ -26,15 +26,18 @@ export function makeRoot(level: RootHolder): Uint8Array {
   return root;
 }
 
-/** The level for which {@link makeRoot} or the command `custody` has made this key. Any other key may open more than a vault. */
+/**
+ * Reads from a key's first line for which holder {@link makeRoot} or the command `custody` generated it. Undefined for any other key, which
+ * may have uses outside the vault.
+ */
 export function madeFor(key: Uint8Array): RootHolder | undefined {
   const beginsWith = (first: Uint8Array): boolean => equalBytes(key.subarray(0, first.length), first);
   return beginsWith(OF_COMMAND) ? "custodians" : (["service", "custodians", "own"] as const).find((one) => beginsWith(FIRST_LINES[one]));
 }
 
 /**
- * The key in a file's content. An editor may have saved a key that a client made with other line ends, in another encoding, or with blanks
- * around it. Any other content is the key, byte for byte. The caller zeroes both.
+ * Extracts the key from a key file. For a key that an SDK or `custody` generated, it undoes what an editor may have changed: line ends,
+ * encoding, and surrounding spaces. Any other content is the key, byte for byte. The caller zeroes `file` and the result.
  */
 export function rootInFile(file: Uint8Array): Uint8Array {
   const ascii = file.filter((byte) => byte === NEW_LINE || (byte >= BLANK && byte <= LAST_OF_ASCII));

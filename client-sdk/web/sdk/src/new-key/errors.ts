@@ -12,14 +12,17 @@ const MESSAGES: Record<NewKeyObstacle, string> = {
   declined: "the user has not agreed that a key is destroyed",
 };
 
-/** A walk cannot go on. Nothing is lost. Failures of nodes and vault are a `CustodyError` or a `VaultError`, as always. */
+/**
+ * The replacement of a key cannot continue, and `obstacle` says why. Nothing is lost. A failure of the nodes or the vault is a
+ * `CustodyError` or a `VaultError` instead.
+ */
 export class NewKeyError extends Error {
   override readonly name = "NewKeyError";
 
   /** @internal */
   constructor(
     readonly obstacle: NewKeyObstacle,
-    /** With `nodesMissing`: these nodes, or the vault if it has not ended the logins. */
+    /** For the obstacle `nodesMissing`: the nodes that failed. It also names the vault if the vault has not ended the older logins. */
     readonly missing: readonly NodeId[] = [],
   ) {
     super([MESSAGES[obstacle], ...missing.map((node) => `${node} is missing`)].join("; "));

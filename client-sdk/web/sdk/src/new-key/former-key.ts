@@ -1,4 +1,4 @@
-/** A key that a former level still keeps, because a walk was broken off before its last step. */
+/** Destroys a replaced key that the custodians or the service still keep, because its replacement was interrupted before the last step. */
 import type { LeftoverRecord } from "../custody/results.js";
 import { describe } from "../vault/flows/opening.js";
 import { NewKeyError } from "./errors.js";
@@ -8,9 +8,10 @@ import { SavedKeys } from "./saved-keys.js";
 import { fitsVault } from "./survey.js";
 
 /**
- * Destroys the keys at a level that do not open the user's present vault. It offers each as a file. If one opens another vault of the user,
- * or a client did not make it, the user must save it. A record without attempts stays, because nobody can open or destroy it.
- * @returns False if the level keeps the vault's present key. That one stays.
+ * Destroys the keys at `options.holder` that do not open the user's present vault. It first offers each key as a file. The user must save a
+ * key that opens another of their vaults, or that neither an SDK nor `custody` generated. A record with no attempts left stays, because
+ * nobody can open or destroy it.
+ * @returns False if the holder keeps the vault's present key, which is not destroyed.
  * @throws {NewKeyError | CustodyError | VaultError}
  */
 export async function destroyFormerKey(options: FormerKeyOptions): Promise<boolean> {
@@ -27,7 +28,7 @@ export async function destroyFormerKey(options: FormerKeyOptions): Promise<boole
     if (!canGiveBack || isLocked) {
       return true;
     }
-    // Without an account, every key would look like a former one.
+    // If the user has no vault, nothing shows which key is still needed. So no key is destroyed.
     if (!(await describe(vault)).hasAccount) {
       throw new NewKeyError("vaultMissing");
     }
@@ -41,7 +42,10 @@ export async function destroyFormerKey(options: FormerKeyOptions): Promise<boole
   }
 }
 
-/** @internal */
+/**
+ * Asks the user whether these records may be destroyed, and throws unless they agree.
+ * @internal
+ */
 export async function giveUp(records: readonly LeftoverRecord[], ask: NewKeyQuestions): Promise<void> {
   if (records.length > 0 && !(await ask.giveUpOthers?.(records))) {
     throw new NewKeyError("declined");

@@ -1,4 +1,7 @@
-/** The one seam of the walk: somebody who can store a root, give it back, and destroy it. */
+/**
+ * The interface through which a key replacement reaches a level: the custodians, the service, or the user's key file. Each level can store
+ * a root key, return it, and destroy it.
+ */
 import { equalBytes, zero } from "../base/bytes.js";
 import type { LeftoverRecord } from "../custody/results.js";
 import type { NodeId } from "../custody/set.js";
@@ -7,49 +10,54 @@ import { NewKeyError } from "./errors.js";
 import type { ReplacementTag } from "./replacement-tag.js";
 import type { NewKeyQuestions } from "./options.js";
 
-/** What a level shows without a secret. */
+/** The state of a level (custodians, service or key file), as far as it can be read without the user's secret. */
 export interface LevelState {
-  /** The nodes that a change needs. */
+  /** The nodes that would store a new record. A key file has none. */
   readonly nodes: readonly NodeId[];
-  /** Those of them that did not answer. */
+  /** The nodes that are needed and gave no usable answer. */
   readonly missing: readonly NodeId[];
-  /** How many of them a new record can do without. */
+  /** How many nodes may be missing when a new record is stored. */
   readonly spare: number;
+  /** Whether the level keeps a root of this user. */
   readonly canGiveBack: boolean;
-  /** How many records it may have. */
+  /** How many records of the user the level may have. There are two in the middle of a key replacement. */
   readonly records: number;
+  /** Whether the present record has no attempts left. */
   readonly isLocked: boolean;
 }
 
-/** A root that has just come from its level. The level zeroes it when it is disposed. */
+/** A root key that a `KeyLevel` has just returned. Disposing that `KeyLevel` zeroes the root. */
 export interface KeptRoot {
   readonly root: Uint8Array;
-  /** When it was stored, as its device claimed. */
+  /** When the root was stored, according to the device that stored it. */
   readonly stored?: Date;
-  /** The replacement tag of an unfinished walk, and the way to the key that this walk replaces. */
+  /** Set if the root comes from an unfinished key replacement: its record's tag, and a function that recovers the replaced key. */
   readonly unfinished?: ReplacementTag & { readonly readFormer: () => Promise<Uint8Array> };
-  /** The records beside it that nobody has opened. */
+  /** The user's other records at this level that were not decrypted, and so may hold other keys. */
   readonly unopened: readonly LeftoverRecord[];
 }
 
-/** Whoever keeps the key at one level, for the time of one walk. */
+/** The custodians, the service or a key file, as the keeper of a root key. One object serves one key replacement. */
 export interface KeyLevel {
   look(): Promise<LevelState>;
-  /** Of several roots, it gives one that `fits`. From now on, it destroys only the records that were there at this call. */
+  /**
+   * Returns the present root. Among several roots, it prefers one for which `fits` is true. It also notes which records exist now, so that
+   * a record that somebody else adds later is never destroyed.
+   */
   giveBack(fits: (root: Uint8Array) => Promise<boolean>): Promise<KeptRoot>;
-  /** Asks the user for all that {@link deposit} needs. */
+  /** Asks the user for what {@link deposit} needs: a new secret, or proof that they have saved the new key file. */
   prepare(root: Uint8Array): Promise<void>;
-  /** Stores a root, beside the one that it gave back. */
+  /** Stores the new root. The root that {@link giveBack} returned is not destroyed yet. */
   deposit(root: Uint8Array, tag: Omit<ReplacementTag, "former"> | undefined): Promise<void>;
-  /** Gives the deposited root back. */
+  /** Reads the new root back after {@link deposit}, which proves that it was stored. */
   recover(): Promise<Uint8Array>;
-  /** Keeps only the root that it gave back last. */
+  /** Destroys the level's other roots, and keeps the root that {@link giveBack} or {@link recover} returned last. */
   destroyOthers(): Promise<void>;
   destroyAll(): Promise<void>;
   dispose(): void;
 }
 
-/** The user's own file. Only they can destroy it. */
+/** The level at which the user keeps the key in a file. Only the user can delete that file, so the methods that destroy do nothing. */
 export class KeyFileLevel implements KeyLevel {
   #root: Uint8Array | undefined;
 
@@ -69,7 +77,7 @@ export class KeyFileLevel implements KeyLevel {
     return { root: await this.recover(), unopened: [] };
   }
 
-  /** The file must work before the vault gets a second root. */
+  /** Has the user save the new root and pick that file again. This proves that the file works before the vault is changed. */
   async prepare(root: Uint8Array): Promise<void> {
     if (!this.ask.newFile) {
       throw new TypeError("ask.newFile should be given for the holder own");

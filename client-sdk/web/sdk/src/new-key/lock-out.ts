@@ -1,4 +1,4 @@
-/** The first step after a theft (new-key.md, section 2). */
+/** Ends a thief's logins and all sharing. This is the first step after a theft (new-key.md, section 2). */
 import type { CustodianClient } from "../custody/client.js";
 import type { CallOptions } from "../custody/options.js";
 import type { NodeId } from "../custody/set.js";
@@ -13,7 +13,10 @@ import { openIfFitting } from "../vault/flows/opening.js";
 import type { VaultOptions } from "../vault/options.js";
 import type { LockOut, LoginsEnded } from "./options.js";
 
-/** A kept token may be from before the new login, and would end too few. */
+/**
+ * Bypasses the token cache. A server ends only the logins that are older than the caller's, so a cached token from before the user signed
+ * in again could leave the thief's login valid.
+ */
 const NEW_TOKENS = { tokenCache: undefined };
 
 /**
@@ -34,7 +37,7 @@ export async function lockOut({
     vault ? lockOutOfVault(vault, root, signal) : { vault, isSharingEnded: true },
     ...[custodians, service?.client].map(async (client) => (client ? endAtNodes(client, { signal }) : [])),
   ]);
-  // A node may be in both sets. Its failure counts.
+  // A node can serve both the custodians and the service. Failures enter the map last, so they win over a success at the same node.
   const all = atNodes.flat();
   return { ...atVault, nodes: new Map([...all, ...all.filter(([, result]) => result === "failed")]) };
 }
@@ -58,7 +61,7 @@ async function lockOutOfVault(options: VaultOptions, root?: Uint8Array, signal?:
   return { vault, isSharingEnded: typeof isEnded === "boolean" ? isEnded : paused };
 }
 
-/** Undefined if the root does not open the vault. */
+/** Withdraws the user's grants, and returns whether sharing has ended. Returns undefined if the root does not open the vault. */
 async function endSharingWith(root: Uint8Array, options: VaultOptions): Promise<boolean | undefined> {
   const session = await openIfFitting(root, options);
   return session && endSharing(session).finally(() => session.dispose());

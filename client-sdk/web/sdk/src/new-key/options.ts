@@ -6,14 +6,17 @@ import type { UserServers } from "../servers/user-servers.js";
 import type { OwnSheet } from "../sheets/results.js";
 import type { NewKeyGoal, NewKeyStep } from "./rule.js";
 
-/** `unsupported`: the server is too old for this call, so a thief's login lasts there until it ends by itself. */
+/**
+ * Whether a server has ended the user's older logins. `unsupported`: the server is too old for this call, so a thief's login stays valid
+ * there until it expires.
+ */
 export type LoginsEnded = "ended" | "unsupported" | "failed";
 
-/** What is safe by now. */
+/** The result of locking a thief out: which servers have ended the older logins, and whether sharing has ended. */
 export interface LockOut {
-  /** Undefined if no vault was named. */
+  /** Whether the vault has ended the older logins. Undefined if the caller passed no vault. */
   readonly vault: LoginsEnded | undefined;
-  /** The nodes of the custodians and of the service. */
+  /** For each node of the custodians and of the service, whether it has ended the older logins. */
   readonly nodes: ReadonlyMap<NodeId, LoginsEnded>;
   /** Whether nobody can read what the user, or the thief, has shared. */
   readonly isSharingEnded: boolean;
@@ -21,21 +24,24 @@ export interface LockOut {
 
 /** A key that the user should have as a file. */
 export interface KeyToSave {
-  /** `former`: it is about to be destroyed, and may open what the new key does not. `new`: a thief may still replace it at its level. */
+  /**
+   * `former`: the replaced key. It is about to be destroyed, and may open data that the new key does not. `new`: the new key, after a
+   * failure. The thief may still be able to replace its record at the nodes.
+   */
   readonly which: "former" | "new";
-  /** If it is true and the user does not save the key, the walk stops. */
+  /** Whether the user must save the key. If they then do not, the key replacement stops. */
   readonly isRequired: boolean;
-  /** Whether {@link read} asks for the former secret. The walk that was broken off has then offered this key already. */
+  /** Whether {@link read} asks the user for the former secret. That happens only when an interrupted key replacement is resumed. */
   readonly needsSecret: boolean;
-  /** Gives the key. The SDK zeroes it later. After a wrong secret, it may be called again. */
+  /** Returns the key, which the SDK zeroes later. If it fails for a wrong secret, you can call it again. */
   readonly read: () => Promise<Uint8Array>;
 }
 
-/** What a walk asks the user. To stop the walk, throw. */
+/** The callbacks through which a key replacement asks the user. To cancel the replacement, throw from a callback. */
 export interface NewKeyQuestions {
   /**
-   * Asks for a secret of the custodians. `present` is the one that recovers now. After a broken walk, that is the new one if it works.
-   * A wrong secret ends the walk with a `WrongSecretError`.
+   * Asks the user for a secret for the custodians. `present` is the secret that recovers the key now: after an interrupted replacement,
+   * that is the new secret if it already works. A wrong secret ends the replacement with a `WrongSecretError`.
    */
   readonly secret?: (which: "present" | "former" | "new") => string | Promise<string>;
   /** Offers a key as a file. Returns whether the user has that file now. */
@@ -43,15 +49,15 @@ export interface NewKeyQuestions {
   /** For the level `own`: has the user save the new key, and pick that file again. Returns the file's content, which the SDK zeroes. */
   readonly newFile?: (key: Uint8Array) => Uint8Array | Promise<Uint8Array>;
   /**
-   * The key seems to be from a walk that was broken off, but a thief who knows a secret can fake that. Returns whether the user chose this
-   * secret after the theft, and no device was stolen since. Default no: the walk begins again.
+   * Called if the recovered key seems to be the new key of an interrupted replacement, which a thief who knows a secret can fake. Return
+   * whether the user chose this secret after the theft, and no device was stolen since. Default no: this key is replaced, too.
    */
   readonly isOwnWalk?: (stored: Date | undefined) => boolean | Promise<boolean>;
-  /** Returns whether the walk may destroy these records, which the secret does not open. Default no: the walk stops. */
+  /** Asks whether these records, which the user's secret has not opened, may be destroyed. Default no: the key replacement stops. */
   readonly giveUpOthers?: (records: readonly LeftoverRecord[]) => boolean | Promise<boolean>;
   /**
-   * These recovery sheets hold the present key, so the walk deletes them. Returns whether it may go on. Default yes: a sheet of a stolen key
-   * is of use only to a thief.
+   * Asks whether the recovery sheets of the key that is being replaced may be deleted. If not, the replacement stops. Default yes: a sheet
+   * of a stolen key is of use only to a thief.
    */
   readonly deleteSheets?: (sheets: readonly OwnSheet[]) => boolean | Promise<boolean>;
 }
@@ -60,8 +66,8 @@ export interface FormerKeyOptions extends UserServers {
   /** Who keeps the key. */
   readonly holder: RootHolder;
   /**
-   * A recovery from the custodians that the user has just made, or a function that makes one when the walk needs it. The caller disposes
-   * it. Without this, the walk asks for the secret itself.
+   * A recovery from the custodians that the user has just made, or a function that makes one on demand. The caller disposes the recovery.
+   * Without this option, the SDK asks for the secret itself.
    */
   readonly recovered?: RecoverResult | (() => Promise<RecoverResult>);
   readonly ask: NewKeyQuestions;
@@ -69,36 +75,42 @@ export interface FormerKeyOptions extends UserServers {
 
 export interface NewKeyOptions extends FormerKeyOptions {
   readonly goal: NewKeyGoal;
-  /** Who keeps the new key: `custodians` or `own`. Default: the present level. */
+  /** Who keeps the new key: `custodians` or `own`. Default: whoever keeps the present key. */
   readonly newHolder?: RootHolder;
   /**
-   * The root that this device has, if any. With it, the walk ends all sharing before it asks a node. For the level `own` it is needed,
-   * and must come from the user's file.
+   * The present root key, if this device has it. After a theft, it lets the SDK end all sharing without waiting for a recovery. For the
+   * holder `own` it is required, and must come from the user's key file.
    */
   readonly root?: Uint8Array;
   /** The new key, if the app makes its own. Default: one from `makeRoot`. */
   readonly newKey?: Uint8Array;
   /**
-   * Whether the walk may add lines to {@link newKey} also if the key stays with the custodians. With these lines, it opens backups of the
-   * vault from before the walk. Default false: the key stays byte for byte.
+   * Whether the SDK may append the vault's former keys to {@link newKey}, also if the key stays with the custodians. The new key then opens
+   * backups of the vault from before the replacement. Default false: the key stays byte for byte.
    */
   readonly mayExtendNewKey?: boolean;
-  /** Finishes a walk although the vault that it was changing is gone. Pass no `vault` with it. */
+  /** Finishes an interrupted key replacement although the vault that it was changing no longer exists. Pass no `vault` with this option. */
   readonly leavesVaultOut?: boolean;
   /**
-   * Gets the new key once it has come back from its level, while the former one is still there. Keep it on the device, or move other data
-   * to it. After a crash it is called again. The SDK zeroes the key later.
+   * Called with the new key after it was stored and read back, and before the former key is destroyed. Keep the key on the device, or move
+   * other data to it. If the replacement is resumed after a crash, this is called again. The SDK zeroes the key afterwards.
    */
   readonly useNewKey?: (key: Uint8Array) => void | Promise<void>;
-  /** After a theft, says what is safe by now: before the first question, and again if the sharing could end only with the secret. */
+  /**
+   * After a theft, reports which logins have ended and whether sharing has. It is called before the first question. If sharing had not
+   * ended then, it is called again once the present key is recovered.
+   */
   readonly onLockOut?: (lockOut: LockOut) => void;
-  /** These nodes may still have sheets of the former key. The walk goes on. Stop the sheets when the nodes are back. */
+  /**
+   * Called if the `missing` nodes may still have recovery sheets of the former key. The key replacement continues. Stop those sheets when
+   * the nodes answer again.
+   */
   readonly onSheetsLeft?: (left: readonly OwnSheet[], missing: readonly NodeId[]) => void;
   /**
-   * Gets the new record at the end of a walk without a vault.
+   * Called at the end of a key replacement without a vault, so that the account can store the new record's owner key with the app.
    * @internal
    */
   readonly keepOwnerKey?: (recovered: RecoverResult, isAlone: boolean) => Promise<void>;
-  /** A step begins. */
+  /** Called before each step of the key replacement, with that step's index in `steps`. */
   readonly onStep?: (at: number, steps: readonly NewKeyStep[]) => void;
 }

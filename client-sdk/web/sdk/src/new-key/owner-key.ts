@@ -1,4 +1,7 @@
-/** The owner key of the custodians' record, kept in the vault for the day when the secret is forgotten (new-key.md, section 7). */
+/**
+ * Keeps the owner key of the custodians' record in the vault. The owner key can replace the record, so a user who has forgotten the secret
+ * can choose a new secret (new-key.md, section 7).
+ */
 import { toBase64Url } from "../base/base64.js";
 import type { Header } from "../cryptography/header.js";
 import type { SigningKey } from "../cryptography/signatures.js";
@@ -19,14 +22,18 @@ import { findOwner, type FoundOwner, ownerOf } from "./record-owner.js";
 export interface ForgottenSecretOptions extends CallOptions {
   readonly custodians: CustodianClient;
   readonly vault: VaultOptions;
-  /** The key that the custodians keep, from a passkey or a spare file. Have the user show that again: an open tab is not enough. */
+  /**
+   * The key that the custodians keep, from a passkey or a key file. Ask the user for the passkey or file again first: otherwise anybody at
+   * an unlocked tab could change the secret.
+   */
   readonly root: Uint8Array;
 }
 
 /**
  * Keeps the owner key of a recovered record in the vault, so that {@link changeForgottenSecret} works later. Call it after each recovery.
  * Whoever has the root and the login can then replace or delete that record.
- * @returns Whether the vault has it now. It does only if a client made the root for custodians, and no walk or change is unfinished.
+ * @returns Whether the vault has the owner key now. It is stored only if an SDK or `custody` generated the root for custodians, and no
+ * change of the key or the secret is unfinished.
  */
 export async function keepOwnerKey(vault: VaultClient, recovered: RecoverResult): Promise<boolean> {
   return storeOwnerKey(vault.session, recovered);
@@ -34,7 +41,7 @@ export async function keepOwnerKey(vault: VaultClient, recovered: RecoverResult)
 
 /**
  * Whether {@link changeForgottenSecret} works now. If not, the user can make a fresh start with `forRestart`.
- * @throws {TooFewNodesError} Both need as many nodes as a change.
+ * @throws {TooFewNodesError} This check needs as many nodes as the change itself.
  */
 export async function canChangeForgottenSecret(options: ForgottenSecretOptions): Promise<boolean> {
   const { owner } = await findOwnerInVault(options);
@@ -43,10 +50,11 @@ export async function canChangeForgottenSecret(options: ForgottenSecretOptions):
 }
 
 /**
- * Gives the user's key a new secret without the former one, which ends. It also cures a record that has no attempts left.
+ * Stores the user's key under a new secret, without asking for the former secret, which stops working. This also replaces a record that has
+ * no attempts left.
  * @returns The recovery with the new secret, for the caller to dispose. Undefined if that failed: the secret is changed, and the next
  * recovery finishes the change.
- * @throws {RecordChangedError} The vault has no owner key for the present record, or the custodians keep a second one.
+ * @throws {RecordChangedError} The vault has no owner key for the present record, or the custodians keep a second record.
  */
 export async function changeForgottenSecret(options: ForgottenSecretOptions, newSecret: string): Promise<RecoverResult | undefined> {
   const { custodians, root, progress, signal } = options;
@@ -77,6 +85,7 @@ export async function recoverForOwnerKey(
 }
 
 /**
+ * Does the work of {@link keepOwnerKey}. It writes nothing if the vault already has this record's owner key.
  * @param isAlone The caller has destroyed all other records since the recovery.
  * @internal
  */
@@ -98,7 +107,10 @@ async function findOwnerInVault({ custodians, vault, root, progress, signal }: F
   return findOwner(custodians, { progress, signal }, (header) => ownerIn(ownerKey, header, root));
 }
 
-/** The record's header vouches for the key, and the root for the slot. So the slot's signature does not matter here. */
+/**
+ * Decrypts the owner key in the vault's slot, if the slot is for this record. The slot's signature needs no check: only the root decrypts
+ * the slot, and the key is compared with the public key in the record's header.
+ */
 async function ownerIn(slot: OwnerSlot | undefined, header: Header, root: Uint8Array): Promise<SigningKey | undefined> {
   const isOfRecord = slot?.set === header.setId && slot.record === toBase64Url(header.recordId);
   return isOfRecord ? ownerOf(header, await openOwnerSlot(slot, root)) : undefined;

@@ -17,7 +17,7 @@ import { contentTypeOf, type ReplacementTag, unfinishedTag } from "./replacement
 import type { FormerKeyOptions, NewKeyQuestions } from "./options.js";
 import type { SavedKeys } from "./saved-keys.js";
 
-/** What all nodes show now. */
+/** The user's records as the nodes describe them now, and the outcome of that call at each node. */
 interface Shown {
   readonly view: AccountView;
   readonly outcomes: NodeOutcomes;
@@ -26,17 +26,20 @@ interface Shown {
 /** Nodes that keep a root in a record: custodians under the user's secret, or the service under the public one. */
 export class RecordLevel implements KeyLevel {
   readonly #options: CallOptions;
-  /** The recoveries that this level has made. */
+  /** The recoveries that this object has made, and so must dispose. */
   readonly #recoveries: RecoverResult[] = [];
-  /** These, and the caller's. */
+  /** All recoveries whose keys this object knows: its own, and the recovery that the caller passed. */
   readonly #opened = new Set<RecoverResult>();
-  /** The records that were there when the user was asked, and the one that the walk replaces. No other is destroyed. */
+  /**
+   * The only records that may be destroyed beside the present record: those that existed when the user was asked to give them up, and those
+   * that this object has replaced since.
+   */
   #givenUp: RecordId[] = [];
   #present: RecoverResult | undefined;
   #presentSecret: string | undefined;
   #next: { secret: string; record?: RecordId } | undefined;
 
-  /** @param askSecret Undefined for the service. */
+  /** @param askSecret Asks the user for a secret. Undefined for the service, whose secret is public. */
   private constructor(
     private readonly client: CustodianClient,
     private readonly askSecret: NewKeyQuestions["secret"],
@@ -61,7 +64,7 @@ export class RecordLevel implements KeyLevel {
       : new RecordLevel(client, ask.secret ?? missing, saved, options, recovered);
   }
 
-  /** The recovery of the root that it gave back last. */
+  /** The recovery of the root that {@link giveBack} or {@link recover} returned last. */
   get recovered(): RecoverResult {
     if (!this.#present) {
       throw new Error("the level has given no root back");
@@ -96,7 +99,8 @@ export class RecordLevel implements KeyLevel {
     const others = beside.filter(({ isHeld, record }) => isHeld && !sameKey.includes(record.id));
     const kept = { root: present.privateKey, stored: present.record.created };
     if (!this.askSecret) {
-      // The public secret opens them all, so the walk sees each root before it destroys it. A thief may have locked one.
+      // The service's secret is public, so the other records are opened, too: each root can then be checked before it is destroyed. A
+      // record that does not open, for example because a thief has used up its attempts, is reported as unopened.
       const reads = await Promise.allSettled(others.map(({ record }) => this.#read(record.id, PUBLIC_SECRET)));
       return { ...kept, unopened: others.filter((_, at) => reads[at]?.status === "rejected") };
     }
@@ -131,7 +135,7 @@ export class RecordLevel implements KeyLevel {
     this.#givenUp.push(former.record.id);
   }
 
-  /** It tries no other record: a wrong secret there would look like the thief's. */
+  /** Recovers only the new record. At another record, the new secret would count as a wrong attempt, and look like a thief's guess. */
   async recover(): Promise<Uint8Array> {
     const { secret = "", record } = this.#next ?? {};
     this.#present = await this.#recover(secret, { record });
@@ -148,7 +152,7 @@ export class RecordLevel implements KeyLevel {
     await this.#release(this.#givenUp);
     await (before.canRetire ? this.client.retire(this.recovered, this.#givenUp, this.#options) : this.#renew());
 
-    // Whoever can recover another record can replace the new one.
+    // Check that no other record is left, because whoever can recover another record can replace the new one.
     const after = await this.#besidePresent();
     const held = after.beside.filter(({ isHeld }) => isHeld);
     if (held.some(({ record }) => !this.#givenUp.includes(record.id))) {
@@ -165,7 +169,7 @@ export class RecordLevel implements KeyLevel {
     }
     await this.#release([this.#present.record.id, ...this.#givenUp]);
     if ((await this.#besidePresent()).beside.some(({ isNewer }) => isNewer)) {
-      // The present owner key does not reach a newer record.
+      // A record's owner key cannot delete a newer record. So a renewal first replaces all records by one that this device can delete.
       await this.#renew();
     }
     const { isComplete, remaining } = await this.client.delete(this.recovered, { ...this.#options, giveUp: this.#givenUp });
@@ -190,7 +194,7 @@ export class RecordLevel implements KeyLevel {
     return this.askSecret ? this.askSecret(which) : PUBLIC_SECRET;
   }
 
-  /** Nobody types a secret for a record that is not there. */
+  /** Recovers the present root. It first checks that a record exists, so that the user is not asked for a secret in vain. */
   async #recoverPresent(accept: (root: Uint8Array) => Promise<boolean>): Promise<RecoverResult> {
     const { view, outcomes } = await this.#show();
     if (!chosenRecord(view)) {
@@ -203,7 +207,10 @@ export class RecordLevel implements KeyLevel {
     return this.#recover(this.#presentSecret, { accept, tryOlderRecords: !this.askSecret });
   }
 
-  /** Reads the key of another record. That puts the record into effect nowhere, and costs the present one no attempt. */
+  /**
+   * Reads the key of one other record. It refuses that key in `accept`, so that the recovery activates and retires nothing. The present
+   * record is not tried, and loses no attempt.
+   */
   async #read(record: RecordId, secret: string): Promise<Uint8Array> {
     return (await this.#recover(secret, { record, accept: () => false })).privateKey;
   }
@@ -216,7 +223,10 @@ export class RecordLevel implements KeyLevel {
     return recovered;
   }
 
-  /** A further record reaches retired nodes and those that a Deposit left out, and takes the place of newer ones. */
+  /**
+   * Stores the present root in a new record, and destroys the records that were given up. Unlike a Retire call, this also removes newer
+   * records, and records at nodes that are retired or lack the present record.
+   */
   async #renew(): Promise<void> {
     const secret = this.#presentSecret ?? (await this.#secret("present"));
     const { record } = await this.client.renew(this.recovered, secret, { ...this.#options, giveUp: this.#givenUp });
@@ -225,7 +235,9 @@ export class RecordLevel implements KeyLevel {
     await this.recover();
   }
 
-  /** Has each root that it knows in these records checked, before they are destroyed. */
+  /**
+   * Call this before destroying these records. For each record whose root is known, it has the user save a root that may still be needed.
+   */
   async #release(records: readonly RecordId[]): Promise<void> {
     for (const recovered of this.#opened) {
       if (records.includes(recovered.record.id)) {
@@ -243,7 +255,7 @@ export class RecordLevel implements KeyLevel {
       }
       const beside = leftoversOf(view.beside(header), header);
       const active = view.takers.filter((node) => view.active(header).includes(node));
-      // A Retire reaches only older records, at nodes that have the present one in effect.
+      // A Retire call destroys only older records, and only at nodes where the present record is ACTIVE.
       const canRetire =
         active.length >= this.#needed && beside.every(({ isNewer, nodes }) => !isNewer && nodes.every((node) => active.includes(node)));
       return { view, outcomes, beside, sameKey, canRetire };
@@ -261,7 +273,10 @@ export class RecordLevel implements KeyLevel {
     }
   }
 
-  /** @throws {TokenRejectedError} If a new login would bring them back. */
+  /**
+   * The nodes whose answers are missing for a change.
+   * @throws {TokenRejectedError} If too few nodes answer only because of the user's tokens, so that a new login would help.
+   */
   #missingIn({ view, outcomes }: Shown): NodeId[] {
     const missing = this.#participants.filter((node) => !view.takers.includes(node));
     const error = shortage(this.#needed, view.takers.length, outcomes);

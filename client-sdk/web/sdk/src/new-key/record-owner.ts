@@ -1,4 +1,4 @@
-/** Whether a stored owner key may replace the custodians' record now (new-key.md, section 7). */
+/** Checks whether a stored owner key may replace the custodians' record now (new-key.md, section 7). */
 import { p256 } from "@noble/curves/nist.js";
 import { zero } from "../base/bytes.js";
 import type { Header } from "../cryptography/header.js";
@@ -13,15 +13,16 @@ import type { CallOptions } from "../custody/options.js";
 
 /** @internal */
 export interface FoundOwner {
-  /** The caller disposes its key. */
+  /** The present record and its owner key, if that key may be used. The caller disposes the key. */
   readonly owner?: { header: Header; key: SigningKey };
-  /** The error for a change without an owner. */
+  /** The error to throw if the caller needs `owner`, and it is undefined. */
   readonly refusal: Error;
 }
 
 /**
- * Finds no owner if a second record could hold another key.
- * @param read Opens the stored owner key, if it is that of this record.
+ * Finds the present record and its stored owner key. It returns no owner while a second record could hold another key, because a change
+ * would destroy that record.
+ * @param read Decrypts the stored owner key, if it belongs to the record with this header.
  * @throws {TooFewNodesError}
  * @internal
  */
@@ -40,7 +41,7 @@ export async function findOwner(
 }
 
 /**
- * Takes these bytes over. Undefined unless they are the record's owner key.
+ * Returns the bytes as a signing key, which then owns them, if they are the record's owner key. Otherwise it zeroes them.
  * @internal
  */
 export function ownerOf(header: Header, bytes: Uint8Array | undefined): SigningKey | undefined {

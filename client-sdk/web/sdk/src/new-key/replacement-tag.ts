@@ -1,4 +1,7 @@
-/** A record's replacement tag: a content type by which any device goes on with a walk at the custodians (new-key.md, section 5). Pure. */
+/**
+ * A replacement tag is the content type of a new key's record. It names the record of the stolen key, so that any device can resume an
+ * interrupted key replacement at the custodians (new-key.md, section 5). These functions do no I/O.
+ */
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { LeftoverRecord, RecordId } from "../custody/results.js";
 
@@ -8,11 +11,11 @@ export interface ReplacementTag {
   readonly former: RecordId;
   /** Whether the stolen key opened a vault. */
   readonly hasVault: boolean;
-  /** Whether a client had made the stolen key. */
+  /** Whether an SDK or `custody` had generated the stolen key. Any other key may have uses outside the vault. */
   readonly wasMade: boolean;
 }
 
-/** What a recovery has shown. `leftovers` may come from a later description. */
+/** A recovered record's content type, and the user's other records. `leftovers` may also come from a later call of `describe`. */
 export type RecoveredRecord = Pick<RecoverResult, "contentType" | "leftovers">;
 
 const TAG = /^application\/octet-stream; replaces=([0-9a-f]{32})(; vault=1)?(; made=1)?$/;
@@ -29,8 +32,8 @@ export function parseTag(contentType: string): ReplacementTag | undefined {
 }
 
 /**
- * The replacement tag of a walk that is not finished. A few nodes that still show the former record are not enough: after a second theft,
- * they could make the walk keep the stolen key.
+ * Returns the record's replacement tag if the replacement is unfinished: a threshold of nodes still show the replaced record. Fewer nodes
+ * are not believed, because after a second theft they could make the device keep the newly stolen key.
  * @internal
  */
 export function unfinishedTag({ contentType, leftovers }: RecoveredRecord): ReplacementTag | undefined {
@@ -44,14 +47,18 @@ export function isWalkUnfinished(recovered: RecoveredRecord): boolean {
   return unfinishedTag(recovered) !== undefined;
 }
 
-/** Whether the custodians keep a newer key beside this one. It may then be stolen, so only `replaceKey` may settle a vault on it. */
+/**
+ * Whether the custodians keep a newer record than the recovered one. The recovered key may then be stolen, so only `replaceKey` may make it
+ * a vault's only root.
+ */
 export function isBeingReplaced({ leftovers }: Pick<RecoveredRecord, "leftovers">): boolean {
   return leftovers.some(({ isNewer }) => isNewer);
 }
 
 /**
- * Whether a vault may begin under this key; pass it as `createAccount`. If a walk was changing a vault that is now gone, an empty one would
- * let it destroy the key of that vault's backups.
+ * Whether a new vault may be created under the recovered key; pass the result as `createAccount`. False if the key is being replaced. Also
+ * false if an unfinished replacement was changing a vault: with an empty vault in its place, the replacement would finish, and destroy the
+ * former key, which the lost vault's backups need.
  */
 export function mayBeginVault(recovered: RecoveredRecord): boolean {
   return !isBeingReplaced(recovered) && !unfinishedTag(recovered)?.hasVault;

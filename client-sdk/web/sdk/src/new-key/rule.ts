@@ -1,79 +1,93 @@
 /**
- * What is left of a walk to a new key (new-key.md, section 3). Pure. In doubt, the present key counts as stolen: one replacement too many
- * does no harm. The former key goes last, so its level always keeps a key that opens the vault.
+ * Decides which questions and steps remain of a walk, the procedure that replaces a user's key (new-key.md, section 3). It does no I/O. In
+ * doubt, it treats the present key as stolen, because a needless replacement does no harm. The former key is destroyed last, so at every
+ * step the user can get a key that opens the vault.
  */
 import type { RootHolder } from "../keys/roots.js";
 
 export type NewKeyGoal =
   /** Locks a thief out, and replaces the key. Call it again after a failure. */
   | "theft"
-  /** Replaces the key, and gives the new one to another level. */
+  /** Replaces the key, and gives the new key to another holder: the custodians, or the user's key file. */
   | "move"
-  /** Takes the last steps of a walk that was broken off or lost, while the vault `hasFormerKeys`. */
+  /** Finishes a key replacement that was interrupted, or that a restored backup has reverted. Use it while the vault `hasFormerKeys`. */
   | "finish"
-  /** Leaves a vault that has two roots with the former one. */
+  /** Cancels an unfinished key replacement: of the two roots that open the vault, only the former root stays. */
   | "undo";
 
 export type NewKeyStep = "prepare" | "addRoot" | "deposit" | "recover" | "useNewKey" | "settle" | "replaceKeys" | "destroyFormer";
 
-/** Why a walk does not go on. */
+/** Why a key replacement cannot continue. */
 export type NewKeyObstacle =
-  /** It needs every node. Go on later. */
+  /** A server that the key replacement needs has failed. Try again later. */
   | "nodesMissing"
-  /** The custodians keep another key. Move to them, under a free number of `forRestart`. */
+  /** The custodians already keep another key of this user. Move the key to the custodians, under an unused number of `forRestart`. */
   | "custodiansKeepKey"
-  /** The service's record does not open. Pass a spare key as `root`, and name another level. */
+  /** The service's record does not open. Pass the user's key file as `root`, and name another holder in `newHolder`. */
   | "serviceLocked"
-  /** The key does not open the vault, or the file that came back is not the new key. */
+  /** The key does not open the vault, or the key file that the user picked after saving does not contain the new key. */
   | "wrongKey"
-  /** The walk needs a vault, and finds none. */
+  /** The step needs the user's vault, and no vault was found. */
   | "vaultMissing"
-  /** The root is the new one, or did not come from its level, or the custodians keep a second one. */
+  /**
+   * The replacement cannot be undone with this root: it is the new root, or did not come from its holder, or has a second record beside it.
+   */
   | "cannotUndo"
-  /** The vault is from before this key file, and the custodians or the service still keep a key. Unlock with that key instead. */
+  /**
+   * The key file is newer than the vault's keys, and the custodians or the service still keep a key. So the file may be left from an
+   * abandoned move. Unlock with the kept key instead.
+   */
   | "abandonedKeyFile"
-  /** The user has not saved a key that may still be needed, or has not given up other records. */
+  /** The user has not saved a key that may still be needed, or has not agreed to destroy other records or recovery sheets. */
   | "declined";
 
 /** @internal */
 export type WalkQuestion = "presentKey" | "ownWalk" | "giveUpOthers" | "requireFormerKey";
 
 /**
- * What the nodes show without a secret.
+ * The facts for planning a key replacement that the nodes reveal without the user's secret.
  * @internal
  */
 export interface NodeFindings {
-  /** Whether the nodes that the walk needs have answered, and after a theft have ended the logins. */
+  /** Whether the nodes that the key replacement needs have answered, and after a theft have ended the older logins. */
   readonly isEveryNodeReady: boolean;
-  /** Whether the present key can be had now. */
+  /** Whether the device can get the present key: from its holder, or at the service also from a copy that the caller passed. */
   readonly canGetKey: boolean;
-  /** Whether the present level has a second record, as it has in the middle of a walk. */
+  /** Whether the present holder has more than one record, as it has in the middle of a key replacement. */
   readonly hasSeveralRecords: boolean;
-  /** If they are not the present level: under the number that the new key would get, or under any if it stays with the service. */
+  /**
+   * Whether the custodians keep another key that is in the way. For a move to the custodians, only the new key's fresh start number is
+   * checked. If the key stays with the service, every number is.
+   */
   readonly custodiansKeepKey: boolean;
   readonly isServiceLocked: boolean;
 }
 
 /**
- * What the present key shows.
+ * The facts for planning a key replacement that are known only once the device has the present key.
  * @internal
  */
 export interface KeyFindings {
-  /** `closed`: the key does not open it. `leftOut`: the user has said that it does not matter. */
+  /** The vault's state. `closed`: the present key does not open it. `leftOut`: the caller has chosen to continue without the vault. */
   readonly vault: "none" | "leftOut" | "closed" | "oneRoot" | "twoRoots";
   /** Whether the vault still has the keys that this root replaces. */
   readonly hasFormerKeys: boolean;
-  /** Whether it is a key file that opens the vault only with a former key, while the custodians or the service keep a record. */
+  /**
+   * Whether the key may be a file from an abandoned move: it opens the vault only through a former key embedded in it, while the custodians
+   * or the service still keep a record.
+   */
   readonly mayBeAbandoned: boolean;
+  /** Whether the key has just come from its holder. False for a copy that stands in for the service's record. */
   readonly isFromHolder: boolean;
+  /** Whether an SDK or `custody` generated the key. Any other key may have uses outside the vault. */
   readonly isMade: boolean;
-  /** `opened`: this key opens an account that a reset has set aside. `closed`: there is one, and it does not. */
+  /** Whether a reset has set a vault of this user aside, and whether the present key opens that vault (`opened`) or not (`closed`). */
   readonly olderVault: "none" | "closed" | "opened";
-  /** The replacement tag of an unfinished walk in this key's record. */
+  /** The replacement tag in this key's record, if the key is the new key of an unfinished replacement. */
   readonly mark: { readonly hasVault: boolean; readonly wasMade: boolean } | null;
-  /** The answer to `ownWalk`; null before that question. */
+  /** Whether the user says that they, and no thief, began the unfinished replacement. Null until they are asked `ownWalk`. */
   readonly isOwnWalk: boolean | null;
-  /** Whether the level has records that nobody has opened, apart from the one that the replacement tag names. */
+  /** Whether the holder has further records that were not decrypted. The record that the replacement tag names is not counted. */
   readonly hasOthers: boolean;
 }
 
@@ -82,9 +96,9 @@ export interface WalkFindings extends NodeFindings {
   readonly goal: NewKeyGoal;
   readonly holder: RootHolder;
   readonly newHolder: RootHolder;
-  /** True also without a vault. */
+  /** Whether nobody can read the user's shared items any more. After a theft, it is also true if there is no vault. */
   readonly isSharingEnded: boolean;
-  /** Null before the question `presentKey`. */
+  /** The facts about the present key. Null until the device has got that key, by the question `presentKey`. */
   readonly key: KeyFindings | null;
 }
 
@@ -106,18 +120,18 @@ export function planOf(found: WalkFindings): WalkPlan {
   const { goal, key } = found;
   const obstacle = goal === "finish" ? null : obstacleAtNodes(found);
   if (!key) {
-    // With the key, a walk after a theft can still end the sharing, or take its last steps.
+    // After a theft, the present key is worth getting despite an obstacle: it can end the sharing, or finish an interrupted replacement.
     const isKeyOfUse = goal === "theft" && found.canGetKey && (!found.isSharingEnded || found.hasSeveralRecords);
     return obstacle && !isKeyOfUse ? stop(obstacle) : plan(["presentKey"], []);
   }
   if (key.vault === "closed") {
     return stop("wrongKey");
   }
-  // Every walk would first give the vault to this file. The key that the user's secret gives would then open nothing.
+  // Continuing would make the abandoned key file the vault's only root. The key that the nodes keep would then open nothing.
   if (key.mayBeAbandoned) {
     return stop("abandonedKeyFile");
   }
-  // A thief can tag a record too. So a walk with a replacement tag goes on only if the user says that it is their own.
+  // A thief can write a replacement tag too. So the tagged replacement is resumed only if the user confirms that they began it.
   const tag = goal === "theft" && found.newHolder === "custodians" ? key.mark : null;
   if (tag && key.isOwnWalk === null) {
     return plan(["ownWalk"], []);
@@ -156,7 +170,7 @@ function whole(key: KeyFindings): WalkPlan {
   const keeping = aboutFormer(key.isMade && hasVault(key), key.olderVault === "opened");
   return plan(
     [...(hasUnopened(key) ? (["giveUpOthers"] as const) : []), ...keeping],
-    // A further root would not name the keys that this one replaces.
+    // An unfinished earlier replacement is completed first. A new root would not name the vault keys that still have to be replaced.
     [
       ...(key.hasFormerKeys ? NEW_KEYS : []),
       "prepare",
@@ -172,7 +186,7 @@ function planForOwnWalk(key: KeyFindings, tag: NonNullable<KeyFindings["mark"]>)
   if (tag.hasVault && key.vault === "none") {
     return stop("vaultMissing");
   }
-  // The former key is not at hand, so it may open any older account.
+  // The device lacks the former key and cannot test it. So assume that it opens any vault that a reset has set aside.
   const keeping = aboutFormer(tag.wasMade && tag.hasVault, key.olderVault !== "none");
   return plan([...(key.hasOthers ? (["giveUpOthers"] as const) : []), ...keeping], lastSteps(key));
 }
@@ -188,12 +202,18 @@ function undoing(key: KeyFindings): WalkPlan {
   return isOnlyKeyAtLevel ? plan([], ["settle"]) : stop("cannotUndo");
 }
 
-/** Nothing shows whether a walk at the custodians has replaced the vault's keys already. So they are replaced again. */
+/**
+ * The steps that follow once the new key is stored. They always replace the vault's keys, because after an interruption at the custodians
+ * nothing shows whether that was done already.
+ */
 function lastSteps(key: KeyFindings): NewKeyStep[] {
   return ["useNewKey", ...(hasVault(key) ? NEW_KEYS : []), "destroyFormer"];
 }
 
-/** @param isMade Whether a client made the key for this vault. */
+/**
+ * Returns the question that makes the user save the former key, unless that key may be destroyed unsaved.
+ * @param isMade Whether an SDK or `custody` generated the former key for this vault.
+ */
 function aboutFormer(isMade: boolean, opensVault: boolean): WalkQuestion[] {
   return mayDestroy({ isSaved: false, isMade, opensVault }) ? [] : ["requireFormerKey"];
 }

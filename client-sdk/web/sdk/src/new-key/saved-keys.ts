@@ -6,31 +6,37 @@ import { NewKeyError } from "./errors.js";
 import type { KeyToSave, NewKeyQuestions } from "./options.js";
 import { mayDestroy } from "./rule.js";
 
-/** Whether a key opens any account of this login that the vault shows, also one that a reset has set aside. Ask before you destroy a key. */
+/** Whether a key opens any vault of this user, including a vault that a reset has set aside. Check this before you destroy a key. */
 export async function opensVault(key: Uint8Array, vault: VaultOptions): Promise<boolean> {
   return Object.values(await accountsOpenedBy(key, vault)).includes("opened");
 }
 
-/** The same without the keys that it carries. The root of an abandoned walk carries the present one, and nothing needs it. */
+/**
+ * Like {@link opensVault}, but ignores the former keys that are embedded in `key`. The new root of an abandoned replacement embeds the
+ * present key, and would otherwise seem to be needed.
+ */
 async function isRootOfVault(key: Uint8Array, vault: VaultOptions): Promise<boolean> {
   return Object.values(await accountsOpenedBy(key, vault, { withCarried: false })).includes("opened");
 }
 
 /**
- * The keys that the user has saved as files during one walk. Every root passes {@link release} before it is destroyed.
+ * Tracks which keys the user has saved as files during one key replacement. Call {@link release} for a root before destroying it.
  * @internal
  */
 export class SavedKeys {
   readonly #hashes = new Set<string>();
 
-  /** @param offersEach Nobody has offered the roots before, so {@link release} does that also if they may go unsaved. */
+  /** @param offersEach Makes {@link release} offer every root as a file, also a root that may be destroyed unsaved. */
   constructor(
     private readonly ask: NewKeyQuestions,
     private readonly vault: VaultOptions | undefined,
     private readonly offersEach = false,
   ) {}
 
-  /** @param source The key, or the way to it if that needs the former secret. */
+  /**
+   * Offers the user a key as a file. It throws if saving is required and the user declines.
+   * @param source The key, or a function that asks for the former secret and recovers the key.
+   */
   async offer(
     source: Uint8Array | (() => Promise<Uint8Array>),
     { which, isRequired }: Pick<KeyToSave, "which" | "isRequired">,
@@ -46,7 +52,7 @@ export class SavedKeys {
     }
   }
 
-  /** Returns once the root may be destroyed. */
+  /** Returns if the root may be destroyed. If the root may still be needed, the user must first save it, or this throws. */
   async release(root: Uint8Array): Promise<void> {
     if (this.#hashes.has(hashOf(root))) {
       return;

@@ -1,4 +1,4 @@
-/** A record's owner key as a text, for an app without a vault (new-key.md, section 7). */
+/** Encrypts a record's owner key under the user's key, as a text that an app without a vault stores (new-key.md, section 7). */
 import { create } from "@bufbuild/protobuf";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { fromBase64Url, isBase64Url, toBase64Url } from "../base/base64.js";

@@ -1,4 +1,4 @@
-/** What recovery sheets mean for a root: one that a sheet gives back, and one that a walk replaces (sheets.md, section 7). */
+/** Checks a key that comes from a recovery sheet, and deletes the sheets of a key that is being replaced (sheets.md, section 7). */
 import type { OpenedSheet } from "../keys/opened-sheet.js";
 import { deleteAtNodes, removePasses } from "../sheets/deletion.js";
 import { listSheets } from "../sheets/listing.js";
@@ -35,7 +35,7 @@ export async function deleteFormerSheets(options: NewKeyOptions, key: Uint8Array
     return;
   }
   const { deletion, sheets } = await deleteAtNodes({ custodians, key, signal });
-  // If this fails, the vault drops the passes with the former root, a few steps later.
+  // A failure to remove the sheets' passes is ignored: the later step `settle` deletes them together with the former root.
   await removePasses(session && new Passes(session), custodians.custodians.id, sheets).catch(() => undefined);
   if (!deletion.isComplete) {
     onSheetsLeft?.(deletion.left, deletion.missing);

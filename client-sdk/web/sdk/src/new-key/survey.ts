@@ -1,4 +1,4 @@
-/** Gathers what the rule of the walk needs to know. It changes nothing. */
+/** Asks the nodes and the vault for the facts from which `planOf` plans a key replacement. It takes none of the plan's steps. */
 import type { CustodianClient } from "../custody/client.js";
 import { CustodyError, DamagedRecordError, LockedError, RecordNotFoundError, WrongSecretError } from "../custody/errors.js";
 import type { AccountDescription } from "../custody/results.js";
@@ -13,7 +13,7 @@ import type { KeyLevel, KeptRoot } from "./key-level.js";
 import type { LockOut, NewKeyOptions } from "./options.js";
 import type { KeyFindings, NodeFindings } from "./rule.js";
 
-/** They are one object if the key stays at its level. */
+/** The keepers of the present key and of the new key. Both are the same object if the holder does not change. */
 export interface Levels {
   readonly from: KeyLevel;
   readonly to: KeyLevel;
@@ -21,7 +21,7 @@ export interface Levels {
 
 export interface PresentKey extends KeptRoot {
   readonly findings: KeyFindings;
-  /** The account that it opens, for the caller to dispose. */
+  /** The vault, if the present key opens it. The caller disposes this session. */
   readonly session: Session | undefined;
   readonly isServiceLocked: boolean;
 }
@@ -33,16 +33,16 @@ export async function lookAtNodes(
 ): Promise<NodeFindings & { missing: NodeId[] }> {
   const looking = from.look();
   const [present, next] = await Promise.all([looking, from === to ? looking : to.look()]);
-  // A service that is gone must not keep anybody from leaving it.
+  // The present holder's nodes are required only if they are custodians. A user must be able to leave a service that is down.
   const needed = holder === "custodians" ? [present, next] : [next];
   const missing = new Set(
     needed.flatMap((state) => {
       const absent = new Set([...state.missing, ...state.nodes.filter((id) => lockOut?.nodes.get(id) === "failed")]);
-      // A level that the user leaves must delete the key at every node.
+      // The new holder may do without some nodes. A holder that the user leaves needs all nodes, because each must delete the key.
       return absent.size > (state === next ? state.spare : 0) ? [...absent] : [];
     }),
   );
-  // With a login at the vault, the thief could still put a root of their own in the place of the new one.
+  // The vault must have ended the older logins. Otherwise the thief could still replace the new root with a root of their own.
   if (vault && lockOut?.vault === "failed") {
     missing.add(vault.vault.id);
   }
@@ -64,7 +64,7 @@ export async function lookAtKey(options: NewKeyOptions, level: KeyLevel): Promis
   const { kept, isFromHolder, isServiceLocked } = await presentKey(options, level);
   const { root, unfinished, unopened } = kept;
   const { present = "none", older = "none" } = vault ? await accountsOpenedBy(root, vault) : {};
-  // For an account that another has replaced, this throws the failure that says so.
+  // If the user's vault was reset and a new vault has taken its place, this throws a VaultError with the failure `replaced`.
   const session = vault && (await openIfFitting(root, vault));
   const ifOpen = session?.state.isRootChanging ? "twoRoots" : "oneRoot";
   const ifNeeded = present === "none" ? "none" : "closed";
@@ -84,8 +84,8 @@ export async function lookAtKey(options: NewKeyOptions, level: KeyLevel): Promis
 }
 
 /**
- * Whether the custodians or the service keep a record that has attempts left. A finished move to a key file leaves none.
- * @throws {NewKeyError} If silent nodes could hide one.
+ * Whether the custodians or the service keep a record that has attempts left. A finished move to a key file leaves no such record.
+ * @throws {NewKeyError} If nodes that did not answer could have such a record.
  */
 export async function isAnyKeyKept({ custodians, service }: NewKeyOptions): Promise<boolean> {
   const [atCustodians = [], atService] = await Promise.all([custodians && describeAllNumbers(custodians), service?.client.describe()]);
@@ -98,12 +98,15 @@ export async function isAnyKeyKept({ custodians, service }: NewKeyOptions): Prom
   return isKept;
 }
 
-/** False if the user's present account does not open with this key. */
+/** False if the user has a present vault that this key does not open. True otherwise, also without a vault. */
 export async function fitsVault(key: Uint8Array, vault: VaultOptions | undefined): Promise<boolean> {
   return !vault || (await accountsOpenedBy(key, vault)).present !== "closed";
 }
 
-/** Anybody with the login can lock or replace the service's record. So there, a spare key will do. */
+/**
+ * Gets the present key from its holder. At the service, it falls back on the caller's copy of the key, because anybody with the user's
+ * login can lock or replace the service's record.
+ */
 async function presentKey(
   { holder: kind, newHolder = kind, root, vault }: NewKeyOptions,
   level: KeyLevel,
@@ -122,7 +125,10 @@ async function presentKey(
   }
 }
 
-/** No device would use the service's key while the custodians keep one, under whatever number. */
+/**
+ * Describes the custodians' first record and all fresh starts. If any of them holds a key, devices would use that key and ignore a new key
+ * at the service.
+ */
 async function describeAllNumbers(custodians: CustodianClient): Promise<AccountDescription[]> {
   const [first, freshStarts] = await Promise.all([custodians.describe(), custodians.describeRestarts()]);
   return [first, ...freshStarts.values()];

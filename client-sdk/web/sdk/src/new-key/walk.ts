@@ -24,8 +24,9 @@ import { isAnyKeyKept, type Levels, lookAtKey, lookAtNodes, type PresentKey } fr
  * const key = await replaceKey({ goal: "theft", holder: "custodians", custodians, vault, ask: { secret, saveKey } });
  * ```
  *
- * It keeps no note of its progress. If it fails, nothing is lost: call it again, on this device or another one.
- * @returns The key that counts now. Open the vault with it, and zero it.
+ * It stores no progress, and reads from the servers what is left to do. If it fails, nothing is lost: call it again, on this device or
+ * another one.
+ * @returns The user's key from now on. Open the vault with it, and zero it.
  * @throws {NewKeyError | CustodyError | VaultError}
  */
 export async function replaceKey(options: NewKeyOptions): Promise<Uint8Array> {
@@ -39,15 +40,18 @@ export async function replaceKey(options: NewKeyOptions): Promise<Uint8Array> {
   return walk.run().finally(() => walk.dispose());
 }
 
-/** One try at the walk. It asks its questions first, and then takes the steps that the rule names (new-key.md, section 4). */
+/**
+ * One run of the walk, the procedure that replaces a user's key. It asks the user its questions first, and then takes the steps that
+ * `planOf` returns (new-key.md, section 4).
+ */
 class Walk {
   readonly #saved: SavedKeys;
   readonly #levels: Levels;
   #lockOut: LockOut | undefined;
   #session: Session | undefined;
-  /** The root that its level gave back last. */
+  /** The present root at first, and the new root after the step `recover`. */
   #root: Uint8Array = new Uint8Array();
-  /** The new root, from `prepare` on. */
+  /** The new root. It is empty before the step `prepare`. */
   #next: Uint8Array = new Uint8Array();
 
   constructor(
@@ -99,7 +103,7 @@ class Walk {
       : RecordLevel.of(level, isPresent ? options : { ...options, recovered: undefined }, this.#saved);
   }
 
-  /** Finds out how far the walk is, and asks all questions but that for the new secret or file. */
+  /** Finds out which steps remain, and asks the user's consent. The step `prepare` asks for the new secret or key file later. */
   async #ask(): Promise<WalkPlan> {
     const { options, newHolder } = this;
     const { missing, ...atNodes } = await lookAtNodes(options, this.#levels, this.#lockOut);
@@ -127,7 +131,8 @@ class Walk {
       await giveUp(others, options.ask);
     }
     const isRequired = plan.questions.includes("requireFormerKey");
-    // A root of the walk's own carries what backups of the vault need. An app's key may not.
+    // If the app brings its own new key, the former key is always offered as a file. A root that the SDK generates embeds the former keys,
+    // which open old backups of the vault. The app's key may lack them.
     if (isRequired || (options.newKey && ["theft", "move"].includes(options.goal))) {
       await this.#saved.offer(finished?.readFormer ?? present.root, { which: "former", isRequired });
     }
@@ -150,7 +155,7 @@ class Walk {
     switch (step) {
       case "prepare":
         await this.#prepare();
-        // Only the former key can delete its sheets, and a second try may no longer have that key.
+        // The recovery sheets are deleted this early because only the former key can delete them, and a resumed run may lack that key.
         return deleteFormerSheets(this.options, this.#root, this.#session);
       case "addRoot":
         return changeRoot(this.#vault, this.#next, this.#root, { endsSharing: true });
@@ -176,6 +181,7 @@ class Walk {
     return this.#session;
   }
 
+  /** Whether the replacement tag goes on the new record. Otherwise it goes into the new root, if there is a vault. */
   get #tagsRecord(): boolean {
     return this.options.holder === "custodians" && this.newHolder === "custodians";
   }
@@ -194,7 +200,7 @@ class Walk {
     await this.#levels.to.prepare(this.#next);
   }
 
-  /** The app gets a copy. If it zeroed the root itself, the walk would go on with zeros. */
+  /** Hands the app a copy of the new root. If the app zeroed the original, the remaining steps would use zeros as the key. */
   async #useNewKey(): Promise<void> {
     const copy = this.#root.slice();
     try {
@@ -211,13 +217,17 @@ class Walk {
       const staysAtLevel = from === to;
       return staysAtLevel ? to.destroyOthers() : from.destroyAll();
     }
-    // The root does not say who kept the former one. Custodians need their secret, so the app asks the user about that key later.
+    // The new root does not say who kept the former key. The service needs no secret, so it is cleaned up now. A former key at the
+    // custodians needs its secret, so the app asks the user about that key later.
     if (options.service) {
       await destroyFormerKey({ ...options, holder: "service", recovered: undefined });
     }
   }
 
-  /** Once only the new root opens the vault, it must not depend on a record that the former owner key can replace. */
+  /**
+   * Offers the new key as a file if a late step fails after a theft. By then, the new key may be the only one that opens the vault, and the
+   * thief can still replace its record with the former record's owner key.
+   */
   async #offerNewKey(taken: readonly NewKeyStep[]): Promise<void> {
     const { goal, holder, signal } = this.options;
     const staysInRecord = holder === this.newHolder && holder !== "own";
@@ -227,7 +237,7 @@ class Walk {
     }
   }
 
-  /** The walk is done without it, and the next recovery tries again. */
+  /** Stores the new record's owner key, for a forgotten secret. A failure does not fail the replacement: the next recovery tries again. */
   async #storeOwnerKey(): Promise<void> {
     const { to } = this.#levels;
     if (this.newHolder === "custodians" && to instanceof RecordLevel) {

@@ -5,44 +5,55 @@ import type { RecordAttempts } from "../results.js";
 import type { CustodianSet, NodeId } from "../set.js";
 import type { NodeView, Report } from "./node-view.js";
 
-/** How far a node's generation may be above the t-th highest (protocol.md, section 3). */
+/** A node's highest generation is ignored as a lie if it exceeds the t-th highest by more than this (protocol.md, section 3). */
 const FARTHEST_CLAIM = 2n ** 16n;
 
-/** One call that destroys a record at one node. Deleting the ACTIVE record takes the node's others along. */
+/** One call that destroys a record at one node. Deleting the ACTIVE record also destroys the user's other records at that node. */
 export interface Destruction {
   readonly call: "retire" | "delete";
   readonly report: Report;
 }
 
-/** One record, with the reports of all nodes that show the same header. The words are those of protocol.md, section 14. */
+/**
+ * One record, with the reports of all nodes that show the same header. Section 14 of protocol.md defines terms such as "held" and
+ * "credible".
+ */
 export class ShownRecord {
   constructor(
     readonly header: Header,
     readonly reports: readonly Report[],
     private readonly set: CustodianSet,
-    /** How many of its participants gave no usable answer. Unknown ones count, and gone ones do not. */
+    /** How many of the record's nodes gave no usable answer. It includes nodes that the set file lacks, but not nodes that have closed. */
     readonly silent: number,
   ) {}
 
+  /** The record's nodes that the set file lists as closed for good. */
   get gone(): NodeId[] {
     return nodesOf(this.header).filter((node) => this.set.standingOf(node) === "gone");
   }
 
-  /** Its participants that the set lacks. */
+  /** The record's nodes that the set file does not list. */
   get unknown(): NodeId[] {
     return nodesOf(this.header).filter((node) => this.set.standingOf(node) === "unknown");
   }
 
-  /** Liars gain nothing by inventing participants. */
+  /**
+   * Whether enough nodes show the record to recover it. A record that names unknown nodes must also reach the set's threshold, so that
+   * lying nodes gain nothing by inventing participants.
+   */
   get isHeld(): boolean {
     return this.reports.length >= Math.max(this.header.threshold, this.unknown.length > 0 ? this.set.threshold : 0);
   }
 
+  /** Whether the record would reach its threshold if all its nodes that did not answer have it. */
   get couldBeHeld(): boolean {
     return this.reports.length + this.silent >= this.header.threshold;
   }
 
-  /** Calling a node gone may be a mistake. So this counts for all that a client destroys unasked. */
+  /**
+   * Whether the record would reach its threshold if its silent nodes and its closed nodes all have it. The client checks this before it
+   * destroys a record unasked, because the set file may list a node as closed by mistake.
+   */
   get couldBeHeldWithGone(): boolean {
     return this.reports.length + this.silent + this.gone.length >= this.header.threshold;
   }
@@ -55,12 +66,15 @@ export class ShownRecord {
     return this.reports.every(({ state }) => state === RecordState.PENDING);
   }
 
-  /** How many nodes take an attempt now. */
+  /** How many nodes would accept an attempt at this record now. */
   get free(): number {
     return this.reports.filter(({ attemptsLeft, delayMs, isUnavailable }) => attemptsLeft > 0 && delayMs === 0 && !isUnavailable).length;
   }
 
-  /** A recovery needs t nodes. So the t-th best node counts, and one liar cannot announce a lockout. */
+  /**
+   * The record's remaining attempts and delay. A recovery needs t nodes, so these are the values of the t-th best node. One lying node
+   * therefore cannot make the record look locked.
+   */
   get attempts(): RecordAttempts {
     const open = this.reports.filter(({ attemptsLeft }) => attemptsLeft > 0);
     const last = this.header.threshold - 1;
@@ -76,14 +90,14 @@ export class ShownRecord {
   }
 }
 
-/** A user's account as the nodes show it at one moment. Nodes with a faulty answer count as silent. */
+/** A user's records as the nodes show them at one moment. A node with a faulty answer is treated like a node that did not answer. */
 export class AccountView {
   /** Every record that some node shows, the newest first. */
   readonly records: readonly ShownRecord[];
   readonly nodes: readonly NodeView[];
   /**
-   * The nodes that show a record with an unknown participant, which fewer than `min_threshold` nodes show. One liar could invent it, so the
-   * view leaves it out. It could also be real, so no change touches these nodes.
+   * The nodes that show a doubtful record: it names a node that the set file lacks, and fewer than `min_threshold` nodes show it. A lying
+   * node could have invented the record, so the view omits it. It could also be real, so no change touches these nodes.
    */
   readonly strays: readonly NodeId[];
 
@@ -109,12 +123,12 @@ export class AccountView {
     this.strays = [...new Set(leftOut.map(({ node }) => node))];
   }
 
-  /** The participants of these records that the set lacks. */
+  /** The nodes that the user's records name, and that the set file does not list. */
   get unknown(): NodeId[] {
     return [...new Set(this.records.flatMap((record) => record.unknown))].sort();
   }
 
-  /** The present nodes that a new record can go to. */
+  /** The nodes that can store a new record now: they are not retired, have answered, and show no doubtful record. */
   get takers(): NodeId[] {
     return this.set.participants.map(({ id }) => id).filter((node) => !this.isSilent(node) && !this.strays.includes(node));
   }
@@ -124,17 +138,20 @@ export class AccountView {
     return this.set.nodes.map(({ id }) => id).filter((node) => this.isSilent(node));
   }
 
-  /** Whether enough nodes could hold a record that is not in the view. */
+  /** Whether the silent nodes and the `strays` are so many that they alone could hold a recoverable record that this view lacks. */
   get couldHideWholeRecord(): boolean {
     return this.silent.length + this.strays.length >= this.set.minThreshold;
   }
 
-  /** Whether the silent nodes could complete a record, or hold one that nobody has shown. It could be the newest. */
+  /**
+   * Whether nodes that did not answer could hide a recoverable record: either alone, or by completing a record that too few nodes show. The
+   * hidden record could be the user's newest.
+   */
   get couldHideRecord(): boolean {
     return this.couldHideWholeRecord || this.records.some((record) => !record.isHeld && record.couldBeHeld);
   }
 
-  /** The generation of a new record. A liar cannot use up the account's generations. */
+  /** The generation for a new record: one above the highest plausible generation. So a lying node cannot push the counter to its limit. */
   get nextGeneration(): bigint {
     const claims = this.nodes.map(({ highestGeneration }) => highestGeneration).sort((a, b) => Number(b - a));
     const limit = (claims[this.set.threshold - 1] ?? 0n) + FARTHEST_CLAIM;
@@ -145,7 +162,7 @@ export class AccountView {
     return !this.answers.some((view) => view.node === node);
   }
 
-  /** Whether so many nodes show a record that liars alone cannot have made it up. */
+  /** Whether so many nodes show a record that lying nodes alone cannot have made it up. */
   isCredible(record: ShownRecord): boolean {
     return record.reports.length >= this.set.threshold;
   }
@@ -174,7 +191,7 @@ export class AccountView {
     return (this.find(header)?.reports ?? []).flatMap(({ node, state }) => (state === RecordState.ACTIVE ? node : []));
   }
 
-  /** The view after these calls have succeeded. */
+  /** Returns the view without the records that these successful calls have destroyed. */
   after(done: readonly Destruction[]): AccountView {
     const isDestroyed = (shown: Report): boolean =>
       done.some(
@@ -186,7 +203,7 @@ export class AccountView {
     );
   }
 
-  /** All records but this one. */
+  /** All records except the record with this header. */
   beside(header: Header | undefined): ShownRecord[] {
     return this.records.filter((record) => !header || !isSameRecord(record.header, header));
   }

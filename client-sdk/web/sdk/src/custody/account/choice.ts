@@ -1,10 +1,10 @@
-/** Which record counts, and in which order a secret is tried (protocol.md, section 14). */
+/** Chooses the user's present record, and the order in which a recovery tries the secret at the records (protocol.md, section 14). */
 import { isSigned } from "../../cryptography/signatures.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import type { RecordAttempts } from "../results.js";
 import type { AccountView, ShownRecord } from "./account-view.js";
 
-/** The record in effect. Undefined if none is held. */
+/** The user's present record. Undefined if no record is shown by enough nodes to recover it. */
 export function chosenRecord(view: AccountView): ShownRecord | undefined {
   const held = view.records.filter((record) => record.isHeld);
   const credible = held.filter((record) => view.isCredible(record));
@@ -14,9 +14,9 @@ export function chosenRecord(view: AccountView): ShownRecord | undefined {
 }
 
 /**
- * The held records in the order of their tries. A newer record that the chosen one's owner signed comes before the chosen one: a change
- * was broken off, and a recovery with its secret finishes it. So does one that has overtaken it. Records that liars could have made up
- * come last.
+ * The recoverable records, in the order in which a recovery tries them. Newer records that replace the chosen record come first, because a
+ * recovery with their secret finishes an interrupted change. The chosen record and the rest follow. Records that lying nodes could have
+ * made up come last.
  */
 export function recordsToTry(view: AccountView): ShownRecord[] {
   const held = view.records.filter((record) => record.isHeld);
@@ -26,21 +26,21 @@ export function recordsToTry(view: AccountView): ShownRecord[] {
   return [...ordered.filter((record) => view.isCredible(record)), ...ordered.filter((record) => !view.isCredible(record))];
 }
 
-/** Whether the silent nodes can change neither the records to try, nor whether they take an attempt now. */
+/** Whether a recovery can stop waiting: the missing answers can change neither which records to try, nor whether they accept an attempt. */
 export function isDecided(view: AccountView): boolean {
   const isClear = (record: ShownRecord): boolean =>
     view.isCredible(record) && (record.free >= record.header.threshold || record.free + record.silent < record.header.threshold);
   return !view.couldHideRecord && view.records.filter((record) => record.isHeld).every(isClear);
 }
 
-/** Whether a device that has opened a record may try the secret at another one without being asked to. */
+/** Whether a record has enough attempts left that a recovery may risk one unasked, after the secret has already opened another record. */
 export function hasAttemptsToSpare({ attemptsLeft }: Pick<RecordAttempts, "attemptsLeft">, maxAttempts: number): boolean {
   return attemptsLeft > 1 && 2 * attemptsLeft > maxAttempts;
 }
 
 /**
- * A newer record can be in effect without a signature of the older one's owner: two devices have changed one record at once, or a record
- * in between is no longer held.
+ * Whether the nodes' states show that the newer record has replaced the older record. That can happen without a signature by the older
+ * record's owner key: two devices changed one record at once, or too few nodes still have a record in between.
  */
 function hasOvertaken(newer: ShownRecord, older: ShownRecord): boolean {
   const isReplaced = older.reports.some(({ state }) => state === RecordState.SUPERSEDED);
@@ -51,10 +51,10 @@ function olderThan(record: ShownRecord, records: readonly ShownRecord[]): ShownR
   return records.filter(({ header }) => header.generation < record.header.generation);
 }
 
-/** Whether the older record's owner signed for the newer one, directly or through records in between. */
+/** Whether the older record's owner key signed its replacement by the newer record, directly or through a chain of records in between. */
 function follows(newer: ShownRecord, older: ShownRecord, records: readonly ShownRecord[]): boolean {
   const chain = [older];
-  // The records are sorted with the newest first.
+  // `records` has the newest first, and the chain must grow from the oldest.
   for (const record of records.toReversed()) {
     if (record.header.generation <= newer.header.generation && olderThan(record, chain).some((former) => replaces(record, former))) {
       chain.push(record);

@@ -1,4 +1,4 @@
-/** Turns a view of the account into what apps see. */
+/** Turns the nodes' view of a user's records into the public descriptions and errors. */
 import { type Header, nodesOf } from "../../cryptography/header.js";
 import { isTokenTrouble } from "../../transport/outcome.js";
 import { type CustodyError, RecordLostError, RecordNotFoundError, TokenRejectedError, TooFewNodesError } from "../errors.js";
@@ -9,7 +9,7 @@ import { chosenRecord } from "./choice.js";
 import { blockedNodes, quorumOf } from "./destroying.js";
 import { renewalOf } from "./renewal.js";
 
-/** What a recovery has proved about the records. */
+/** The facts that only a recovery reveals: which record opened, which records hold the same key, and whose owner keys the device has. */
 export interface RecoveryFacts {
   readonly header: Header;
   readonly sameKey: readonly RecordId[];
@@ -28,7 +28,7 @@ export function describe(
   recovery?: RecoveryFacts,
 ): AccountDescription {
   const chosen = chosenRecord(view);
-  // Another device may have replaced the recovered record since.
+  // Use the recovery's facts only while its record is still recoverable, because another device may have replaced it.
   const known = recovery && view.find(recovery.header)?.isHeld ? recovery : undefined;
   const renewal = chosen && renewalOf(view, (known ?? chosen).header, known?.sameKey ?? [], now);
   return {
@@ -71,26 +71,26 @@ export function foreignAttempts(view: AccountView, own: ReadonlySet<string>): Ma
   return new Map(counts.filter(([, count]) => count > 0));
 }
 
-/** Says why there is no record to use. Only enough answers show that nobody has enrolled. */
+/** The error for a user without a usable record. It is `RecordNotFoundError` only if enough nodes have answered to rule a record out. */
 export function absence(view: AccountView, nodes: NodeOutcomes): CustodyError {
   if (view.couldHideRecord) {
     const nearest = view.records.find((record) => !record.isHeld && record.couldBeHeld);
     const needed = nearest?.header.threshold ?? view.set.nodes.length - view.set.minThreshold + 1;
     return shortage(needed, nearest?.reports.length ?? view.nodes.length - view.strays.length, nodes);
   }
-  // A record that is only PENDING is what a sign-up has left when it was broken off.
+  // A record that is PENDING everywhere is no lost key: it is left from an interrupted sign-up.
   const lost = view.records.find((record) => !record.couldBeHeld && record.couldBeHeldWithGone && !record.isOnlyPending);
   return lost ? new RecordLostError(lost.gone, nodes) : new RecordNotFoundError(nodes);
 }
 
-/** Says how many nodes an enrolment, a change or a deletion lacks. */
+/** The error for an enrolment, a change or a deletion at which too few nodes have answered. */
 export function shortageForChange(view: AccountView, needed: number, nodes: NodeOutcomes): CustodyError {
   return view.takers.length < needed
     ? shortage(needed, view.takers.length, nodes)
     : shortage(view.set.nodes.length - view.set.minThreshold + 1, view.nodes.length - view.strays.length, nodes);
 }
 
-/** Too few nodes gave what was needed. If good tokens would have been enough, the error says that. */
+/** The error for too few usable answers. It is `TokenRejectedError` if valid tokens could have brought enough answers. */
 export function shortage(needed: number, answered: number, nodes: NodeOutcomes, costAttempt = false): CustodyError {
   const tokenless = [...nodes.values()].filter(isTokenTrouble).length;
   return tokenless > 0 && answered + tokenless >= needed

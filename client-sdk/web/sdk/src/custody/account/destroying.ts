@@ -1,6 +1,7 @@
 /**
- * When this client destroys a record. It follows the rules of protocol.md, section 14, and is stricter: it changes only an account in a
- * usual state, and a recovery retires only redundant records until every participant has the present one in effect.
+ * Decides which records this client may destroy. It is stricter than protocol.md, section 14, in two ways. It refuses a change while any
+ * record is one of the {@link obstacles}. And until the present record is ACTIVE at all its nodes, a recovery retires only
+ * {@link redundantRecords}.
  */
 import { type Header, nodesOf } from "../../cryptography/header.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
@@ -13,24 +14,25 @@ export interface RetirementFacts {
   readonly view: AccountView;
   /** The record that the secret opened. Undefined for a first enrolment. */
   readonly present: Header | undefined;
-  /** The records that hold the same key as the present one, and those that the caller gives up. */
+  /** The records that may be destroyed: those that hold the same key as the present record, and those that the caller gives up. */
   readonly dispensable: readonly RecordId[];
 }
 
-/** Any two groups of this size share t of the n nodes. It is at least t + 1, unless t is n. */
+/** The quorum of n nodes with threshold t: any two groups of this size have t nodes in common. It is at least t + 1, unless t is n. */
 export function quorumOf({ participants, threshold }: { participants: readonly unknown[]; threshold: number }): number {
   return Math.ceil((participants.length + threshold) / 2);
 }
 
 /**
- * Whether too few present nodes have answered. A retired node may be silent, since it may be gone for good.
- * @param needed Default: all of them, as for a deletion.
+ * Whether too few nodes have answered for a change or a deletion. Retired nodes need not answer, because they may have closed, unless the
+ * silent nodes could hide a whole record.
+ * @param needed How many present nodes must answer. Default: all, as for a deletion.
  */
 export function lacksAnswers(view: AccountView, needed = view.set.participants.length): boolean {
   return view.set.participants.filter(({ id }) => !view.isSilent(id)).length < needed || view.couldHideWholeRecord;
 }
 
-/** Why no new record can go to so many nodes now. */
+/** Why a new record cannot be stored at `needed` nodes now. Undefined if it can. */
 export function hindranceToChange(view: AccountView, needed: number): "outdatedSet" | "tooFewNodes" | undefined {
   if (view.unknown.length > 0) {
     return "outdatedSet";
@@ -38,34 +40,34 @@ export function hindranceToChange(view: AccountView, needed: number): "outdatedS
   return lacksAnswers(view, needed) || view.takers.length < needed ? "tooFewNodes" : undefined;
 }
 
-/** Whether a first enrolment can reach so many nodes. A node that has any record in effect does not take it. */
+/** Whether `needed` nodes would accept a first enrolment. A node refuses it if the user has an ACTIVE record there. */
 export function canEnrolAt(view: AccountView, needed: number): boolean {
   const isFree = (node: NodeId): boolean => !view.liveAt(node).some(({ state }) => state === RecordState.ACTIVE);
   return view.set.participants.filter(({ id }) => isFree(id)).length >= needed;
 }
 
 /**
- * The nodes at which a record is in the way that only their operator can remove. A thief of the login can enrol one wherever the user has
- * no record.
- * @param isOwned Undefined if the client has no owner keys.
+ * The nodes with a record that blocks the user's changes, and that only the node's operator can remove. A thief of the login can enrol such
+ * a record at any node where the user has none.
+ * @param isOwned Whether the client has a record's owner key. Undefined if it has no owner keys.
  */
 export function blockedNodes(view: AccountView, outcomes: NodeOutcomes, isOwned?: (header: Header) => boolean): NodeId[] {
   const mayBeUsers = ({ header }: Report): boolean => isOwned?.(header) === true || view.find(header)?.couldBeHeld === true;
   const blocked = view.set.nodes.filter(({ id, retired }) => {
     const live = view.liveAt(id);
     if (view.strays.includes(id) || hasLowThreshold(outcomes.get(id))) {
-      // Beside the user's record, the unknown record is a change by a device with a newer set.
+      // If the node also has the user's record, it is not blocked: the unknown record then comes from a device with a newer set file.
       return !live.some(mayBeUsers) && (!retired || view.couldHideWholeRecord);
     }
-    // Without owner keys, a former record of the user looks the same.
+    // Only the owner keys can tell a thief's record from a former record of the user. Without them, the node is not reported.
     return isOwned !== undefined && !retired && live.some(({ state }) => state !== RecordState.PENDING) && !live.some(mayBeUsers);
   });
   return blocked.map(({ id }) => id).sort();
 }
 
 /**
- * The records that forbid an enrolment, a change or a deletion.
- * @param allowPartial A node that has missed a change keeps a former record, which opens nothing. That record is then no obstacle.
+ * The other records that block an enrolment, a change or a deletion, because that operation could destroy a key in them.
+ * @param allowPartial Ignores records at too few nodes to be recovered, such as the former record at a node that missed a change.
  */
 export function obstacles({ view, present, dispensable }: RetirementFacts, allowPartial = false): ShownRecord[] {
   const isInTheWay = (record: ShownRecord): boolean => record.couldBeHeld || (!record.isOnlyPending && !allowPartial);
@@ -73,14 +75,14 @@ export function obstacles({ view, present, dispensable }: RetirementFacts, allow
 }
 
 /**
- * After a recovery: former records with the same key, and remains that open nothing.
+ * The Retire calls to send after a recovery. They destroy former records of the same key, and records at too few nodes to be recovered.
  * @param active The nodes that confirmed the present record as ACTIVE.
  */
 export function afterRecovery(situation: RetirementFacts & { present: Header }, active: readonly NodeId[]): Destruction[] {
   const { view, present, dispensable } = situation;
   const mayBeNeeded = (record: ShownRecord): boolean => record.couldBeHeldWithGone && !dispensable.includes(record.header.id);
   const kept = view.beside(present).filter((record) => mayBeNeeded(record) || record.unknown.length > 0);
-  // A record between a kept one and the present one stays too: its signature links them.
+  // A record that is newer than a kept record stays too. Its replacement signature may link the kept record to the present record.
   const isLink = ({ header }: ShownRecord): boolean =>
     kept.some((older) => view.isCredible(older) && older.header.generation < header.generation);
   const isSettled = nodesOf(present).every((node) => active.includes(node));
@@ -90,28 +92,29 @@ export function afterRecovery(situation: RetirementFacts & { present: Header }, 
 }
 
 /**
- * The former records that may go although some participants have not confirmed the present record. Otherwise one liar could keep the
- * honest nodes full for ever.
+ * The former records of the same key that may be retired although some nodes have not confirmed the present record. Without this rule, one
+ * lying node could block all retirement, until the honest nodes reach their limit of records and refuse every change.
  */
 function redundantRecords({ view, present, dispensable }: RetirementFacts & { present: Header }, active: readonly NodeId[]): ShownRecord[] {
-  // Where the present record is only PENDING, its enrolment can still withdraw it.
+  // The present record must be ACTIVE at a threshold of nodes. Where it is only PENDING, its enrolment can still delete it.
   if (active.length < present.threshold) {
     return [];
   }
-  // Every group of honest nodes that gives such a record back also gives the present record back.
+  // A record is redundant if every group of honest nodes that can recover it can also recover the present record.
   const isRedundant = ({ header, reports, gone }: ShownRecord): boolean => {
     const unconfirmed = nodesOf(header).filter((node) => !active.includes(node) && !gone.includes(node));
     const mayBeElsewhere = unconfirmed.some((node) => view.isSilent(node) || reports.some((report) => report.node === node));
     return !mayBeElsewhere && header.threshold >= present.threshold;
   };
   const former = view.beside(present).filter(({ header }) => dispensable.includes(header.id));
-  // If a liar could choose which records stay, it could cause a renewal at every unlock. So all go or none, unless a node needs room.
+  // Retire all former records or none, unless a node has reached its limit of records. If a lying node could choose which records stay, it
+  // could cause a renewal at every unlock.
   const isFull = active.some((node) => view.liveAt(node).length >= MOST_LIVE_RECORDS);
   return former.every(isRedundant) || isFull ? former.filter(isRedundant) : [];
 }
 
 /**
- * On request: the records that the caller gives up.
+ * The Retire calls for the records that the caller has explicitly given up.
  * @param needed At how many nodes the present record must be ACTIVE.
  */
 export function onRequest(
@@ -126,7 +129,8 @@ export function onRequest(
 }
 
 /**
- * After the Activates of a new record, when there was no obstacle: all former records, also at nodes that have left the set.
+ * The calls that destroy the former records after a new record was activated, also at retired nodes. The caller must have checked that
+ * there are no {@link obstacles}.
  * @param kept The replaced record, if the caller keeps it.
  * @param needed At how many nodes the new record must be ACTIVE.
  */
@@ -149,8 +153,8 @@ export function afterChange(
 }
 
 /**
- * The records that forbid a deletion although they are given up: they are in effect, and no owner key reaches them. The deletion would
- * leave them for good, because it destroys the only record that can replace them.
+ * The records that block a deletion even if the caller gives them up: they are ACTIVE, and the client lacks their owner keys. They would
+ * stay for ever, because the deletion destroys the only record whose owner key can replace them.
  */
 export function outOfReach(view: AccountView, isOwned: (header: Header) => boolean): ShownRecord[] {
   const canReplaceAt = (node: NodeId): boolean =>
@@ -160,7 +164,7 @@ export function outOfReach(view: AccountView, isOwned: (header: Header) => boole
   );
 }
 
-/** For a deletion without an obstacle: everything that the owner keys reach. */
+/** The Delete calls for all records whose owner keys the client has. The caller must have checked that there are no {@link obstacles}. */
 export function forDeletion(view: AccountView, isOwned: (header: Header) => boolean): Destruction[] {
   return view.nodes.flatMap(({ live }) => deleteAll(live, isOwned));
 }

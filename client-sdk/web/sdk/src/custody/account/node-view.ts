@@ -7,26 +7,26 @@ import { type DescribeResponse, RecordState, type RecordStatus } from "../../gen
 import { faulty, type NodeOutcome } from "../../transport/outcome.js";
 import type { CustodianSet, NodeId } from "../set.js";
 
-/** A live record as one node shows it. */
+/** A record that is not destroyed, as one node describes it. */
 export interface Report {
   readonly node: NodeId;
   readonly header: Header;
   readonly state: RecordState;
   readonly attemptsLeft: number;
   readonly delayMs: number;
-  /** The node cannot evaluate it now. Its delay is then only a guess. */
+  /** Whether the node has an outage, and cannot evaluate an attempt at this record. `delayMs` is then only an estimate. */
   readonly isUnavailable: boolean;
   readonly replaceSignature: Uint8Array;
   /** The digests of the attempts since the last Confirm, in hexadecimal. */
   readonly attempts: readonly string[];
-  /** Attempts that the node counts, does not list, and does not explain by a restore. */
+  /** How many attempts the node counts without listing their digests. 0 if the node says that a restore from a backup has added them. */
   readonly unlistedAttempts: number;
 }
 
 export interface NodeView {
   readonly node: NodeId;
   readonly live: readonly Report[];
-  /** Tombstones included. */
+  /** The highest generation among the user's records at this node, including destroyed records. */
   readonly highestGeneration: bigint;
 }
 
@@ -56,7 +56,7 @@ export function readDescription(answer: DescribeResponse, node: NodeId, set: Cus
   }
 }
 
-/** What the user should hear about a node whose answer is used. */
+/** A problem to report about a node whose answer is valid: a record names a node that the set file lacks, or the node has an outage. */
 export function troubleIn({ live }: NodeView, set: CustodianSet): NodeOutcome | undefined {
   const stranger = live.flatMap(({ header }) => nodesOf(header)).find((name) => set.standingOf(name) === "unknown");
   if (stranger) {
@@ -68,7 +68,10 @@ export function troubleIn({ live }: NodeView, set: CustodianSet): NodeOutcome | 
     : undefined;
 }
 
-/** An honest node can have this fault, because a thief of the login can enrol a record with any threshold. */
+/**
+ * Whether a node was called faulty for showing a record with too low a threshold. The node may still be honest, because a thief of the
+ * login can enrol a record with any threshold.
+ */
 export function hasLowThreshold(outcome: NodeOutcome | undefined): boolean {
   return outcome?.condition === "faulty" && outcome.explanation.endsWith(LOWEST_THRESHOLD);
 }

@@ -5,20 +5,27 @@ import type { NodeId } from "../set.js";
 import type { AccountView } from "./account-view.js";
 import { hindranceToChange, lacksAnswers, quorumOf } from "./destroying.js";
 
-/** A liar must not cause a renewal, and its mails, at each unlock. */
+/**
+ * If only one node reports a reason to renew, the record must be this old. Otherwise one lying node could cause a renewal, and its mails to
+ * the user, at each unlock.
+ */
 const AGE_FOR_ONE_WORD_MS = 30 * 24 * 3600 * 1000;
 
-/** A liar can keep each renewal from retiring the former record, and each record gives a thief more guesses. */
+/**
+ * Once the user has this many records, the nodes' reports alone cause no automatic renewal. A lying node can keep each renewal from
+ * retiring the former record, and each further record gives a thief more guesses.
+ */
 export const MOST_RECORDS_FOR_WORDS = 3;
 
 export interface Renewal {
-  /** `later`: it is due, and cannot be made now. `onRequest`: it has a price, so the user must ask for it. */
+  /** When to renew. `later`: a renewal is due, but is not possible now. `onRequest`: it carries a risk, so the user must ask for it. */
   readonly when: "never" | "later" | "onRequest" | "now";
-  /** The nodes that are the reason. */
+  /** The nodes because of which the renewal is due. */
   readonly nodes: readonly NodeId[];
 }
 
 /**
+ * Decides whether and when the present record should be renewed.
  * @param sameKey The other records that provably hold the same key.
  * @param now In Unix ms.
  * @param sawDepositFail Whether this device made the record, and so knows that a node has missed it.
@@ -37,14 +44,14 @@ export function renewalOf(view: AccountView, present: Header, sameKey: readonly 
   const weaker = present.threshold < set.threshold ? participants : [];
   const nodes = [...new Set([...left, ...joined, ...weaker, ...words])].sort();
 
-  // The device that made the record may have had a wrong clock.
+  // A creation time far in the future also counts as old, because the device that made the record may have had a wrong clock.
   const isOld = Math.abs(now - Number(present.createdUnixMs)) > AGE_FOR_ONE_WORD_MS;
   const hasSetChanged = left.length + joined.length + weaker.length > 0;
   const hasEnoughWords = words.size >= (isOld || sawDepositFail ? 1 : 2);
   if (!hasSetChanged && !hasEnoughWords) {
     return { when: "never", nodes: [] };
   }
-  // Without every present node, the new record could have fewer shares than the present one.
+  // Wait until every present node answers. Otherwise the new record could have fewer key shares than the present record.
   if (lacksAnswers(view) || hindranceToChange(view, quorumOf(set))) {
     return { when: "later", nodes };
   }
@@ -52,11 +59,13 @@ export function renewalOf(view: AccountView, present: Header, sameKey: readonly 
   if (others.some((record) => record.couldBeHeld)) {
     return { when: "later", nodes };
   }
-  // The remains of an interrupted renewal are PENDING. They must not stop the next one.
+  // A renewal would destroy a record that closed nodes could complete if they came back, so it needs the user's request. PENDING records
+  // are exempt: an interrupted renewal leaves them, and they must not block the next renewal.
   const destroysWhatGoneNodesComplete = others.some((record) => record.couldBeHeldWithGone && !record.isOnlyPending);
   const leavesNodeOut = view.takers.length < set.participants.length;
   const isCrowded = !hasSetChanged && view.nodes.filter(({ live }) => live.length >= MOST_RECORDS_FOR_WORDS).length >= set.threshold;
-  // Fewer nodes than before, or the new nodes alone, could guess the secret. The set file may be wrong.
+  // A large change of the set needs the user's request, because the set file may be wrong. After it, fewer nodes than before, or the new
+  // nodes alone, could guess the secret offline.
   const isLargeChange = set.threshold < present.threshold || joined.length >= set.threshold;
   return { when: destroysWhatGoneNodesComplete || leavesNodeOut || isCrowded || isLargeChange ? "onRequest" : "now", nodes };
 }

@@ -23,7 +23,7 @@ export class AccountQuery {
     );
   }
 
-  /** Waits until slow nodes can change nothing that a recovery depends on, and then for this grace. */
+  /** Waits until the missing answers can change nothing that a recovery depends on. It then waits up to `graceMs` more for slow nodes. */
   async decided(graceMs = 0): Promise<AccountView> {
     await this.#answers.until(() => isDecided(this.view));
     if (graceMs > 0) {
@@ -54,7 +54,7 @@ export class AccountQuery {
   }
 }
 
-/** The digests of this device's attempts. A store that fails only makes them look foreign. */
+/** The digests of this device's attempts. If the store fails, the set is empty, and the attempts are reported as another device's. */
 export async function ownAttempts(operation: Operation): Promise<Set<string>> {
   try {
     return new Set(await operation.settings.attemptStore.all());

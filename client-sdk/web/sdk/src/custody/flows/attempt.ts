@@ -13,7 +13,7 @@ import { faulty } from "../../transport/outcome.js";
 import type { NodeId } from "../set.js";
 import type { Operation } from "./operation.js";
 
-/** The fields of an answer that a later version needs to refresh shares. */
+/** The protobuf fields of an Evaluate answer that are reserved for refreshing key shares. This version refuses an answer that has them. */
 const REFRESH_FIELDS = [10, 11, 12];
 
 interface Question {
@@ -23,13 +23,13 @@ interface Question {
   readonly blinding: Blinding;
 }
 
-/** A node charged the attempt. It has a share and an envelope if its answer passed all checks. */
+/** The answer of a node that has counted the attempt. `good` has its key share and envelope if the answer passed all checks. */
 interface Answer extends Question {
   readonly sequence: bigint;
   readonly good?: Share & { readonly envelope: Uint8Array };
 }
 
-/** The shares gave the recovery key. */
+/** A threshold of key shares that combine to the record's recovery key, with the keys derived from it. So the secret was right. */
 export interface MatchingShares {
   readonly keys: RecordKeys;
   readonly envelope: Uint8Array;
@@ -54,8 +54,8 @@ export class Attempt {
   }
 
   /**
-   * Sends the attempt. From then on no signal ends it: only its answers can give the attempt back.
-   * @param claimKey It signs each request, if the login opens a recovery sheet.
+   * Sends the attempt to the nodes. It cannot be aborted, because the client needs the answers to reset the nodes' attempt counters.
+   * @param claimKey A recovery sheet's key, which signs each request if the logged-in user opens that sheet.
    */
   static async send(operation: Operation, header: Header, stretched: Uint8Array, claimKey?: SigningKey): Promise<Attempt> {
     const asked = header.participants.filter(({ nodeId }) => operation.set.nodes.some(({ id }) => id === nodeId));
@@ -68,7 +68,7 @@ export class Attempt {
     try {
       await operation.settings.attemptStore.add(questions.map(({ blinding }) => toHex(sha256(blinding.blinded))));
     } catch {
-      // A full storage must not keep somebody from their key. The attempt may later look like somebody else's.
+      // A failing store must not block the recovery. At worst, this attempt is later reported as another device's.
     }
     return new Attempt(operation, header, questions, claimKey);
   }
@@ -78,17 +78,17 @@ export class Attempt {
     return this.#good.length;
   }
 
-  /** Whether a node has answered, and so has charged the attempt. */
+  /** Whether any node has answered, and so has counted the attempt against the record's limit. */
   get isCharged(): boolean {
     return this.#answers.results.some((answer) => answer !== undefined);
   }
 
-  /** With 2t - 1 good answers, t of them are honest. So a right secret would have matched. */
+  /** Whether a failure to match proves the secret wrong. Among 2t - 1 valid answers, t are honest, so a right secret would have matched. */
   get isConclusive(): boolean {
     return this.goodAnswers >= 2 * this.header.threshold - 1;
   }
 
-  /** Ends with the first t shares that fit. Undefined if none do. */
+  /** Waits for the first t key shares that combine to the record's recovery key. Undefined if no t shares do. */
   async match(): Promise<MatchingShares | undefined> {
     await this.#answers.until(() => this.goodAnswers >= this.header.threshold);
     let isOver = false;
@@ -101,8 +101,9 @@ export class Attempt {
   }
 
   /**
-   * Gives the attempt back at each node that charged it, as its answer comes. Names the nodes whose share is false.
-   * @param isAllowed A Confirm puts a PENDING record into effect, so the caller may leave nodes out.
+   * Sends Confirm to each node as soon as it has answered, which resets that node's attempt counter. It notes a node with a false key share
+   * as faulty.
+   * @param isAllowed Selects the nodes. A Confirm also activates a PENDING record, which the caller may not want.
    * @returns The nodes that confirmed, each with the state of the record there.
    */
   async confirm({ keys, shares }: MatchingShares, isAllowed: (node: NodeId) => boolean): Promise<Map<NodeId, RecordState>> {
@@ -127,7 +128,7 @@ export class Attempt {
     return states;
   }
 
-  /** Zeroes the shares, also those that are still on their way. */
+  /** Waits for the outstanding answers, and then zeroes all key shares. */
   async dispose(): Promise<void> {
     await this.#answers.all();
     zero(...this.#good.map(({ value }) => value));
@@ -137,7 +138,7 @@ export class Attempt {
     return this.#answers.results.flatMap((answer) => answer?.good ?? []);
   }
 
-  /** Tries each set of t shares once, as their last one arrives. */
+  /** Searches for t key shares that give the recovery key. Each call tries only the combinations that include a newly arrived share. */
   #search(): boolean {
     const good = this.#good;
     for (const newest of good.slice(this.#searched)) {
@@ -167,7 +168,7 @@ export class Attempt {
       blinding.dispose();
       return undefined;
     }
-    // The node has charged the attempt. So it gets a Confirm even if its answer is faulty.
+    // The node has counted the attempt. So keep its sequence number for the Confirm, even if the answer is faulty.
     const charged = { ...question, sequence: answer.sequence };
     const fault = faultOf(answer, node, this.header);
     const mask = fault ? undefined : await blinding.mask(answer.evaluated);
@@ -182,7 +183,10 @@ export class Attempt {
   }
 }
 
-/** Without the signature, a node could choose its share so that it fits one guess of the secret, and learn whether that guess is right. */
+/**
+ * Says what is wrong with a node's answer, if anything. The key share must have the owner's signature. Otherwise a node could forge a share
+ * that works for just one guess of the secret, and learn from the client's success whether that guess is right.
+ */
 function faultOf(answer: EvaluateResponse, node: NodeId, header: Header): string | undefined {
   const { maskedShare, depositSignature } = answer;
   if (answer.$unknown?.some(({ no }) => REFRESH_FIELDS.includes(no))) {

@@ -5,8 +5,8 @@ import type { NodeId } from "../set.js";
 import type { Operation } from "./operation.js";
 
 /**
- * Makes the calls that the rules on destroying allow. A crash in between leaves records that the next recovery finds again.
- * @param signerOf For a Retire, the owner of the record in effect. For a Delete, the record's own.
+ * Sends the Retire and Delete calls that `destroying.ts` has chosen. A crash in between leaves records that the next recovery finds again.
+ * @param signerOf Gives the owner key that signs a call: the ACTIVE record's for a Retire, and the deleted record's for a Delete.
  * @returns The calls that succeeded.
  */
 export async function destroy(

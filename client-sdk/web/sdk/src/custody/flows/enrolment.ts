@@ -22,12 +22,12 @@ export interface ReplacedRecord {
   readonly isKept: boolean;
 }
 
-/** Puts a new record into effect at enough participants, or at none (protocol.md, section 14, "Enrol"). */
+/** Stores a new record at the nodes, and activates it only if enough of them have stored it (protocol.md, section 14, "Enrol"). */
 export class Enrolment {
-  /** The nodes that have prepared. */
+  /** The nodes that have answered Prepare, and so can get a Deposit. */
   readonly #nodes: readonly NodeId[];
 
-  /** @param view An account in a usual state. */
+  /** @param view The user's records, after `usualState` has checked that none of them blocks the enrolment. */
   private constructor(
     private readonly operation: Operation,
     private readonly view: AccountView,
@@ -47,19 +47,22 @@ export class Enrolment {
   ): Promise<EnrollResult> {
     const record = await NewRecord.make(operation, view.nextGeneration, payload, { former: replaced?.record.header });
     try {
-      // A crash here leaves nothing.
+      // A crash during Prepare leaves nothing at the nodes.
       const deposits = await prepare(operation, record, secret, view.takers, operation.needed);
       const enrolment = new Enrolment(operation, view, record, deposits, replaced);
       // A crash here leaves a PENDING record. If t nodes have it, its secret recovers it. Else the next enrolment displaces it.
       const stored = await enrolment.#deposit();
-      // From here on the client only goes forward. After a crash, the next recovery with the new secret does the rest.
+      // From the first Activate on, nothing is rolled back. After a crash, the next recovery with the new secret finishes the change.
       return await enrolment.#putIntoEffect(stored);
     } finally {
       record.dispose();
     }
   }
 
-  /** Nodes with another PENDING record come last, because that enrolment may be about to take effect. */
+  /**
+   * Stores the new record as PENDING, and returns the nodes that have it. Nodes with another enrolment's PENDING record come last, because
+   * the Deposit destroys that record, and its enrolment may be about to activate it.
+   */
   async #deposit(): Promise<NodeId[]> {
     const needed = this.operation.needed;
     const occupied = this.#nodes.filter((node) => this.#pendingAt(node));
@@ -70,8 +73,9 @@ export class Enrolment {
     }
     stored.push(...(await this.#depositAt(occupied)));
     if (stored.length < needed) {
-      // The other record is PENDING at fewer than t nodes, or its key is given up. If the free nodes are fewer than t too, the new record
-      // stays there. Otherwise the displaced enrolment could take effect at them alone, and nobody could recover or replace it.
+      // Roll back. The other enrolment's record was PENDING at fewer than t nodes, or its key is given up. If fewer than t nodes were free,
+      // the new record stays there to block them. Otherwise the other enrolment could become ACTIVE at those few nodes alone, where nobody
+      // could recover or replace it.
       const staysAtFree = free.length < this.operation.set.threshold;
       throw await this.#undo(staysAtFree ? occupied : this.#nodes);
     }
@@ -90,8 +94,9 @@ export class Enrolment {
   }
 
   /**
-   * The signature of a record that the node has in effect: the replaced one, or a former one if the node missed a change. A node without
-   * any gets it too, because only this signature links the new record to the one at former nodes.
+   * Signs the permission to replace a node's record. It uses the owner key of the replaced record, or of an earlier record if the node
+   * missed a change. A node without a record gets the signature too, because nothing else links the new record to the record at former
+   * nodes.
    */
   #replacement(node: NodeId): { replacesRecordId?: Uint8Array; replaceSignature?: Uint8Array } {
     const owners = this.replaced?.record.owners ?? [];
@@ -103,7 +108,7 @@ export class Enrolment {
     };
   }
 
-  /** Deletes the PENDING record, also where an answer was lost. Returns the error for the caller. */
+  /** Rolls the enrolment back: it deletes the new PENDING record, also at nodes whose answer was lost. Returns the error to throw. */
   async #undo(nodes: readonly NodeId[]): Promise<CustodyError> {
     const outcomes = this.operation.outcomes;
     const { header, keys } = this.record;

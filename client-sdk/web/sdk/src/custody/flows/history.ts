@@ -36,7 +36,7 @@ export async function readHistory(operation: Operation): Promise<AccountHistory>
   };
 }
 
-/** Undefined if the node gave no log that is in order. Its outcome then says why. */
+/** Reads and verifies the user's entries in one node's audit log. Undefined if that fails; the node's outcome then says why. */
 export async function readLog(operation: Operation, node: NodeId): Promise<NodeLog | undefined> {
   const ask = (before: bigint): Promise<HistoryPage | undefined> =>
     operation.call(node, Custody.method.history, { before }, operation.signal);
@@ -48,7 +48,7 @@ export async function readLog(operation: Operation, node: NodeId): Promise<NodeL
     const keys = operation.settings.logKeys?.of(node) ?? [];
     const log = new AccountLog({ server: node, accountId: operation.accountId, keys, readEntry: readNodeEntry }, newest);
     await addOlderPages(log, async (before) => (await ask(before))?.entries ?? [], attemptTimeoutOf(operation.settings));
-    // If an older page did not come, the newer ones still count.
+    // The node counts as answered even if fetching an older page failed, because the newer pages are still valid.
     operation.note(node, ANSWERED);
     return operation.outcomes.get(node)?.condition === "faulty" ? undefined : log;
   } catch (thrown) {

@@ -20,10 +20,10 @@ import type { NodeId } from "../set.js";
 import type { OpenedRecord } from "./opened-record.js";
 import type { Operation } from "./operation.js";
 
-/** The most entries of `former_owners` and of `same_key`. */
+/** The maximum length of the payload's lists `former_owners` and `same_key`. */
 const MOST_FORMER = 8;
 
-/** A first enrolment leaves room for former owners, so that a later change always fits. */
+/** The bytes that a payload reserves for former owner keys, so that a key that was enrolled is never too large for a later change. */
 const ROOM_FOR_OWNERS = MOST_FORMER * (2 + 2 + RECORD_ID_SIZE + 2 + WORD);
 
 /**
@@ -44,9 +44,12 @@ export function payloadFor(key: Uint8Array, { contentType, label }: EnrollOption
   return payload;
 }
 
-/** Adds what a later recovery needs to finish this change: the owners of the records that nodes may still hold, and which have this key. */
+/**
+ * Adds to the payload what a later recovery needs to finish this change: the owner keys of former records that nodes may still hold, and
+ * the ids of former records that hold the same key.
+ */
 export function withFormerRecords(payload: SecretPayload, former: OpenedRecord, view: AccountView): SecretPayload {
-  // A node that was called gone by mistake may come back.
+  // If any node's records are unknown, assume that all former records still exist. Even a node that is listed as closed may come back.
   const isUnsure = view.silent.length + view.strays.length + view.set.gone.length > 0;
   const isShown = (test: (header: Header) => boolean): boolean => isUnsure || view.records.some(({ header }) => test(header));
   const formerOwners = former.owners
@@ -61,11 +64,11 @@ export function withFormerRecords(payload: SecretPayload, former: OpenedRecord, 
   return sizeOf(whole) <= LONGEST_PAYLOAD ? whole : { ...whole, sameKey: [] };
 }
 
-/** What makes a record a recovery sheet. */
+/** The additional inputs for a record that is a recovery sheet. */
 export interface SheetPlan {
   readonly terms: SheetTerms;
   recoveryKeyFor(recordId: Uint8Array): Uint8Array;
-  /** Undefined for a random salt. */
+  /** The salt for Argon2id. If this returns undefined, the record gets a random salt. */
   saltFor(recordId: Uint8Array): Uint8Array | undefined;
 }
 
@@ -78,7 +81,7 @@ export class NewRecord {
     private readonly shares: ReadonlyMap<NodeId, Uint8Array>,
   ) {}
 
-  /** `former` is the replaced record. The new one is stretched at least as much, and takes no more attempts. */
+  /** Generates a record. If it replaces `former`, its Argon2id cost is at least as high, and its limit of attempts at most as high. */
   static async make(
     operation: Operation,
     generation: bigint,

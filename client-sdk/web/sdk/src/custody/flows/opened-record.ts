@@ -15,20 +15,20 @@ export interface Owner {
 
 /** A record that a secret opened. Its owner keys never leave the SDK. */
 export class OpenedRecord {
-  /** The record's own owner, then the former ones that its payload carries. */
+  /** The record's own owner key, followed by the owner keys of former records from its payload. */
   readonly owners: readonly [Owner, ...Owner[]];
   /** Earlier records that hold the same key. */
   readonly sameKey: readonly RecordId[];
   readonly #secretMac: Uint8Array;
 
-  /** Takes the payload over, and copies the owner key. */
+  /** Keeps `payload` without a copy, and zeroes it on {@link dispose}. It copies the owner key. */
   constructor(
     readonly header: Header,
     readonly payload: SecretPayload,
     owner: SigningKey,
     secret: TypedSecret,
   ) {
-    // A malformed entry must not cost the user the key.
+    // Malformed entries are skipped, because an error here would keep the user from their key.
     const former = payload.formerOwners
       .filter(({ recordId, ownerPrivateKey }) => recordId.length === RECORD_ID_SIZE && p256.utils.isValidSecretKey(ownerPrivateKey))
       .map(({ recordId, ownerPrivateKey }) => ({ recordId, key: new SigningKey(ownerPrivateKey) }));

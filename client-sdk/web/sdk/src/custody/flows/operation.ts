@@ -17,13 +17,13 @@ export interface Settings extends CustodianClientOptions {
   readonly attemptStore: AttemptStore;
   readonly slowNodeGraceMs: number;
   readonly patienceMs: number;
-  /** `token` signs with a sheet's claim key. Its tokens name no user. */
+  /** Set if the tokens are signed by a recovery sheet's claim key instead of a login. Such tokens name no user, and are not checked. */
   readonly isBySheet?: true;
-  /** The client makes only a renewal that the rule allows unasked, and at every present node. */
+  /** Set for an automatic renewal. The client then changes the record only if `renewalOf` says `now`, and every present node stores it. */
   readonly unasked?: { readonly sawDepositFail: boolean };
-  /** Gets each new record, and the present nodes that have not stored it. */
+  /** Called after an enrolment or a change, with the new record and the present nodes that have not stored it. */
   readonly onStored?: (record: RecordId, missed: NodeId[]) => Promise<void>;
-  /** The tokens of all operations must name the user of the first token. */
+  /** If set, it remembers the user of the first token, and all later operations refuse the tokens of any other user. */
   readonly login?: { user?: User };
   readonly tokenCache?: TokenCache;
 }
@@ -47,7 +47,7 @@ export class Operation {
     return new Map(this.set.nodes.map(({ id }) => [id, this.#outcomes.get(id) ?? UNANSWERED]));
   }
 
-  /** It is known once a node has answered. */
+  /** The user that the tokens name. It throws before the first valid token, so it is safe to read once a node has answered. */
   get user(): User {
     if (!this.#user) {
       throw new Error("no token has named the user yet");
@@ -64,7 +64,7 @@ export class Operation {
     return this.settings.unasked ? this.set.participants.length : this.neededActive(this.set);
   }
 
-  /** At how many nodes a record must be ACTIVE before those that it replaces may go. */
+  /** At how many nodes a record must be ACTIVE before the records that it replaces may be destroyed. */
   neededActive(record: Parameters<typeof quorumOf>[0]): number {
     return this.settings.allowPartial ? quorumOf(record) : record.participants.length;
   }
@@ -79,14 +79,14 @@ export class Operation {
     return this.#user;
   }
 
-  /** A new operation of the same user, in the account under another name. */
+  /** A new operation of the same user under another set_id, such as that of a fresh start or a recovery sheet. */
   in(setId: string, settings: Partial<Settings> = {}): Operation {
     const other = new Operation(this.set.named(setId), { ...this.settings, ...settings }, this.options);
     other.#user = this.#user;
     return other;
   }
 
-  /** The node's answer; else undefined, and the node's outcome says why. Never throws. */
+  /** Calls one node, and returns its answer. It never throws: after a failure it returns undefined, and {@link outcomes} says why. */
   async call<I extends DescMessage, O extends DescMessage>(
     node: NodeId,
     method: DescMethodUnary<I, O>,
@@ -112,19 +112,19 @@ export class Operation {
     return "answer" in reply ? reply.answer : undefined;
   }
 
-  /** A node that was found faulty stays so. */
+  /** Records a node's outcome. The outcome `faulty` is not overwritten by a later one. */
   note(node: NodeId, outcome: NodeOutcome): void {
     if (this.#outcomes.get(node)?.condition !== "faulty") {
       this.#outcomes.set(node, outcome);
     }
   }
 
-  /** The node has refused a call or does not know it, and that is an answer here. */
+  /** Records a node as answered after it refused a call or did not know it. Use it where such a refusal is expected. */
   excuse(node: NodeId): void {
     this.#outcomes.set(node, ANSWERED);
   }
 
-  /** Begins a stage at all these nodes at once. */
+  /** Starts `work` for all these nodes in parallel, and reports their progress as one stage. */
   begin<T>(stage: CustodyStage, nodes: readonly NodeId[], work: (node: NodeId) => Promise<T>): Promise<T>[] {
     let done = 0;
     this.report({ stage, done, total: nodes.length });
@@ -147,7 +147,7 @@ export class Operation {
         this.options.progress?.(progress);
       }
     } catch {
-      // A fault in the app's display must not break off a change.
+      // An exception in the app's progress callback must not interrupt a change.
     }
   }
 

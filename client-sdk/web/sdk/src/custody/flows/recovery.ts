@@ -67,7 +67,7 @@ export class Recovery {
       const isKnown = this.#opened.some(({ opened }) => opened.sameKey.includes(record.header.id));
       const isAffordable =
         this.#opened.length === 0 || this.options.tryOlderRecords || hasAttemptsToSpare(record.attempts, record.header.maxAttempts);
-      // Once the secret is known to be right, liars must not get to test a guess at it.
+      // Once the secret has proved right, skip records that lying nodes could have made up: a try there lets them test a guess of it.
       const isSafe = view.isCredible(record) || this.#tries.every(({ end }) => end === "wrong" || end === "notTried");
       if (!isKnown && isAffordable && isSafe) {
         this.#tries.push(await this.#tryAt(record, view));
@@ -92,7 +92,8 @@ export class Recovery {
     try {
       stretched = await this.secret.stretchedFor(header, operation.signal, operation.settings.argon2id);
     } catch (thrown) {
-      // A larger device may have made the record, or a liar. The secret may open another one.
+      // Too little memory skips only this record, because the secret may open another. A larger device or a lying node may have set its
+      // cost.
       if (thrown instanceof TooLittleMemoryError) {
         return { record, end: "notTried", error: thrown };
       }
@@ -120,20 +121,20 @@ export class Recovery {
       const settlement = settle(operation, this.#query, attempt, match, isAccepted ? opened.sameKey : undefined);
       return { record, end: "opened", opened, isAccepted, settlement };
     } catch (thrown) {
-      // The secret was right, so the attempt must come back although the app failed.
+      // The app's `accept` has thrown, but the secret was right. So the nodes must still reset their attempt counters.
       opened.dispose();
       await settle(operation, this.#query, attempt, match, undefined);
       throw thrown;
     }
   }
 
-  /** The app gets a copy. If it zeroed the key itself, a change would store zeros. */
+  /** Asks the app's `accept` about a copy of the key. If the app zeroed the original, a later change would store zeros as the key. */
   async #accepts(key: Uint8Array): Promise<boolean> {
     const copy = new Uint8Array(key);
     try {
       return (await this.options.accept?.(copy)) ?? true;
     } finally {
-      // The bytes are gone if the app has moved them to a worker.
+      // If the app has transferred the copy to a worker, its length is 0 here, and it cannot be zeroed.
       zero(copy.length > 0 ? copy : undefined);
     }
   }
@@ -156,7 +157,10 @@ export class Recovery {
     });
   }
 
-  /** A secret is called wrong only if it was tried at every record that may count and could still open. */
+  /**
+   * The error for a recovery that opened no record. It calls the secret wrong only if it was tried at every record that may be the present
+   * one and has attempts left.
+   */
   async #failure(view: AccountView): Promise<CustodyError> {
     const nodes = this.operation.outcomes;
     if (this.#tries.some(({ end }) => end === "unreadable")) {
@@ -174,7 +178,7 @@ export class Recovery {
       return (hopeful ?? counting[0])?.error ?? absence(view, nodes);
     }
 
-    // Only a new description has the delay that this attempt caused.
+    // Ask the nodes again, because only a new description has the delay that this wrong attempt has caused.
     const before = shown.record.attempts;
     const now = (await new AccountQuery(this.operation).decided()).find(shown.record.header);
     const attempts = now?.isHeld ? now.attempts : { ...before, attemptsLeft: before.attemptsLeft - 1 };

@@ -27,7 +27,7 @@ export async function deleteAll(operation: Operation, present: OpenedRecord, giv
   return resultOf(operation, [...holding.map(({ node }) => node), ...view.silent, ...view.unknown]);
 }
 
-/** Retires records beside the present one. */
+/** Destroys the named records, and keeps the present record. */
 export async function retire(operation: Operation, present: OpenedRecord, records: readonly RecordId[]): Promise<RemovalResult> {
   const view = await new AccountQuery(operation).whole();
   throwIfAborted(operation.signal);
@@ -41,7 +41,10 @@ export async function retire(operation: Operation, present: OpenedRecord, record
   return resultOf(operation, [...holding.map(({ node }) => node), ...view.silent]);
 }
 
-/** No repeat reaches an unknown node, and a silent retired one may be gone for good. So these are named, and the result is complete. */
+/**
+ * The result of a removal. Unknown nodes and unreachable retired nodes are listed in `remaining`, but do not make it incomplete: no retry
+ * reaches an unknown node, and a retired node may have closed for good.
+ */
 function resultOf({ set, outcomes }: Operation, remaining: NodeId[]): RemovalResult {
   const isGone = (node: NodeId): boolean =>
     set.standingOf(node) === "unknown" ||

@@ -1,4 +1,4 @@
-/** What follows a recovery in the background (protocol.md, section 14, "Recover", steps 5 to 7). */
+/** The settlement: the background work after a recovery has returned the key (protocol.md, section 14, "Recover", steps 5 to 7). */
 import type { Header } from "../../cryptography/header.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import { faulty } from "../../transport/outcome.js";
@@ -13,8 +13,9 @@ import { destroy, nodesIn } from "./destruction.js";
 import type { Operation } from "./operation.js";
 
 /**
- * Confirms the attempt, and retires what the rules let go. Zeroes the keys of the match. Never throws.
- * @param sameKey The records that hold the same key. Undefined if the record must not be put into effect: the app cannot use its key.
+ * Tells the nodes that the secret was right, and retires the records that `afterRecovery` selects. It zeroes the keys of `match`, and never
+ * throws.
+ * @param sameKey The records that hold the same key. Undefined if the app cannot use the key: nothing is then activated or retired.
  */
 export async function settle(
   operation: Operation,
@@ -24,7 +25,7 @@ export async function settle(
   sameKey: readonly RecordId[] | undefined,
 ): Promise<SettlementReport> {
   const present = attempt.header;
-  // A Confirm puts a PENDING record into effect. So a record that must stay out of effect gets one only where it is settled already.
+  // A Confirm activates a PENDING record. So a record that must not be activated is confirmed only at nodes where it is not PENDING.
   const activates = sameKey !== undefined;
   const reports = activates ? [] : ((await query.whole()).find(present)?.reports ?? []);
   const settled = reports.filter(({ state }) => state !== RecordState.PENDING).map(({ node }) => node);
@@ -54,7 +55,7 @@ export async function settle(
   };
 }
 
-/** The present header has opened. So another one with its record_id is a lie. */
+/** Notes as faulty each node that shows another header under the recovered record's id. The recovery has proved which header is real. */
 function blameOtherHeaders(operation: Operation, view: AccountView, present: Header): void {
   for (const { node } of view.beside(present).flatMap(({ header, reports }) => (header.id === present.id ? reports : []))) {
     operation.note(node, faulty("it shows another header than the others for the same record"));

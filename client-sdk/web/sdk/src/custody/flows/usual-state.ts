@@ -16,8 +16,9 @@ import type { OpenedRecord } from "./opened-record.js";
 import type { Operation } from "./operation.js";
 
 /**
- * Asks all nodes again, and throws unless the account is in a state that this client changes.
- * @param isDeletion A deletion needs every present node. It goes on whatever nodes a header names.
+ * Asks all nodes for the user's records before an enrolment, a change or a deletion. It throws if too few nodes answer, or if another
+ * record is in the way.
+ * @param isDeletion A deletion needs every present node. Unlike a change, it also works if a record names nodes that the set file lacks.
  */
 export async function usualState(
   operation: Operation,
@@ -47,7 +48,7 @@ export async function usualState(
   return view;
 }
 
-/** Throws unless a new record can go to enough nodes. */
+/** Throws unless enough nodes can store a new record. */
 export function requireNodes(operation: Operation, view: AccountView): void {
   const hindrance = hindranceToChange(view, operation.needed);
   if (hindrance) {
@@ -55,10 +56,13 @@ export function requireNodes(operation: Operation, view: AccountView): void {
   }
 }
 
-/** The usual state for a change. The present record must be held, and PENDING nowhere: a Deposit would displace it there. */
+/**
+ * Like {@link usualState}, and also requires that the present record is recoverable and PENDING nowhere. It activates that record where it
+ * is PENDING, because the new record's Deposit would destroy it there.
+ */
 export async function stateForChange(operation: Operation, present: OpenedRecord, givenUp?: readonly RecordId[]): Promise<AccountView> {
   let view = await usualState(operation, present, givenUp);
-  // A record that is in effect at too few nodes opens nothing, and keeps every enrolment out.
+  // Activate only a record that enough nodes have. If it were ACTIVE at too few, it would give no key, and block every enrolment there.
   if (view.find(present.header)?.isHeld && pendingAt(view, present.header).length > 0) {
     await operation.run("activating", pendingAt(view, present.header), (node) => activate(operation, node, present.header, present.owner));
     view = await usualState(operation, present, givenUp);
@@ -66,7 +70,7 @@ export async function stateForChange(operation: Operation, present: OpenedRecord
   if (!view.find(present.header)?.isHeld) {
     throw new RecordChangedError(operation.outcomes);
   }
-  // The nodes may show something else by now than they did at the recovery.
+  // Check the rule for an automatic renewal again, because the nodes' records may have changed since the recovery.
   const { unasked } = operation.settings;
   const isAllowed = !unasked || renewalOf(view, present.header, present.sameKey, Date.now(), unasked.sawDepositFail).when === "now";
   if (!isAllowed || pendingAt(view, present.header).length > 0) {

@@ -8,7 +8,10 @@ import { open, orNothing, seal } from "../formats/jose.js";
 import type { AttributeId } from "../results.js";
 
 export interface HeldVersion extends PutItem {
-  /** Undefined if the card breaks the format. One bad card must not lock the owner out. */
+  /**
+   * The version's decrypted card, with metadata such as its name. Undefined if it is malformed, so that one bad card does not lock the
+   * vault.
+   */
   readonly about: Card | undefined;
 }
 
@@ -17,27 +20,29 @@ export interface GivenGrant {
   readonly item: GrantItem;
   readonly signed: string;
   readonly grant: Grant;
-  /** The owner's copy of the consent, under `own`. */
+  /** The owner's copy of the consent, encrypted under the keyring's key `own`. */
   readonly consent: string;
-  /** The owner's copy of the answer, under `own`. Only the consent's salt shows that it is true. */
+  /**
+   * The owner's copy of their answer to a request, encrypted under the keyring's key `own`. Only the consent's salt proves it authentic.
+   */
   readonly answer?: string;
-  /** In Unix ms. */
+  /** When the grant was withdrawn, in Unix ms. */
   readonly withdrawn?: number;
   /** The hash by which the vault's log names the withdrawal. */
   readonly withdrawal?: Hash;
 }
 
-/** What a device knows of its account. All of it was checked. It never changes, so a wrong answer cannot leave it half made. */
+/** A device's verified copy of the state of its vault account. It is immutable, so a wrong answer cannot leave it half updated. */
 export interface DeviceState {
-  /** Of the last Change; 0 before the first. */
+  /** The counter of the account's last Change; 0 before the first Change. */
   readonly counter: number;
   readonly lastChange?: Hash;
-  /** Encrypted, as the vault stores it. Empty if there is no account. */
+  /** The keyring, encrypted as the vault stores it. Empty if there is no account. */
   readonly keyring: string;
   readonly isRootChanging: boolean;
   readonly versions: readonly HeldVersion[];
   readonly given: readonly GivenGrant[];
-  /** Grants that the device saw withdrawn, in a state that it has discarded. A restored backup may have them in force. */
+  /** Grants that this device saw withdrawn before it discarded its state. If a restored backup revives them, it withdraws them again. */
   readonly ended: readonly Hash[];
   /** The encrypted list of confirmed contacts; empty if there is none. */
   readonly confirmations: string;
@@ -53,10 +58,16 @@ export const NO_ACCOUNT: DeviceState = {
   confirmations: "",
 };
 
-/** Give a new form of {@link DeviceState} a new name. A device then reads its whole account again, and takes the vault's word once. */
+/**
+ * The format name of a saved {@link DeviceState}. Change it whenever that format changes. A device then ignores its saved state, and reads
+ * the whole account again, without being able to notice a rollback that one time.
+ */
 const SAVED = "browser-state-1";
 
-/** The part of a state that the vault cannot give back. A device keeps it when it reads the whole account again. */
+/**
+ * Empties a state before the device reads the whole account again. It keeps what a restored vault may have lost: the confirmed contacts,
+ * and which grants were withdrawn.
+ */
 export function discard({ confirmations, ended, given }: DeviceState): DeviceState {
   const withdrawn = given.filter(({ withdrawn }) => withdrawn !== undefined).map(({ item }) => item.grant);
   return { ...NO_ACCOUNT, confirmations, ended: [...new Set([...ended, ...withdrawn])] };
@@ -67,7 +78,7 @@ export function inForce({ given }: Pick<DeviceState, "given">): GivenGrant[] {
   return given.filter(({ withdrawn }) => withdrawn === undefined);
 }
 
-/** The grants that a backup brought back. The next Change ends them again. */
+/** The withdrawn grants that a restored backup has made valid again. The next Change withdraws them again. */
 export function broughtBack(state: DeviceState): GivenGrant[] {
   const ended = new Set(state.ended);
   return inForce(state).filter(({ item }) => ended.has(item.grant));
@@ -86,7 +97,7 @@ export async function hashOfHoldings(versions: Iterable<PutItem>, grants: readon
   return quickHashOf(lines.sort().join(""));
 }
 
-/** 0 if the account has no such item. */
+/** The number of an item's newest version, or 0 if the account has no such item. */
 export function newestVersion({ versions }: DeviceState, id: AttributeId): number {
   return versions.reduce((newest, { attribute, version }) => (attribute === id ? Math.max(newest, version) : newest), 0);
 }
@@ -106,12 +117,15 @@ export async function sealState(state: DeviceState, key: Uint8Array): Promise<st
   return seal(SAVED, json, key).finally(() => zero(json));
 }
 
-/** @param saved One sealed state on each line. Undefined if none is under this key. */
+/**
+ * Decrypts the device's saved state. Undefined if this key opens none.
+ * @param saved One encrypted state on each line.
+ */
 export async function openState(saved: string, key: Uint8Array): Promise<DeviceState | undefined> {
   for (const line of saved.split("\n")) {
     const json = await orNothing(open(SAVED, line, key));
     if (json) {
-      // Only somebody with the root can have written it.
+      // The JSON needs no validation, because only somebody with the root can have encrypted it.
       return JSON.parse(new TextDecoder().decode(json)) as DeviceState;
     }
   }

@@ -1,4 +1,6 @@
-/** An account that a reset has set aside, and that another one has replaced (vault.md, section 9, "Resets"). */
+/**
+ * Finds and brings back a vault account that a reset has set aside, and that a new account has replaced (vault.md, section 9, "Resets").
+ */
 import { contradiction } from "../errors.js";
 import { changes } from "../formats/change.js";
 import { type Account, hashOf } from "../formats/forms.js";
@@ -13,7 +15,7 @@ export interface Older {
   readonly isRootChanging: boolean;
 }
 
-/** The newest older account that this key opens. */
+/** Of the accounts that resets have set aside, finds the newest that this key opens. */
 export async function findOlder(answer: OpenAnswer, key: Uint8Array): Promise<Older | undefined> {
   for (const older of answer.older.toSorted((one, other) => Number(other.counter - one.counter))) {
     for (const keyring of older.keyrings.map((bytes) => new TextDecoder().decode(bytes))) {
@@ -25,7 +27,7 @@ export async function findOlder(answer: OpenAnswer, key: Uint8Array): Promise<Ol
   return undefined;
 }
 
-/** The Change that brings the account back. It follows the account's last one, and leaves everything as it is. */
+/** Signs the Change that brings an account back after a reset. It follows that account's last Change, and alters no item or grant. */
 export async function changeAfter(older: Older, known: DeviceState, account: Account, key: Uint8Array): Promise<SignedChange> {
   const keyring = await keyrings.open(older.keyring, key);
   const last = await changes.verify(older.lastChange, keyring.former_signing ?? keyring.signing);

@@ -16,32 +16,35 @@ import { synchronise, withoutAccount } from "./synchronisation.js";
 
 const MOST_ROUNDS = 20;
 
-/** Fills the draft of a Change. It runs again if another device was faster. */
+/** Fills the draft of a Change. It runs again on a new draft if another device has changed the account first. */
 export type FillDraft = (draft: ChangeDraft) => void | Promise<void>;
 
-/** What a session keeps of a root. */
+/** The values that a session derives from a root. The session does not keep the root itself. */
 export interface RootFacts {
   /** The key of the keyring. */
   readonly key: Uint8Array;
   readonly replaces: Hash | undefined;
   readonly isOfService: boolean;
-  /** A key that the root carries, if only that one opens the account. */
+  /** A former keyring key that is embedded in the root. Set if only that key opens the account, as after the restore of an old backup. */
   readonly carriedKey?: Uint8Array;
 }
 
-/** The caller zeroes the key. */
+/** Derives a session's values from a root. The caller zeroes the result's `key`. */
 export function factsOf(root: Uint8Array, vault: string): RootFacts {
   return { key: keyOfRoot(root, vault), replaces: replacedBy(root), isOfService: isOfService(root) };
 }
 
-/** What an operation may do while no other one reads or changes the account. */
+/** The actions of an operation that has its turn in the session's queue. Meanwhile no other operation refreshes or changes the session. */
 export interface Turn {
   /** The key of the keyring. */
   readonly key: Uint8Array;
   refresh(): Promise<unknown>;
-  /** @param newKey The Change puts the keyring under this key, and a copy under the present one. */
+  /**
+   * Makes one Change to the account.
+   * @param newKey The Change encrypts the keyring under this key, and keeps a copy under the present key.
+   */
   change(draw: FillDraft, newKey?: Uint8Array): Promise<void>;
-  /** Goes on with another root that opens the account. */
+  /** Switches the session to another root that opens the account. */
   switchTo(root: RootFacts): Promise<void>;
 }
 
@@ -53,7 +56,7 @@ export class Session {
   storeError: unknown;
   /** The text that this session loaded from the store, or saved last. */
   saved: string | undefined;
-  /** What the state had that the user discarded, and the vault has not. */
+  /** The items and contacts that this device knew and the vault lacks. Set when the user has accepted older data with `discardStore`. */
   lost: VaultLoss | undefined;
 
   #state: DeviceState;
@@ -62,7 +65,7 @@ export class Session {
   #queue: Promise<unknown> = Promise.resolve();
   #isDisposed = false;
 
-  /** @param root The session zeroes its keys. */
+  /** @param root The session zeroes the keys in `root` when it is disposed. */
   constructor(
     readonly calls: Calls,
     readonly account: Account,
@@ -98,7 +101,7 @@ export class Session {
     return this.#root.carriedKey ?? this.#root.key;
   }
 
-  /** Whether this is the key that the session's root gives. It does not open the account while {@link isFromBeforeNewKey}. */
+  /** Whether `key` is the keyring key of the session's own root. That key does not open the account while {@link isFromBeforeNewKey}. */
   isKeyOfRoot(key: Uint8Array): boolean {
     return equalBytes(key, this.#root.key);
   }
@@ -112,7 +115,7 @@ export class Session {
     if (!this.#state.keyring) {
       throw new VaultError("accountGone", "the account was deleted");
     }
-    // The copy stays whole if the session ends or changes its root meanwhile.
+    // Use a copy of the key, because the original is zeroed if the session is disposed or changes its root meanwhile.
     const key = this.#key.slice();
     return keyrings.open(this.#state.keyring, key).finally(() => zero(key));
   }
@@ -178,7 +181,7 @@ export class Session {
     const earlier = this.calls.options.readAhead?.take();
     const answer = await (known.keyring ? askForChanges(this.calls, known.counter) : askForAllChanges(this.calls, await earlier));
     const { carriedKey, ...own } = this.#root;
-    // A walk may have given the account to the session's root by now.
+    // Stop using the embedded former key once the root's own key opens the account: a key replacement may have finished meanwhile.
     const root: RootFacts = carriedKey && (await answer.hasKeyringUnder(own.key)) ? own : this.#root;
     const state = await this.#read(known, answer, root.carriedKey ?? root.key);
     [this.#hasFormerKeys, this.#state, this.#root] = [await hasFormerKeys(state, root), state, root];
@@ -208,7 +211,7 @@ export class Session {
     }
     const isSetAside = answer.state.resetMs > 0n && Number(answer.state.resetMs) <= this.calls.now;
     if (read.failure === "wrongRoot" && !known.keyring && isSetAside) {
-      // After a reset, an unknown root begins a new account.
+      // Once a reset has set the account aside, a root that does not open it may create a new account.
       return withoutAccount(known, answer);
     }
     throw read;
@@ -218,14 +221,16 @@ export class Session {
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const draft = await ChangeDraft.begin(this.#state, this.#key, this.account, this.calls.now);
       await draw(draft);
-      // Under two roots, the vault pauses the grants in place of their withdrawal after a theft. Any Change ends that pause.
-      // A device that has seen a backup bring grants back knows the cause of the pause, and withdraws only those.
+      // If a thief is locked out while two roots open the account, the vault only pauses the grants. Any Change ends that pause, so this
+      // Change must withdraw them all. But if this device has seen a backup revive grants, the pause comes from that restore, and only the
+      // revived grants are withdrawn.
       const isLockedOut = this.told.state.paused && draft.state.isRootChanging && broughtBack(draft.state).length === 0;
       draft.withdraw(isLockedOut && !draft.deletesAccount ? inForce(draft.state) : []);
-      // The walk had ended these grants, and a thief may have made them. Any Change ends the pause after a restore.
+      // A backup from before the new key has grants that the key replacement had withdrawn, and that a thief may have made. Withdraw them
+      // again, because any Change ends the pause that follows a restore.
       draft.withdraw(this.isFromBeforeNewKey ? inForce(draft.state) : []);
-      // A carried key gives way to the root only together with all keys in the keyring. So the vault never holds a keyring that opens
-      // with the root and has the thief's keys.
+      // If an embedded former key opens the keyring, only the Change that replaces all keys moves it under the new root. So the vault never
+      // holds a keyring that opens with the new root and contains keys that the thief knows.
       const key = draft.replacesKeys ? this.#root.key : this.#key;
       const change = await (newKey ? draft.sign(newKey, key) : draft.sign(key));
       if (await this.#deliver(change, draft.deletesAccount)) {
@@ -239,7 +244,10 @@ export class Session {
     throw new VaultError("contended", `other devices changed the account ${MOST_ROUNDS} times in a row; try again`);
   }
 
-  /** False if another device was faster. If the vault's answer is lost, the newest state shows whether the Change was applied. */
+  /**
+   * Sends a Change. Returns false if another device has changed the account first. If the vault's answer is lost, a refresh shows whether
+   * the Change was applied.
+   */
   async #deliver(change: SignedChange, deletesAccount: boolean): Promise<boolean> {
     const sent = await send(this.calls, change).catch((thrown: unknown) => {
       if (isFailure(thrown, "unavailable")) {
@@ -279,12 +287,15 @@ export class Session {
       throw new VaultError("contended", "another device changed the account at the same time; try again");
     }
     [this.#hasFormerKeys, this.#state, this.#root] = [await hasFormerKeys(state, root), state, { ...root, key: key.slice() }];
-    // The next start may have either root.
+    // Save the state under both roots, because the user may open the vault with either root next time.
     await this.#save(Promise.all([sealState(state, key), sealState(before, formerKey)]).then((lines) => lines.join("\n")));
     zero(formerRoot.key, formerRoot.carriedKey);
   }
 
-  /** The vault may have applied a Change by now. So a full storage must not make it look as if that had failed. */
+  /**
+   * Saves the state on the device. A failure only sets {@link storeError}: an exception would make an applied Change look as if it had
+   * failed.
+   */
   async #save(text: string | Promise<string>, counter = this.#state.counter): Promise<void> {
     try {
       const saved = await text;

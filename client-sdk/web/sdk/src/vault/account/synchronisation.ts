@@ -16,7 +16,7 @@ import { type DeviceState, type GivenGrant, hashOfHoldings, type HeldVersion, in
 import type { OpenAnswer } from "./open-answer.js";
 
 /**
- * Applies a whole answer, or refuses all of it.
+ * Verifies the vault's answer, and returns the device's new state. If any part is wrong, it throws, and nothing is applied.
  * @param key The key of the keyring.
  * @throws {VaultError}
  */
@@ -29,19 +29,25 @@ export async function synchronise(known: DeviceState, answer: OpenAnswer, accoun
     const last = chain.at(-1);
     const state = last ? await apply(known, answer, chain, last, key) : known;
     const isNew = answer.confirmations !== "" && answer.confirmations !== state.confirmations;
-    // If the vault's list is missing or does not count, the device keeps its own.
+    // If the vault's list of confirmed contacts is missing or invalid, the device keeps its own list.
     return isNew && (await confirmedMarks(answer.confirmations, await keyrings.open(state.keyring, key)))
       ? { ...state, confirmations: answer.confirmations }
       : state;
   });
 }
 
-/** @param lacksChanges Whether a restored backup would look like this. */
+/**
+ * The error for a vault that shows an older state than this device has seen.
+ * @param lacksChanges Whether a restore from a backup could explain that state.
+ */
 export function olderData(lacksChanges: boolean): VaultError {
   return contradiction("it shows older data than this device saw before, or leaves Changes out", lacksChanges);
 }
 
-/** An account that is new or was deleted. Its next Change continues the counter. */
+/**
+ * The device's state if the vault has no account for the user. It keeps the vault's counter, which a new account continues. It throws if
+ * the device still knows an account.
+ */
 export function withoutAccount(known: DeviceState, { state }: OpenAnswer): DeviceState {
   if (known.keyring) {
     throw new VaultError("accountGone", "the vault says that the account was deleted; if no device of yours did that, the vault hides it");
@@ -66,7 +72,7 @@ export async function openKey(put: PutItem, manifestJws: string, wrapped: string
   return ItemKey.unwrap(wrapped, own, manifest);
 }
 
-/** Each Change has the hash of the one before. So the signature of the last one covers them all. */
+/** Checks that the new Changes continue the device's state. Each has the hash of the one before, so the last signature covers them all. */
 async function readChain(known: DeviceState, answer: OpenAnswer, account: Account): Promise<Change[]> {
   let { counter, lastChange } = known;
   const chain: Change[] = [];
@@ -112,7 +118,7 @@ async function apply(
   };
 }
 
-/** The present keyring, or its copy under the former root. */
+/** Finds the keyring that this key decrypts: the present keyring, or during a change of the root its copy under the former root. */
 async function keyringUnder(key: Uint8Array, answer: OpenAnswer, last: Change): Promise<string> {
   for (const hash of [last.keyring, last.former_keyring]) {
     if (hash && (await keyrings.isUnder(answer.find(hash), key))) {

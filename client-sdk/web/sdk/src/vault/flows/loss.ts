@@ -6,7 +6,7 @@ import { contactOf } from "../sharing/contact-rules.js";
 import { itemOf } from "./listing.js";
 
 /**
- * Compares two states of an account. Undefined if the later one has everything.
+ * Lists the items and contacts that an account had `before` and lacks `now`, as after a restore. Undefined if nothing is missing.
  * @param keys The key of each state's keyring.
  */
 export async function findLoss(

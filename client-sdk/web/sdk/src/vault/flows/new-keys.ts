@@ -1,4 +1,4 @@
-/** Another root, and other keys after a theft (vault.md, section 8). */
+/** Changes a vault's root, and replaces all keys in the vault after a theft (vault.md, section 8). */
 import { mapInBatches } from "../../base/batches.js";
 import { zero } from "../../base/bytes.js";
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
@@ -17,18 +17,20 @@ import { drawPoint, thumbprintOf } from "../formats/keys.js";
 import { withReplacementTag } from "../formats/root.js";
 import { HybridKey } from "../slots/hybrid-key.js";
 
+/** A copy of a new root with a replacement tag: a last line that names the account's signing key, which must still be replaced. */
 export async function markRoot(session: Session, root: Uint8Array): Promise<Uint8Array> {
-  // The replacement tag would make a root that is too short long enough.
+  // `withRoot` checks the root's length first, because with the tag appended, a root that is too short would pass.
   await withRoot(session, root, () => session.refresh());
   return withReplacementTag(root, thumbprintOf((await session.openKeyring()).signing));
 }
 
 /**
- * A copy of a new root that carries the keyring key of the root that it replaces, and the keys which that one carries.
- * @param isTagged Whether it also gets the line of {@link markRoot}.
+ * Returns a copy of a new root with former keys embedded, so that it opens old backups of the vault. They are the replaced root's keyring
+ * key, and the keys embedded in the replaced root.
+ * @param isTagged Whether the copy also gets a replacement tag, as from {@link markRoot}.
  */
 export async function extendRoot(session: Session, root: Uint8Array, replaced: Uint8Array, isTagged: boolean): Promise<Uint8Array> {
-  // The lines would make a root that is too short long enough.
+  // `withRoot` checks the root's length first, because with the former keys appended, a root that is too short would pass.
   await withRoot(session, root, () => (isTagged ? session.refresh() : Promise.resolve()));
   const signing = isTagged ? thumbprintOf((await session.openKeyring()).signing) : undefined;
   const earlier = carriedKeys(replaced);
@@ -36,8 +38,9 @@ export async function extendRoot(session: Session, root: Uint8Array, replaced: U
 }
 
 /**
- * Until a recovery has returned one of the two roots, both open the account: nobody can be sure which one the custodians keep.
- * @param keptRoot A root that its level has just returned. The new root takes the place of any other one, in the same Change.
+ * Adds a new root to the account. Both roots open it until {@link settleRoot}, because only a recovery shows which root the custodians
+ * keep.
+ * @param keptRoot A root that its holder has just returned. If the account already has two roots, this one stays, and the other is dropped.
  */
 export async function changeRoot(session: Session, root: Uint8Array, keptRoot?: Uint8Array, { endsSharing = false } = {}): Promise<void> {
   return withRoot(session, root, (next) =>
@@ -60,13 +63,14 @@ export async function changeRoot(session: Session, root: Uint8Array, keptRoot?: 
         }, next.key);
       }
       await turn.switchTo(next).catch((thrown: unknown) => {
-        // A third root would take the place of one of the two, perhaps of the one that the custodians keep.
+        // The account already has two other roots. A third is refused, because it might displace the root that the custodians keep.
         throw isFailure(thrown, "wrongRoot") ? rootIsChanging() : thrown;
       });
     }),
   );
 }
 
+/** Makes a root that its holder has just returned the only root that opens the account. */
 export async function settleRoot(session: Session, recovered: Uint8Array): Promise<void> {
   return withRoot(session, recovered, (root) =>
     session.inTurn(async (turn) => {
@@ -74,7 +78,7 @@ export async function settleRoot(session: Session, recovered: Uint8Array): Promi
       await turn.switchTo(root);
       const seen = session.state.lastChange;
       await turn.change((draft) => {
-        // Another device has begun a change since. The recovery says nothing about its root.
+        // Another device has added a root since the refresh above. Do not drop that root: the custodians may keep it by now.
         if (draft.state.isRootChanging && draft.state.lastChange !== seen) {
           throw rootIsChanging();
         }
@@ -85,7 +89,7 @@ export async function settleRoot(session: Session, recovered: Uint8Array): Promi
 }
 
 /**
- * Withdraws all grants, unless two roots open the account: a Change by this device would drop the other one.
+ * Withdraws all grants, unless two roots open the account: a Change by this device would drop the other root.
  * @returns Whether nobody can read a grant now.
  */
 export async function endSharing(session: Session): Promise<boolean> {
@@ -107,7 +111,9 @@ export async function endSharing(session: Session): Promise<boolean> {
   }
 }
 
-/** Reads the whole account, so that the vault cannot lie about it. */
+/**
+ * Whether two roots open the account, and this root is the former one. It verifies the whole account, so the vault cannot lie about that.
+ */
 export async function isFormerRoot(session: Session, root: Uint8Array): Promise<boolean> {
   return withRoot(session, root, async ({ key }) => {
     if (session.isFromBeforeNewKey && session.isKeyOfRoot(key)) {
@@ -122,7 +128,7 @@ export async function isFormerRoot(session: Session, root: Uint8Array): Promise<
 /** One Change replaces every key of the account, wraps the items' keys again, and ends all grants. */
 export async function replaceKeys(session: Session): Promise<void> {
   await session.refresh();
-  // New keys end the hybrid key. A crash before its successor is published leaves the account without one.
+  // Replacing the keys invalidates the published post-quantum (hybrid) key. A crash before a new one is published leaves none.
   const hybridKey = new HybridKey(session);
   const isWanted = session.calls.options.publishHybridKey === true || (await hybridKey.isPublished());
   await changeAllKeys(session);

@@ -19,7 +19,7 @@ export async function describe(options: VaultOptions): Promise<VaultDescription>
   return { hasAccount: keyrings.length > 0, isRootChanging: keyrings.length > 1, resetTime: dateOf(resetMs) };
 }
 
-/** Undefined if this key opens no account. It begins none. */
+/** Opens the account, or returns undefined if there is none that this root opens. It never creates an account. */
 export async function openIfFitting(root: Uint8Array, options: VaultOptions): Promise<Session | undefined> {
   try {
     return root.length < SHORTEST_ROOT ? undefined : await open(root, { ...options, createAccount: false });
@@ -31,7 +31,10 @@ export async function openIfFitting(root: Uint8Array, options: VaultOptions): Pr
   }
 }
 
-/** For a sheet's holder. It tries no carried key: a vault from before the sheet's key lacks its pass, so only a forged vault would open. */
+/**
+ * Opens the account for the holder of a recovery sheet, without trying the former keys embedded in the root. A real backup from before the
+ * sheet's key would refuse the sheet's pass, so those keys could open only a forged vault.
+ */
 export async function openExactly(root: Uint8Array, calls: Calls): Promise<Session> {
   return beginWith(factsOf(root, calls.options.vault.id), calls, async (session) => {
     await session.refresh();
@@ -41,7 +44,10 @@ export async function openExactly(root: Uint8Array, calls: Calls): Promise<Sessi
   });
 }
 
-/** @param onBegun Runs if this call has begun the account. */
+/**
+ * Opens the account. If there is none, it creates one, unless `createAccount` is false.
+ * @param onBegun Runs if this call has created the account.
+ */
 export async function open(root: Uint8Array, options: VaultOptions, onBegun?: () => unknown): Promise<Session> {
   const calls = new Calls(options);
   return begin(root, calls, async (session) => {
@@ -52,7 +58,7 @@ export async function open(root: Uint8Array, options: VaultOptions, onBegun?: ()
     if (!(options.createAccount ?? true)) {
       throw noAccount();
     }
-    // A reset may have set an account aside that a carried key opens. A new one would take its place.
+    // Create no account if a former key in the root opens an account that a reset has set aside. The new account would displace it.
     const carriedKey = await findCarriedKey(root, calls);
     if (carriedKey) {
       zero(carriedKey);
@@ -63,7 +69,11 @@ export async function open(root: Uint8Array, options: VaultOptions, onBegun?: ()
   });
 }
 
-/** @param isRecovered Whether custody has just returned the root. If two roots open the account, only this one does afterwards. */
+/**
+ * Cancels a reset, or brings back the account that a reset has set aside.
+ * @param isRecovered Whether the root's holder has just returned it. That is required if two roots open the account, because the other root
+ * is dropped.
+ */
 export async function undoReset(root: Uint8Array, options: VaultOptions, isRecovered: boolean): Promise<Session> {
   return begin(root, new Calls(options), async (session) => {
     await session.refresh().catch(async (thrown: unknown) => {
@@ -79,7 +89,7 @@ export async function undoReset(root: Uint8Array, options: VaultOptions, isRecov
     if (session.told.state.resetMs === 0n) {
       return endBroughtBack(session);
     }
-    // Any Change ends a reset.
+    // Any Change cancels a pending reset, so an empty Change is enough.
     return session.inTurn((turn) =>
       turn.change((draft) => {
         if (draft.state.isRootChanging && !isRecovered) {
@@ -91,7 +101,7 @@ export async function undoReset(root: Uint8Array, options: VaultOptions, isRecov
   });
 }
 
-/** If the root opens no account, it tries the keys that the root carries. */
+/** Starts a session, and runs `work` on it. If the root opens no account, it tries again with a former key that is embedded in the root. */
 async function begin(root: Uint8Array, calls: Calls, work: (session: Session) => Promise<void>): Promise<Session> {
   const { id } = calls.options.vault;
   try {
@@ -111,7 +121,7 @@ async function beginWith(root: RootFacts, calls: Calls, work: (session: Session)
   try {
     const text = await options.store?.load();
     const same = await openState(text ?? "", key);
-    // The device has seen the account under the root, and now only a carried key opens it.
+    // Detect a rollback: the device has saved a state under the new root, but now only an embedded former key opens the account.
     const later = root.carriedKey && !same ? await openState(text ?? "", root.key) : undefined;
     if (later && !options.discardStore) {
       throw olderData(true);
@@ -129,8 +139,8 @@ async function beginWith(root: RootFacts, calls: Calls, work: (session: Session)
 }
 
 /**
- * Withdraws the grants that a backup brought back. If this device knows none, it makes no Change: after a restore the vault lets nobody
- * read until the next Change, and another device may know a withdrawal that this one never saw.
+ * Withdraws again the grants that a restored backup has revived. If this device knows of none, it makes no Change. After a restore the
+ * vault pauses sharing until the next Change, and another device may know of a withdrawal that this device never saw.
  */
 async function endBroughtBack(session: Session): Promise<void> {
   if (!session.isReadOnly && broughtBack(session.state).length > 0) {

@@ -10,12 +10,13 @@ import { keyOfRoot, keyrings } from "../formats/keyring.js";
 import { SHORTEST_ROOT } from "../formats/root.js";
 import type { VaultOptions } from "../options.js";
 
-/** How a key stands to accounts that the vault shows. */
+/** The result of trying a key: the vault has no such account (`none`), the key does not open it (`closed`), or it does (`opened`). */
 type Fit = "none" | "closed" | "opened";
 
 /**
- * Tries a root, and the keys that it carries.
- * @returns `older` is about the accounts that a reset has set aside. The newest account counts as `present` for as long as this key opens it.
+ * Finds out which of the user's accounts a root opens, itself or through its embedded former keys.
+ * @returns `older` is for the accounts that a reset has set aside. If the root opens the newest account, that account is `present` even
+ * after a reset.
  */
 export async function accountsOpenedBy(
   root: Uint8Array,
@@ -34,7 +35,7 @@ export async function accountsOpenedBy(
   }
 }
 
-/** The key that a root carries for the present account, or else for an older one. The caller zeroes it. */
+/** Finds the former key embedded in a root that opens the present account, or else an account from before a reset. The caller zeroes it. */
 export async function findCarriedKey(root: Uint8Array, calls: Calls): Promise<Uint8Array | undefined> {
   const keys = carriedKeys(root);
   try {

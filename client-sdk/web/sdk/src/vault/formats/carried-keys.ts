@@ -1,4 +1,7 @@
-/** The keyring keys of the roots that a root has replaced (keys.md, section 2). They open backups of the vault from before the walk. */
+/**
+ * A new root embeds, or "carries", the keyring keys of the roots that it has replaced (keys.md, section 2). They open backups of the vault
+ * from before the replacement.
+ */
 import { bytesOf, concat, equalBytes, sha256, zero } from "../../base/bytes.js";
 import type { Hash } from "./forms.js";
 import { bodyOf, withReplacementTag } from "./root.js";
@@ -13,7 +16,7 @@ const SUM_LINE = SUM_LABEL.length + SUM_DIGITS;
 const DIGITS = bytesOf("0123456789abcdef");
 const NEW_LINE = 10;
 
-/** Newest first. The caller zeroes them. */
+/** Reads the former keys that are embedded in a root, the newest first. The caller zeroes them. */
 export function carriedKeys(root: Uint8Array): Uint8Array[] {
   const body = bodyOf(root);
   const hasSum = equalBytes(body.subarray(-SUM_LINE, -SUM_DIGITS), SUM_LABEL);
@@ -28,9 +31,9 @@ export function carriedKeys(root: Uint8Array): Uint8Array[] {
 }
 
 /**
- * A copy of a new root that carries the first eight of these keys.
+ * Returns a copy of a new root with the first eight of these former keys embedded.
  * @param keys Newest first.
- * @param signing The signing key that its last line names, if any.
+ * @param signing The thumbprint of the signing key for the root's replacement tag, if it gets a tag.
  */
 export function withCarriedKeys(root: Uint8Array, keys: readonly Uint8Array[], signing?: Hash): Uint8Array {
   const head = root.at(-1) === NEW_LINE ? root.subarray(0, -1) : root;
@@ -48,14 +51,14 @@ function endsWithKey(text: Uint8Array): boolean {
 }
 
 /**
- * A copy of the root with one changed byte must not open the vault. The walk would give the vault to that copy, and the level's root would
- * open nothing.
+ * The checksum over all other bytes of a root. Without it, a mistyped copy could open the vault through its embedded keys. Finishing the
+ * key replacement would then make that copy the only root, and the real root would open nothing.
  */
 function checksum(before: Uint8Array, after: Uint8Array): Uint8Array {
   return toDigits(sha256.create().update(before).update(after).digest()).subarray(0, SUM_DIGITS);
 }
 
-/** It makes no text, which nobody could zero. */
+/** Encodes bytes as hexadecimal digits in a byte array. A string of a key could not be zeroed. */
 function toDigits(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(2 * bytes.length).map((_, at) => DIGITS[((bytes[at >> 1] ?? 0) >> (at % 2 ? 0 : 4)) & 15] ?? 0);
 }
