@@ -8,7 +8,7 @@ import type { UserServers } from "../servers/user-servers.js";
 import { TokenCache } from "../transport/token-cache.js";
 import { SHORTEST_ROOT } from "../vault/formats/root.js";
 import type { VaultOptions } from "../vault/options.js";
-import { AccountError, ofService } from "./errors.js";
+import { AccountError, rethrowForService } from "./errors.js";
 import { type AccountNotes, notesInMemory, type NoteStore } from "./notes.js";
 import type { AccountOptions } from "./options.js";
 import { requireKnownState, type Starts } from "./state.js";
@@ -127,7 +127,7 @@ export class Context {
 
   /** Describes the user's record at the service. It throws if too few nodes answer to tell whether a record exists. */
   async describeService(): Promise<AccountDescription> {
-    return this.service.describe().then(requireKnownState).catch(ofService);
+    return this.service.describe().then(requireKnownState).catch(rethrowForService);
   }
 
   /** False if the user has a vault that this key does not open. It is enough if the key opens a vault that a reset has set aside. */

@@ -9,7 +9,7 @@ import { copyOf } from "../sheets/listing.js";
 import type { ReadAhead } from "../vault/account/read-ahead.js";
 import { SHORTEST_ROOT } from "../vault/formats/root.js";
 import { Context, vaultCode } from "./context.js";
-import { AccountError, ofService } from "./errors.js";
+import { AccountError, rethrowForService } from "./errors.js";
 import { type AccountLogin, type FilesOptions, partsOf, type PublishedFiles } from "./files.js";
 import { LevelFinder } from "./level-finder.js";
 import type { AccountOptions, KeyOptions, OwnerKeyOptions } from "./options.js";
@@ -69,7 +69,7 @@ export class CustodianAccount {
 
   /** Says whether the user is new or has a key to unlock, and who keeps that key. It costs no attempt, and never throws. */
   async look(): Promise<AccountState> {
-    const [state, startsToChoose] = await this.#call(() =>
+    const [state, startsToChoose] = await this.#withTokenCache(() =>
       Promise.all([
         this.#finder.find().catch((error: unknown) => ({ status: "unknown" as const, error: error as Error, start: 0 })),
         // A failure to list the fresh starts is ignored, so that the user can still unlock their first key.
@@ -81,7 +81,7 @@ export class CustodianAccount {
 
   /** Lists the user's first key (number 0) and fresh starts (1 to 9) at the custodians, and the unused numbers. It costs no attempt. */
   async starts(): Promise<Starts> {
-    return this.#call(() => this.#context.starts());
+    return this.#withTokenCache(() => this.#context.starts());
   }
 
   /**
@@ -121,7 +121,7 @@ export class CustodianAccount {
    * @throws {AccountError} `notNew`, `shortKey`
    */
   async create(secret: string, key?: Uint8Array): Promise<UnlockedAccount> {
-    return this.#call(() => this.#create(secret, key));
+    return this.#withTokenCache(() => this.#create(secret, key));
   }
 
   /**
@@ -131,7 +131,7 @@ export class CustodianAccount {
    * @throws {AccountError} `noFreeStart`; `notNew`: the user has a vault, which must be reset first.
    */
   async beginAgain(secret: string, key?: Uint8Array): Promise<UnlockedAccount> {
-    return this.#call(() => this.#create(secret, key, true));
+    return this.#withTokenCache(() => this.#create(secret, key, true));
   }
 
   /**
@@ -139,7 +139,7 @@ export class CustodianAccount {
    * @throws {AccountError} `notNew`, `notAtService`, `serviceFails`
    */
   async createWithService(): Promise<UnlockedAccount> {
-    return this.#call(async () => {
+    return this.#withTokenCache(async () => {
       if (!(await this.#finder.requireNew()).mayUseService) {
         throw new AccountError("notAtService");
       }
@@ -150,7 +150,7 @@ export class CustodianAccount {
       const root = makeRoot("service");
       await service
         .enroll(root)
-        .catch(ofService)
+        .catch(rethrowForService)
         .finally(() => zero(root));
       return this.#recoverAtService(true);
     });
@@ -162,7 +162,7 @@ export class CustodianAccount {
    * @throws {AccountError} `notNew`
    */
   async createWithKey(file: Uint8Array): Promise<UnlockedAccount> {
-    return this.#call(async () => {
+    return this.#withTokenCache(async () => {
       const key = rootInFile(file);
       try {
         if (madeFor(key) !== "own" || !this.servers.vault) {
@@ -184,7 +184,7 @@ export class CustodianAccount {
    * @throws {WrongSecretError | LockedError | RecordNotFoundError | RecordLostError | TooFewNodesError}
    */
   async unlock(secret: string): Promise<UnlockedAccount> {
-    return this.#call(() => this.#recover(secret, false));
+    return this.#withTokenCache(() => this.#recover(secret, false));
   }
 
   /**
@@ -192,7 +192,7 @@ export class CustodianAccount {
    * @throws {AccountError} `otherKey`. An account without a vault cannot check the key.
    */
   async unlockWithKey(key: Uint8Array, options: KeyOptions = {}): Promise<UnlockedAccount> {
-    return this.#call(() => this.#enterWith(key, options));
+    return this.#withTokenCache(() => this.#unlockWithKey(key, options));
   }
 
   /**
@@ -202,9 +202,9 @@ export class CustodianAccount {
    * make a sheet with a key of their choice.
    */
   async unlockWithSheet(code: string): Promise<UnlockedAccount> {
-    return this.#call(async () => {
+    return this.#withTokenCache(async () => {
       const key = await (await import("./other-ways.js")).keyOfSheet(this.#context, code);
-      return this.#enterWith(key, { isCopy: true }).finally(() => zero(key));
+      return this.#unlockWithKey(key, { isCopy: true }).finally(() => zero(key));
     });
   }
 
@@ -214,9 +214,9 @@ export class CustodianAccount {
    * @throws {PasskeyError | AccountError} `passkeyRemoved`, `otherPasskey`
    */
   async unlockWithPasskey(touch?: PasskeyTouch): Promise<UnlockedAccount> {
-    return this.#call(async () => {
+    return this.#withTokenCache(async () => {
       const key = await (await import("./other-ways.js")).keyOfPasskey(this.#context, touch);
-      return this.#enterWith(key, { isCopy: true }).finally(() => zero(key));
+      return this.#unlockWithKey(key, { isCopy: true }).finally(() => zero(key));
     });
   }
 
@@ -225,7 +225,7 @@ export class CustodianAccount {
    * @throws {AccountError} `notAtService`: the service does not keep this user's key. Call {@link look} again.
    */
   async unlockWithService(): Promise<UnlockedAccount> {
-    return this.#call(async () => {
+    return this.#withTokenCache(async () => {
       // Check the level again: another device may have moved the key away from the service since the app called `look`.
       if ((await this.#finder.find()).level !== "service" && !(await this.isMoveBrokenOff())) {
         throw new AccountError("notAtService");
@@ -253,12 +253,12 @@ export class CustodianAccount {
   }
 
   /** Recovery options that select the key that opens the user's vault, because one secret may open several records. */
-  get #choosing(): RecoverOptions {
+  get #optionsForVaultKey(): RecoverOptions {
     return { accept: (key) => this.fitsVault(key), acceptsOnlyRecord: true };
   }
 
   /** Runs one public call with a token cache, so that the app is asked only once for each server's token. */
-  async #call<T>(work: () => Promise<T>): Promise<T> {
+  async #withTokenCache<T>(work: () => Promise<T>): Promise<T> {
     return this.#context.tokens.during(work);
   }
 
@@ -290,7 +290,7 @@ export class CustodianAccount {
     return this.#recover(secret, true);
   }
 
-  async #enterWith(key: Uint8Array, { isCopy = false, level }: KeyOptions): Promise<UnlockedAccount> {
+  async #unlockWithKey(key: Uint8Array, { isCopy = false, level }: KeyOptions): Promise<UnlockedAccount> {
     const [given, normalised] = [copyOf(key), rootInFile(key)];
     try {
       // Use the normalised key, because an editor may have changed the file's line ends. But keep the exact bytes if they open a vault: it
@@ -313,7 +313,7 @@ export class CustodianAccount {
     const [start, Unlocked] = await Promise.all([context.start(), unlockedCode()]);
     const recovery = this.#prepared?.start === start ? this.#prepared.recovery : context.custodians(start);
     const recovered = await recovery
-      .recover(secret, { ...context.reporting, ...this.#choosing })
+      .recover(secret, { ...context.reporting, ...this.#optionsForVaultKey })
       .catch((thrown: unknown) => this.#finder.throwWithFreshStarts(thrown, start));
     this.#prepared = undefined;
     this.#finder.hasNoRecord = false;
@@ -322,7 +322,7 @@ export class CustodianAccount {
 
   async #recoverAtService(beginsVault: boolean): Promise<UnlockedAccount> {
     const Unlocked = await unlockedCode();
-    const recovered = await this.#context.service.recover(this.#choosing).catch(ofService);
+    const recovered = await this.#context.service.recover(this.#optionsForVaultKey).catch(rethrowForService);
     const source = { key: recovered.privateKey, level: "service", isFromHolder: true, mayBeginVault: !isBeingReplaced(recovered) } as const;
     return Unlocked.byKey(this.#context, source, { beginsVault, readAhead: this.#readAhead, atService: recovered });
   }

@@ -7,7 +7,7 @@ import type { CustodianSet } from "../custody/set.js";
 import { deleteSheets } from "../sheets/deletion.js";
 import type { SheetsDeletion } from "../sheets/results.js";
 import { type Context, vaultCode } from "./context.js";
-import { AccountError, ofService } from "./errors.js";
+import { AccountError, rethrowForService } from "./errors.js";
 import type { HeldKey } from "./held-key.js";
 
 /** @internal */
@@ -76,7 +76,7 @@ async function deleteKey(held: HeldKey): Promise<void> {
     throw new AccountError("keyStillNeeded");
   }
   if (level === "service") {
-    return deleteAtService(context).catch(ofService);
+    return deleteAtService(context).catch(rethrowForService);
   }
   held.isBeingDeleted = true;
   requireComplete(await held.custodians.delete(held.recoveredOrThrow, context.reporting), held.custodians.custodians);

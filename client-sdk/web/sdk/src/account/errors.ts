@@ -39,6 +39,6 @@ export class AccountError extends Error {
  * user of the service has neither.
  * @internal
  */
-export function ofService(thrown: unknown): never {
+export function rethrowForService(thrown: unknown): never {
   throw thrown instanceof CustodyError && !(thrown instanceof TokenRejectedError) ? new AccountError("serviceFails", thrown) : thrown;
 }

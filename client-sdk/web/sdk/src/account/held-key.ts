@@ -187,7 +187,7 @@ export class HeldKey {
    */
   async mayStillBeginVault(): Promise<boolean> {
     try {
-      const { isKept = true, isInEffect = true } = this.mayBeginVault && this.level !== "own" ? await this.#askLevel() : {};
+      const { isKept = true, isInEffect = true } = this.mayBeginVault && this.level !== "own" ? await this.#askHolderAboutKey() : {};
       this.mayBeginVault &&= isKept;
       return this.mayBeginVault && isInEffect;
     } catch (thrown) {
@@ -201,13 +201,13 @@ export class HeldKey {
    * invitation, or else by the record's id. Both change when the key is replaced, so the note then stops matching.
    */
   async noteTheft(): Promise<void> {
-    const [stolen] = await this.#namesOfKeys();
+    const [stolen] = await this.#idsOfPresentKey();
     return this.context.note(stolen ? { stolen } : {});
   }
 
   async isTheftUnfinished(): Promise<boolean> {
     const { stolen } = await this.context.notes.read();
-    if (stolen !== undefined && (await this.#namesOfKeys()).includes(stolen)) {
+    if (stolen !== undefined && (await this.#idsOfPresentKey()).includes(stolen)) {
       return true;
     }
     const { recovered } = this;
@@ -226,7 +226,7 @@ export class HeldKey {
     this.vault?.dispose();
   }
 
-  async #askLevel(): Promise<{ isKept: boolean; isInEffect?: boolean }> {
+  async #askHolderAboutKey(): Promise<{ isKept: boolean; isInEffect?: boolean }> {
     if (this.level === "service") {
       const now = await this.context.service.recover();
       return this.withKey((key) => Promise.resolve({ isKept: equalBytes(now.privateKey, key) })).finally(() => now.dispose());
@@ -235,7 +235,7 @@ export class HeldKey {
     return { isKept: record !== undefined && record.id === this.recovered?.record.id && !isExhausted, isInEffect };
   }
 
-  async #namesOfKeys(): Promise<string[]> {
+  async #idsOfPresentKey(): Promise<string[]> {
     return [await this.vault?.contacts.invitation(), this.recovered?.record.id].filter((name) => name !== undefined);
   }
 

@@ -1,5 +1,5 @@
 /** Replaces the key of an unlocked account, and cleans up after a replacement that left work undone. */
-import { MOST_RECORDS_FOR_WORDS } from "../custody/account/renewal.js";
+import { RECORD_LIMIT_FOR_RENEWAL } from "../custody/account/renewal.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { LoginsEnded, NewKeyOptions } from "../new-key/options.js";
 import { type Context, vaultCode } from "./context.js";
@@ -76,8 +76,8 @@ export async function renewAtService(context: Context, recovered: RecoverResult)
     // Renew whenever a node has left, even if most nodes are new. At the custodians, that would need the user's consent. Here it risks
     // nothing, because the service has the key anyway.
     const haveNodesLeft = recovered.record.participants.some((node) => context.service.custodians.standingOf(node) !== "present");
-    const isCrowded = 1 + leftovers.filter(({ isHeld }) => isHeld).length >= MOST_RECORDS_FOR_WORDS;
-    if (isRenewalDue || haveNodesLeft || (missingAt.length > 0 && !isCrowded)) {
+    const hasTooManyRecords = 1 + leftovers.filter(({ isHeld }) => isHeld).length >= RECORD_LIMIT_FOR_RENEWAL;
+    if (isRenewalDue || haveNodesLeft || (missingAt.length > 0 && !hasTooManyRecords)) {
       await context.inTurn(() => context.service.renew(recovered));
     }
   } finally {

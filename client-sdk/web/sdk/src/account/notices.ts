@@ -64,14 +64,14 @@ export class AccountNotices {
   async #servers(isForSheet = false): Promise<UserServers> {
     const { context, level } = this.#held;
     const { custodians, service, vault } = context.servers;
-    const keepsSomething = level === "custodians" || isForSheet || (await this.#keepSheets());
+    const keepsSomething = level === "custodians" || isForSheet || (await this.#custodiansKeepSheets());
     // Use the user's fresh start number, because a retired node is checked for a record under that number.
     const asked = custodians && keepsSomething ? context.custodians(await context.start()) : undefined;
     return { custodians: asked, service: level === "service" ? service : undefined, vault };
   }
 
   /** Whether the custodians keep a recovery sheet of the user. If no custodian answers, it uses the list from the previous call. */
-  async #keepSheets(): Promise<boolean> {
+  async #custodiansKeepSheets(): Promise<boolean> {
     const { custodians } = this.#held.context.servers;
     const list = custodians && (await listSheets(custodians));
     if (list && list.silent.length < custodians.custodians.nodes.length) {

@@ -32,7 +32,7 @@ export class Renewals {
     try {
       const reason = await planning;
       if (reason) {
-        await held.context.inTurn(() => this.#begin(recovered, secret, reason));
+        await held.context.inTurn(() => this.#startOrSkip(recovered, secret, reason));
       }
     } finally {
       this.isPlanned = this.isPlanned === isPlanned ? undefined : this.isPlanned;
@@ -40,7 +40,7 @@ export class Renewals {
   }
 
   /** Runs a change that the user has asked for. It first waits for a running renewal, and no renewal starts until the change has ended. */
-  async apart<T>(change: () => Promise<T>): Promise<T> {
+  async runChange<T>(change: () => Promise<T>): Promise<T> {
     this.#changes++;
     try {
       await this.#running;
@@ -54,7 +54,7 @@ export class Renewals {
    * Starts the renewal, or skips it if the user is changing the key or has recovered again. Waiting could deadlock: the renewal holds the
    * app's lock, and the user's change may be waiting for that lock.
    */
-  async #begin(recovered: RecoverResult, secret: string, reason: Reason): Promise<void> {
+  async #startOrSkip(recovered: RecoverResult, secret: string, reason: Reason): Promise<void> {
     if (this.#changes === 0 && this.held.recovered === recovered) {
       const renewal = renew(this.held, recovered, secret, reason);
       this.#running = renewal.catch(() => undefined);
@@ -71,7 +71,7 @@ async function reasonToRenew(held: HeldKey, recovered: RecoverResult, isNewRecor
     return undefined;
   }
   const { isRenewalDue } = await recovered.settlement;
-  const sawDepositFail = !isNewRecord && (await hasTryForMissedNodes(held, recovered));
+  const sawDepositFail = !isNewRecord && (await shouldRenewForMissedNodes(held, recovered));
   return (isRenewalDue || sawDepositFail) && !(await held.isTheftUnfinished()) ? { sawDepositFail } : undefined;
 }
 
@@ -79,7 +79,7 @@ async function reasonToRenew(held: HeldKey, recovered: RecoverResult, isNewRecor
  * Whether to renew now for nodes that failed to store this device's record. The device tries that only once, so it waits for an unlock at
  * which every present node answers.
  */
-async function hasTryForMissedNodes({ context, custodians }: HeldKey, { record }: RecoverResult): Promise<boolean> {
+async function shouldRenewForMissedNodes({ context, custodians }: HeldKey, { record }: RecoverResult): Promise<boolean> {
   const { missed } = await context.notes.read();
   if (missed?.record !== record.id || missed.isTried) {
     return false;

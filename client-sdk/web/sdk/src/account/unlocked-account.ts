@@ -35,7 +35,7 @@ interface Opening {
 }
 
 /** The vault failures that do not mean a wrong key. The account still unlocks, so that the user can decide, for example to undo a reset. */
-const TO_DECIDE = ["notFound", "replaced", "untrustworthy", "accountGone"];
+const FAILURES_FOR_USER_TO_DECIDE = ["notFound", "replaced", "untrustworthy", "accountGone"];
 
 /**
  * An account that has the user's key in memory. Show {@link attention} after unlocking, and dispose the account to lock it.
@@ -73,10 +73,10 @@ export class UnlockedAccount {
     // Create a vault only once enough nodes have the record ACTIVE. A PENDING record can be recovered, but its enrolment may still delete
     // it.
     const beginsVault = opening.beginsVault && (await recovered.settlement).isInEffect;
-    await Promise.all([context.rememberStart(start), account.#begin({ ...opening, beginsVault })]);
+    await Promise.all([context.rememberStart(start), account.#tryOpenVault({ ...opening, beginsVault })]);
     // For a new user, wait until the owner key is stored. They may forget the secret before they ever type it again.
     await (opening.beginsVault ? held.ownerKeyStored : undefined);
-    account.#later(account.#renewals.after(secret, opening.beginsVault));
+    account.#inBackground(account.#renewals.after(secret, opening.beginsVault));
     return account;
   }
 
@@ -85,11 +85,11 @@ export class UnlockedAccount {
     const account = new UnlockedAccount(new HeldKey(context, await context.start(), source));
     if (opening.atService) {
       account.#settlement = opening.atService.settlement;
-      account.#later(renewAtService(context, opening.atService));
+      account.#inBackground(renewAtService(context, opening.atService));
     }
-    await account.#begin(opening);
+    await account.#tryOpenVault(opening);
     const error = account.vaultError as Partial<VaultError> | undefined;
-    if (opening.checksKey && error && !TO_DECIDE.includes(error.failure ?? "")) {
+    if (opening.checksKey && error && !FAILURES_FOR_USER_TO_DECIDE.includes(error.failure ?? "")) {
       account.dispose();
       throw error.failure === "wrongRoot" || error instanceof AccountError ? new AccountError("otherKey") : (error as Error);
     }
@@ -178,12 +178,12 @@ export class UnlockedAccount {
 
   /** Lists the warnings for the user, the most urgent first. It asks the servers, waits for slow ones, and costs no attempt. */
   async attention(): Promise<Attention[]> {
-    return attentionOf(await this.#call(() => findingsOf(this.#held, this.#renewals, this.sheets)));
+    return attentionOf(await this.#withTokenCache(() => findingsOf(this.#held, this.#renewals, this.sheets)));
   }
 
   /** Tries to open the vault again after a failure. It needs no new recovery of the key. */
   async openVault(): Promise<void> {
-    return this.#call(() => this.#open((client, key, options) => client.open(key, options)));
+    return this.#withTokenCache(() => this.#open((client, key, options) => client.open(key, options)));
   }
 
   /**
@@ -191,15 +191,15 @@ export class UnlockedAccount {
    * only if the user expects that, such as after a restore that the operator has confirmed. Then show them `vault.lost`.
    */
   async believeVault(): Promise<void> {
-    return this.#call(async () => {
-      const createAccount = await this.#renewals.apart(() => this.#held.mayStillBeginVault());
+    return this.#withTokenCache(async () => {
+      const createAccount = await this.#renewals.runChange(() => this.#held.mayStillBeginVault());
       return this.#open((client, key, options) => client.open(key, { ...options, discardStore: true, createAccount }));
     });
   }
 
   /** Cancels a reset of the vault that somebody has asked for, or brings back the vault that a reset has set aside. */
   async undoReset(): Promise<void> {
-    return this.#call(async () => {
+    return this.#withTokenCache(async () => {
       const { context, recovered, vault, isFromHolder } = this.#held;
       if (!vault) {
         return this.#open((client, key, options) => client.undoReset(key, options, recovered ? !isBeingReplaced(recovered) : isFromHolder));
@@ -215,9 +215,9 @@ export class UnlockedAccount {
    * @throws {WrongSecretError | RecordChangedError} `RecordChangedError`: the secret opens another key by now.
    */
   async confirm(secret: string): Promise<void> {
-    return this.#call(async () => {
-      await this.#renewals.apart(() => confirm(this.#held, secret));
-      this.#later(this.#renewals.after(secret));
+    return this.#withTokenCache(async () => {
+      await this.#renewals.runChange(() => confirm(this.#held, secret));
+      this.#inBackground(this.#renewals.after(secret));
     });
   }
 
@@ -249,7 +249,7 @@ export class UnlockedAccount {
 
   /** Whether {@link changeForgottenSecret} works now. */
   async canChangeForgottenSecret(): Promise<boolean> {
-    return this.#call(() => canChangeForgottenSecret(this.#held));
+    return this.#withTokenCache(() => canChangeForgottenSecret(this.#held));
   }
 
   /**
@@ -275,9 +275,9 @@ export class UnlockedAccount {
    * @throws {NewKeyError | CustodyError | VaultError}
    */
   async replaceKey(options: ReplaceKeyOptions): Promise<void> {
-    return this.#call(async () => {
-      await this.#renewals.apart(() => replaceKey(this.#held, options));
-      await this.#begin({});
+    return this.#withTokenCache(async () => {
+      await this.#renewals.runChange(() => replaceKey(this.#held, options));
+      await this.#tryOpenVault({});
     });
   }
 
@@ -321,21 +321,21 @@ export class UnlockedAccount {
   }
 
   /** Runs one public call with a token cache, so that the app is asked only once for each server's token. */
-  async #call<T>(work: () => Promise<T>): Promise<T> {
+  async #withTokenCache<T>(work: () => Promise<T>): Promise<T> {
     return this.#held.context.tokens.during(work);
   }
 
   async #change<T>(change: () => Promise<T>): Promise<T> {
-    return this.#call(() => this.#renewals.apart(change));
+    return this.#withTokenCache(() => this.#renewals.runChange(change));
   }
 
   /**
    * Opens the vault, if the app has one, and starts the cleanup. It never throws, so that a failing vault does not discard the recovered
    * key.
    */
-  async #begin({ beginsVault = false, readAhead }: Opening): Promise<void> {
+  async #tryOpenVault({ beginsVault = false, readAhead }: Opening): Promise<void> {
     if (!this.#held.context.servers.vault) {
-      this.#tidy();
+      this.#startCleanup();
       return;
     }
     const createAccount = beginsVault && this.mayBeginVault;
@@ -344,22 +344,22 @@ export class UnlockedAccount {
 
   async #open(opener: Opener): Promise<void> {
     await this.#held.openVault(opener);
-    this.#tidy();
+    this.#startCleanup();
   }
 
   /**
    * Starts the cleanup in the background: the sheets' passes, a former key at the service, and a thief's logins. The passes wait until the
    * nodes have reset their attempt counters.
    */
-  #tidy(): void {
+  #startCleanup(): void {
     const held = this.#held;
-    this.#later(this.settlement.then(() => held.context.servers.custodians && this.sheets.tidyOnce()));
-    this.#later(destroyAtService(held));
-    this.#later(endLoginsLate(held.context));
+    this.#inBackground(this.settlement.then(() => held.context.servers.custodians && this.sheets.tidyOnce()));
+    this.#inBackground(destroyAtService(held));
+    this.#inBackground(endLoginsLate(held.context));
   }
 
   /** Adds a background step that {@link idle} waits for. A failure is ignored, because the next unlocking repeats the step. */
-  #later(step: Promise<unknown>): void {
+  #inBackground(step: Promise<unknown>): void {
     this.#background = Promise.all([this.#background, this.#held.context.tokens.keepFor(() => step).catch(() => undefined)]);
   }
 }

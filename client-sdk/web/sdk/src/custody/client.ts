@@ -70,7 +70,7 @@ export class CustodianClient {
 
   /** Asks what the nodes hold. It costs no attempt. */
   async describe(options: CallOptions = {}): Promise<AccountDescription> {
-    return (await this.#look(options)).account;
+    return (await this.#describe(options)).account;
   }
 
   /**
@@ -87,7 +87,7 @@ export class CustodianClient {
    * @throws {SeveralKeysError} The remains of a former record are in the way. Make a fresh start.
    */
   async enroll(key: Uint8Array, secret: string, options: EnrollOptions = {}): Promise<EnrollResult> {
-    return this.#withNew(key, secret, options, async (copy, typed) => {
+    return this.#withKeyAndSecret(key, secret, options, async (copy, typed) => {
       const payload = payloadFor(copy, options);
       const operation = this.begin(options);
       return Enrolment.run(operation, await usualState(operation), payload, typed);
@@ -108,7 +108,7 @@ export class CustodianClient {
    */
   async prepareRecovery(options: CallOptions = {}): Promise<RecoverySession> {
     prepareStretching(this.#settings.argon2id);
-    const [{ view, account }] = await Promise.all([this.#look(options), warmUpCurve()]);
+    const [{ view, account }] = await Promise.all([this.#describe(options), warmUpCurve()]);
     if (account.absence) {
       throw account.absence;
     }
@@ -132,7 +132,9 @@ export class CustodianClient {
    * @throws {SeveralKeysError | RecordChangedError | EnrollmentRefusedError | TooFewNodesError}
    */
   async replace(recovered: RecoverResult, key: Uint8Array, secret: string, options: ReplaceOptions = {}): Promise<EnrollResult> {
-    return this.#withNew(key, secret, options, (copy, typed) => recovered.use((opened) => this.#change(opened, copy, typed, options)));
+    return this.#withKeyAndSecret(key, secret, options, (copy, typed) =>
+      recovered.use((opened) => this.#change(opened, copy, typed, options)),
+    );
   }
 
   /** Makes a new record with the same key and secret, at the present nodes. */
@@ -195,7 +197,7 @@ export class CustodianClient {
     secret: string,
     options: CallOptions,
   ): Promise<EnrollResult> {
-    return this.#withNew(key, secret, options, (copy, typed) =>
+    return this.#withKeyAndSecret(key, secret, options, (copy, typed) =>
       using(new OpenedRecord(owner.header, payloadFor(copy.slice(), {}), owner.key, typed), (opened) =>
         this.#change(opened, copy, typed, options),
       ),
@@ -207,7 +209,7 @@ export class CustodianClient {
    * @internal
    */
   async describeAfter(recovered: RecoverResult | undefined): Promise<AccountDescription> {
-    return (await this.#look({}, recovered)).account;
+    return (await this.#describe({}, recovered)).account;
   }
 
   /**
@@ -245,7 +247,7 @@ export class CustodianClient {
     return new TypedSecret(secret);
   }
 
-  async #look(options: CallOptions, recovered?: RecoverResult): Promise<{ view: AccountView; account: AccountDescription }> {
+  async #describe(options: CallOptions, recovered?: RecoverResult): Promise<{ view: AccountView; account: AccountDescription }> {
     const operation = this.begin(options);
     const view = await new AccountQuery(operation).decided(this.#settings.slowNodeGraceMs);
     throwIfAborted(options.signal);
@@ -279,7 +281,7 @@ export class CustodianClient {
   }
 
   /** Validates the input for a new record, and runs `work` on a copy of the key, so that the caller may zero its own bytes at once. */
-  async #withNew<T>(
+  async #withKeyAndSecret<T>(
     key: Uint8Array,
     secret: string,
     options: EnrollOptions,

@@ -73,7 +73,7 @@ export class RecordLevel implements KeyLevel {
   }
 
   async look(): Promise<LevelState> {
-    const shown = await this.#show();
+    const shown = await this.#describe();
     if (shown.view.unknown.length > 0) {
       throw new OutdatedSetError(shown.view.unknown);
     }
@@ -81,7 +81,7 @@ export class RecordLevel implements KeyLevel {
     return {
       nodes: this.#participants,
       missing: this.#missingIn(shown),
-      spare: this.#spareIn(shown),
+      spare: this.#allowedMissingIn(shown),
       canGiveBack: chosen !== undefined,
       records: obstacles(
         { view: shown.view, present: undefined, dispensable: [] },
@@ -94,7 +94,7 @@ export class RecordLevel implements KeyLevel {
   async giveBack(fits: (root: Uint8Array) => Promise<boolean>): Promise<KeptRoot> {
     const present = (this.#present = await this.#recoverPresent(fits));
     this.#opened.add(present);
-    const { beside, sameKey } = await this.#besidePresent();
+    const { beside, sameKey } = await this.#describeOtherRecords();
     this.#givenUp = beside.map(({ record }) => record.id);
     const others = beside.filter(({ isHeld, record }) => isHeld && !sameKey.includes(record.id));
     const kept = { root: present.privateKey, stored: present.record.created };
@@ -128,7 +128,7 @@ export class RecordLevel implements KeyLevel {
       this.#next = { secret, record: (await client.enroll(root, secret, this.#options)).record.id };
       return;
     }
-    await this.#release(this.#givenUp);
+    await this.#requireSavedIfNeeded(this.#givenUp);
     const contentType = tag && contentTypeOf({ ...tag, former: former.record.id });
     const how = { ...this.#options, contentType, keepFormerRecord: true, giveUp: this.#givenUp };
     this.#next = { secret, record: (await client.replace(former, root, secret, how)).record.id };
@@ -144,16 +144,16 @@ export class RecordLevel implements KeyLevel {
   }
 
   async destroyOthers(): Promise<void> {
-    const before = await this.#besidePresent();
+    const before = await this.#describeOtherRecords();
     if (before.beside.length === 0) {
       return;
     }
     this.#requireEnough(before);
-    await this.#release(this.#givenUp);
+    await this.#requireSavedIfNeeded(this.#givenUp);
     await (before.canRetire ? this.client.retire(this.recovered, this.#givenUp, this.#options) : this.#renew());
 
     // Check that no other record is left, because whoever can recover another record can replace the new one.
-    const after = await this.#besidePresent();
+    const after = await this.#describeOtherRecords();
     const held = after.beside.filter(({ isHeld }) => isHeld);
     if (held.some(({ record }) => !this.#givenUp.includes(record.id))) {
       throw new RecordChangedError(after.outcomes);
@@ -167,8 +167,8 @@ export class RecordLevel implements KeyLevel {
     if (!this.#present) {
       return;
     }
-    await this.#release([this.#present.record.id, ...this.#givenUp]);
-    if ((await this.#besidePresent()).beside.some(({ isNewer }) => isNewer)) {
+    await this.#requireSavedIfNeeded([this.#present.record.id, ...this.#givenUp]);
+    if ((await this.#describeOtherRecords()).beside.some(({ isNewer }) => isNewer)) {
       // A record's owner key cannot delete a newer record. So a renewal first replaces all records by one that this device can delete.
       await this.#renew();
     }
@@ -196,7 +196,7 @@ export class RecordLevel implements KeyLevel {
 
   /** Recovers the present root. It first checks that a record exists, so that the user is not asked for a secret in vain. */
   async #recoverPresent(accept: (root: Uint8Array) => Promise<boolean>): Promise<RecoverResult> {
-    const { view, outcomes } = await this.#show();
+    const { view, outcomes } = await this.#describe();
     if (!chosenRecord(view)) {
       throw absence(view, outcomes);
     }
@@ -238,7 +238,7 @@ export class RecordLevel implements KeyLevel {
   /**
    * Call this before destroying these records. For each record whose root is known, it has the user save a root that may still be needed.
    */
-  async #release(records: readonly RecordId[]): Promise<void> {
+  async #requireSavedIfNeeded(records: readonly RecordId[]): Promise<void> {
     for (const recovered of this.#opened) {
       if (records.includes(recovered.record.id)) {
         await this.saved.release(recovered.privateKey);
@@ -246,9 +246,9 @@ export class RecordLevel implements KeyLevel {
     }
   }
 
-  async #besidePresent(): Promise<Shown & { beside: LeftoverRecord[]; sameKey: readonly RecordId[]; canRetire: boolean }> {
+  async #describeOtherRecords(): Promise<Shown & { beside: LeftoverRecord[]; sameKey: readonly RecordId[]; canRetire: boolean }> {
     return this.recovered.use(async ({ header, sameKey }) => {
-      const { view, outcomes } = await this.#show();
+      const { view, outcomes } = await this.#describe();
       const present = view.find(header);
       if (!present?.isHeld) {
         throw view.couldHideRecord || present?.couldBeHeld ? absence(view, outcomes) : new RecordChangedError(outcomes);
@@ -262,13 +262,13 @@ export class RecordLevel implements KeyLevel {
     });
   }
 
-  #spareIn({ view }: Shown): number {
+  #allowedMissingIn({ view }: Shown): number {
     return view.couldHideWholeRecord ? 0 : this.#participants.length - this.#needed;
   }
 
   #requireEnough(shown: Shown): void {
     const missing = this.#missingIn(shown);
-    if (missing.length > this.#spareIn(shown)) {
+    if (missing.length > this.#allowedMissingIn(shown)) {
       throw new NewKeyError("nodesMissing", missing);
     }
   }
@@ -286,7 +286,7 @@ export class RecordLevel implements KeyLevel {
     return missing.length > 0 || !view.couldHideWholeRecord ? missing : [...view.silent, ...view.strays];
   }
 
-  async #show(): Promise<Shown> {
+  async #describe(): Promise<Shown> {
     const operation = this.client.begin(this.#options);
     const view = await new AccountQuery(operation).whole();
     throwIfAborted(operation.signal);

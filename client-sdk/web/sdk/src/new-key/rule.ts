@@ -145,7 +145,7 @@ export function planOf(found: WalkFindings): WalkPlan {
   if (goal === "finish") {
     return plan([], key.hasFormerKeys ? lastSteps(key) : []);
   }
-  return goal === "undo" ? undoing(key) : whole(key);
+  return goal === "undo" ? planForUndo(key) : planForWholeWalk(key);
 }
 
 /**
@@ -166,10 +166,10 @@ function obstacleAtNodes({ holder, newHolder, isEveryNodeReady, custodiansKeepKe
   return isServiceLocked && newHolder === "service" ? "serviceLocked" : null;
 }
 
-function whole(key: KeyFindings): WalkPlan {
-  const keeping = aboutFormer(key.isMade && hasVault(key), key.olderVault === "opened");
+function planForWholeWalk(key: KeyFindings): WalkPlan {
+  const aboutFormerKey = questionsAboutFormerKey(key.isMade && hasVault(key), key.olderVault === "opened");
   return plan(
-    [...(hasUnopened(key) ? (["giveUpOthers"] as const) : []), ...keeping],
+    [...(hasUnopened(key) ? (["giveUpOthers"] as const) : []), ...aboutFormerKey],
     // An unfinished earlier replacement is completed first. A new root would not name the vault keys that still have to be replaced.
     [
       ...(key.hasFormerKeys ? NEW_KEYS : []),
@@ -187,11 +187,11 @@ function planForOwnWalk(key: KeyFindings, tag: NonNullable<KeyFindings["mark"]>)
     return stop("vaultMissing");
   }
   // The device lacks the former key and cannot test it. So assume that it opens any vault that a reset has set aside.
-  const keeping = aboutFormer(tag.wasMade && tag.hasVault, key.olderVault !== "none");
-  return plan([...(key.hasOthers ? (["giveUpOthers"] as const) : []), ...keeping], lastSteps(key));
+  const aboutFormerKey = questionsAboutFormerKey(tag.wasMade && tag.hasVault, key.olderVault !== "none");
+  return plan([...(key.hasOthers ? (["giveUpOthers"] as const) : []), ...aboutFormerKey], lastSteps(key));
 }
 
-function undoing(key: KeyFindings): WalkPlan {
+function planForUndo(key: KeyFindings): WalkPlan {
   if (key.hasFormerKeys) {
     return stop("cannotUndo");
   }
@@ -214,7 +214,7 @@ function lastSteps(key: KeyFindings): NewKeyStep[] {
  * Returns the question that makes the user save the former key, unless that key may be destroyed unsaved.
  * @param isMade Whether an SDK or `custody` generated the former key for this vault.
  */
-function aboutFormer(isMade: boolean, opensVault: boolean): WalkQuestion[] {
+function questionsAboutFormerKey(isMade: boolean, opensVault: boolean): WalkQuestion[] {
   return mayDestroy({ isSaved: false, isMade, opensVault }) ? [] : ["requireFormerKey"];
 }
 

@@ -52,7 +52,7 @@ class Walk {
   /** The present root at first, and the new root after the step `recover`. */
   #root: Uint8Array = new Uint8Array();
   /** The new root. It is empty before the step `prepare`. */
-  #next: Uint8Array = new Uint8Array();
+  #newRoot: Uint8Array = new Uint8Array();
 
   constructor(
     private readonly options: NewKeyOptions,
@@ -66,14 +66,14 @@ class Walk {
   async run(): Promise<Uint8Array> {
     const { options } = this;
     if (options.goal === "theft") {
-      this.#note(await lockOut(options));
+      this.#reportLockOut(await lockOut(options));
     }
-    const { steps } = await this.#ask();
+    const { steps } = await this.#planAndAsk();
     for (const [at, step] of steps.entries()) {
       try {
         throwIfAborted(options.signal);
         options.onStep?.(at, steps);
-        await this.#take(step);
+        await this.#takeStep(step);
       } catch (thrown) {
         await this.#offerNewKey(steps.slice(0, at));
         throw thrown;
@@ -87,10 +87,10 @@ class Walk {
     this.#session?.dispose();
     this.#levels.from.dispose();
     this.#levels.to.dispose();
-    zero(this.#next);
+    zero(this.#newRoot);
   }
 
-  #note(lockOut: LockOut): void {
+  #reportLockOut(lockOut: LockOut): void {
     this.#lockOut = lockOut;
     this.options.onLockOut?.(lockOut);
   }
@@ -104,7 +104,7 @@ class Walk {
   }
 
   /** Finds out which steps remain, and asks the user's consent. The step `prepare` asks for the new secret or key file later. */
-  async #ask(): Promise<WalkPlan> {
+  async #planAndAsk(): Promise<WalkPlan> {
     const { options, newHolder } = this;
     const { missing, ...atNodes } = await lookAtNodes(options, this.#levels, this.#lockOut);
     const known = {
@@ -125,16 +125,16 @@ class Walk {
     if (plan.steps.includes("prepare")) {
       await askAboutSheets(options, present.root);
     }
-    const finished = isOwnWalk ? present.unfinished : undefined;
+    const resumed = isOwnWalk ? present.unfinished : undefined;
     if (plan.questions.includes("giveUpOthers")) {
-      const others = present.unopened.filter(({ record }) => record.id !== finished?.former);
+      const others = present.unopened.filter(({ record }) => record.id !== resumed?.former);
       await giveUp(others, options.ask);
     }
     const isRequired = plan.questions.includes("requireFormerKey");
     // If the app brings its own new key, the former key is always offered as a file. A root that the SDK generates embeds the former keys,
     // which open old backups of the vault. The app's key may lack them.
     if (isRequired || (options.newKey && ["theft", "move"].includes(options.goal))) {
-      await this.#saved.offer(finished?.readFormer ?? present.root, { which: "former", isRequired });
+      await this.#saved.offer(resumed?.readFormer ?? present.root, { which: "former", isRequired });
     }
     return plan;
   }
@@ -144,13 +144,13 @@ class Walk {
     [this.#root, this.#session] = [present.root, present.session];
     if (this.#lockOut?.isSharingEnded === false) {
       const isSharingEnded = present.session ? await endSharing(present.session) : present.findings.vault === "none";
-      this.#note({ ...this.#lockOut, isSharingEnded });
+      this.#reportLockOut({ ...this.#lockOut, isSharingEnded });
     }
     const isFileNewer = this.options.holder === "own" && present.session?.isFromBeforeNewKey === true;
     return { ...present, findings: { ...present.findings, mayBeAbandoned: isFileNewer && (await isAnyKeyKept(this.options)) } };
   }
 
-  async #take(step: NewKeyStep): Promise<unknown> {
+  async #takeStep(step: NewKeyStep): Promise<unknown> {
     const { to } = this.#levels;
     switch (step) {
       case "prepare":
@@ -158,9 +158,9 @@ class Walk {
         // The recovery sheets are deleted this early because only the former key can delete them, and a resumed run may lack that key.
         return deleteFormerSheets(this.options, this.#root, this.#session);
       case "addRoot":
-        return changeRoot(this.#vault, this.#next, this.#root, { endsSharing: true });
+        return changeRoot(this.#vault, this.#newRoot, this.#root, { endsSharing: true });
       case "deposit":
-        return to.deposit(this.#next, this.#tagsRecord ? { hasVault: !!this.#session, wasMade: !!madeFor(this.#root) } : undefined);
+        return to.deposit(this.#newRoot, this.#tagsRecord ? { hasVault: !!this.#session, wasMade: !!madeFor(this.#root) } : undefined);
       case "recover":
         return (this.#root = await to.recover());
       case "useNewKey":
@@ -191,13 +191,13 @@ class Walk {
     if (newKey && equalBytes(newKey, this.#root)) {
       throw new RangeError("newKey should differ from the present key");
     }
-    const plain = (this.#next = newKey ? new Uint8Array(newKey) : makeRoot(this.newHolder));
+    const plain = (this.#newRoot = newKey ? new Uint8Array(newKey) : makeRoot(this.newHolder));
     const staysAsItIs = this.#tagsRecord && newKey !== undefined && !mayExtendNewKey;
     if (this.#session && !staysAsItIs) {
-      this.#next = await extendRoot(this.#session, plain, this.#root, !this.#tagsRecord);
+      this.#newRoot = await extendRoot(this.#session, plain, this.#root, !this.#tagsRecord);
       zero(plain);
     }
-    await this.#levels.to.prepare(this.#next);
+    await this.#levels.to.prepare(this.#newRoot);
   }
 
   /** Hands the app a copy of the new root. If the app zeroed the original, the remaining steps would use zeros as the key. */

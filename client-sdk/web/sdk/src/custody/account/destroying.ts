@@ -87,8 +87,8 @@ export function afterRecovery(situation: RetirementFacts & { present: Header }, 
     kept.some((older) => view.isCredible(older) && older.header.generation < header.generation);
   const isSettled = nodesOf(present).every((node) => active.includes(node));
   const candidates = isSettled ? view.beside(present) : redundantRecords(situation, active);
-  const going = candidates.filter((record) => record.header.id !== present.id && !kept.includes(record) && !isLink(record));
-  return retire(going, active);
+  const toRetire = candidates.filter((record) => record.header.id !== present.id && !kept.includes(record) && !isLink(record));
+  return retire(toRetire, active);
 }
 
 /**
@@ -124,8 +124,8 @@ export function onRequest(
   active: readonly NodeId[],
   needed = present.participants.length,
 ): Destruction[] {
-  const going = view.beside(present).filter(({ header }) => header.id !== present.id && givenUp.includes(header.id));
-  return active.length >= needed ? retire(going, active) : [];
+  const toRetire = view.beside(present).filter(({ header }) => header.id !== present.id && givenUp.includes(header.id));
+  return active.length >= needed ? retire(toRetire, active) : [];
 }
 
 /**
@@ -148,8 +148,8 @@ export function afterChange(
     ({ node, live }) =>
       view.set.standingOf(node) === "retired" && !view.strays.includes(node) && !live.some(({ header }) => header.id === kept?.id),
   );
-  const going = view.records.filter(({ header }) => header.id !== kept?.id);
-  return [...retire(going, active), ...formerNodes.flatMap(({ live }) => deleteAll(live, isOwned))];
+  const toRetire = view.records.filter(({ header }) => header.id !== kept?.id);
+  return [...retire(toRetire, active), ...formerNodes.flatMap(({ live }) => deleteAll(live, isOwned))];
 }
 
 /**

@@ -9,13 +9,13 @@ import { hindranceToChange, lacksAnswers, quorumOf } from "./destroying.js";
  * If only one node reports a reason to renew, the record must be this old. Otherwise one lying node could cause a renewal, and its mails to
  * the user, at each unlock.
  */
-const AGE_FOR_ONE_WORD_MS = 30 * 24 * 3600 * 1000;
+const AGE_FOR_SINGLE_REPORT_MS = 30 * 24 * 3600 * 1000;
 
 /**
  * Once the user has this many records, the nodes' reports alone cause no automatic renewal. A lying node can keep each renewal from
  * retiring the former record, and each further record gives a thief more guesses.
  */
-export const MOST_RECORDS_FOR_WORDS = 3;
+export const RECORD_LIMIT_FOR_RENEWAL = 3;
 
 export interface Renewal {
   /** When to renew. `later`: a renewal is due, but is not possible now. `onRequest`: it carries a risk, so the user must ask for it. */
@@ -35,27 +35,27 @@ export function renewalOf(view: AccountView, present: Header, sameKey: readonly 
   const participants = nodesOf(present);
   const left = participants.filter((node) => set.standingOf(node) !== "present");
   const joined = set.participants.map(({ id }) => id).filter((node) => !participants.includes(node));
-  const twins = view.beside(present).filter(({ header }) => sameKey.includes(header.id));
-  const words = new Set([
+  const withSameKey = view.beside(present).filter(({ header }) => sameKey.includes(header.id));
+  const reportingNodes = new Set([
     ...view.lacking(present),
     ...view.exhausted(present),
-    ...twins.flatMap(({ reports }) => reports.map(({ node }) => node)),
+    ...withSameKey.flatMap(({ reports }) => reports.map(({ node }) => node)),
   ]);
   const weaker = present.threshold < set.threshold ? participants : [];
-  const nodes = [...new Set([...left, ...joined, ...weaker, ...words])].sort();
+  const nodes = [...new Set([...left, ...joined, ...weaker, ...reportingNodes])].sort();
 
   // A creation time far in the future also counts as old, because the device that made the record may have had a wrong clock.
-  const isOld = Math.abs(now - Number(present.createdUnixMs)) > AGE_FOR_ONE_WORD_MS;
+  const isOld = Math.abs(now - Number(present.createdUnixMs)) > AGE_FOR_SINGLE_REPORT_MS;
   const hasSetChanged = left.length + joined.length + weaker.length > 0;
-  const hasEnoughWords = words.size >= (isOld || sawDepositFail ? 1 : 2);
-  if (!hasSetChanged && !hasEnoughWords) {
+  const hasEnoughReports = reportingNodes.size >= (isOld || sawDepositFail ? 1 : 2);
+  if (!hasSetChanged && !hasEnoughReports) {
     return { when: "never", nodes: [] };
   }
   // Wait until every present node answers. Otherwise the new record could have fewer key shares than the present record.
   if (lacksAnswers(view) || hindranceToChange(view, quorumOf(set))) {
     return { when: "later", nodes };
   }
-  const others = view.beside(present).filter((record) => !twins.includes(record));
+  const others = view.beside(present).filter((record) => !withSameKey.includes(record));
   if (others.some((record) => record.couldBeHeld)) {
     return { when: "later", nodes };
   }
@@ -63,9 +63,10 @@ export function renewalOf(view: AccountView, present: Header, sameKey: readonly 
   // are exempt: an interrupted renewal leaves them, and they must not block the next renewal.
   const destroysWhatGoneNodesComplete = others.some((record) => record.couldBeHeldWithGone && !record.isOnlyPending);
   const leavesNodeOut = view.takers.length < set.participants.length;
-  const isCrowded = !hasSetChanged && view.nodes.filter(({ live }) => live.length >= MOST_RECORDS_FOR_WORDS).length >= set.threshold;
+  const hasTooManyRecords =
+    !hasSetChanged && view.nodes.filter(({ live }) => live.length >= RECORD_LIMIT_FOR_RENEWAL).length >= set.threshold;
   // A large change of the set needs the user's request, because the set file may be wrong. After it, fewer nodes than before, or the new
   // nodes alone, could guess the secret offline.
   const isLargeChange = set.threshold < present.threshold || joined.length >= set.threshold;
-  return { when: destroysWhatGoneNodesComplete || leavesNodeOut || isCrowded || isLargeChange ? "onRequest" : "now", nodes };
+  return { when: destroysWhatGoneNodesComplete || leavesNodeOut || hasTooManyRecords || isLargeChange ? "onRequest" : "now", nodes };
 }

@@ -169,13 +169,13 @@ export class Recovery {
     const wrong = this.#tries.filter((tried) => tried.end === "wrong");
     const inEffect = chosenRecord(view)?.header.generation ?? 0n;
     const untried = this.#tries.filter((tried) => tried.end === "notTried");
-    const counting = untried.filter(
+    const relevant = untried.filter(
       ({ record }) => wrong.length === 0 || (view.isCredible(record) && record.header.generation >= inEffect),
     );
-    const hopeful = counting.find(({ record }) => !record.attempts.isExhausted);
+    const mayOpenLater = relevant.find(({ record }) => !record.attempts.isExhausted);
     const shown = wrong.find(({ record }) => record.header.generation === inEffect) ?? wrong[0];
-    if (hopeful || !shown) {
-      return (hopeful ?? counting[0])?.error ?? absence(view, nodes);
+    if (mayOpenLater || !shown) {
+      return (mayOpenLater ?? relevant[0])?.error ?? absence(view, nodes);
     }
 
     // Ask the nodes again, because only a new description has the delay that this wrong attempt has caused.

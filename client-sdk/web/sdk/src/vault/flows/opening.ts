@@ -53,7 +53,7 @@ export async function open(root: Uint8Array, options: VaultOptions, onBegun?: ()
   return begin(root, calls, async (session) => {
     await session.refresh();
     if (session.state.keyring) {
-      return endBroughtBack(session);
+      return withdrawRevivedGrants(session);
     }
     if (!(options.createAccount ?? true)) {
       throw noAccount();
@@ -87,7 +87,7 @@ export async function undoReset(root: Uint8Array, options: VaultOptions, isRecov
       throw noAccount();
     }
     if (session.told.state.resetMs === 0n) {
-      return endBroughtBack(session);
+      return withdrawRevivedGrants(session);
     }
     // Any Change cancels a pending reset, so an empty Change is enough.
     return session.inTurn((turn) =>
@@ -142,7 +142,7 @@ async function beginWith(root: RootFacts, calls: Calls, work: (session: Session)
  * Withdraws again the grants that a restored backup has revived. If this device knows of none, it makes no Change. After a restore the
  * vault pauses sharing until the next Change, and another device may know of a withdrawal that this device never saw.
  */
-async function endBroughtBack(session: Session): Promise<void> {
+async function withdrawRevivedGrants(session: Session): Promise<void> {
   if (!session.isReadOnly && broughtBack(session.state).length > 0) {
     await session.change(() => undefined);
   }
