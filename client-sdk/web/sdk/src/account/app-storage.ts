@@ -84,7 +84,10 @@ export function vaultStoreIn(storage: AppStorage, owner: string): VaultStore {
   return {
     load: async () => (await entry.read()).text,
     save: (text, { counter, replaces }) =>
-      entry.change((saved) => (saved.counter === undefined || saved.text === replaces || saved.counter < counter ? { text, counter } : {})),
+      entry.change((saved) => {
+        const mayOverwrite = saved.counter === undefined || saved.text === replaces || saved.counter < counter;
+        return mayOverwrite ? { text, counter } : {};
+      }),
     clear: () => entry.remove(),
   };
 }

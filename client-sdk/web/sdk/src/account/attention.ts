@@ -151,6 +151,7 @@ export function attentionOf(found: Findings): Attention[] {
   const arePassesUnchecked = !vaultError && tidied?.vaultError !== undefined && tidied.withoutPass.length === 0;
   const walk = ofWalk(found);
   const count = Math.max(0, ...found.foreignAttempts);
+  const mayBeIncomplete = isVaultSilent || arePassesUnchecked || found.couldHideClaim || (custody && doubtIn(custody));
   const all: (Attention | false | undefined)[] = [
     walk,
     ofCustody(found, walk !== undefined),
@@ -166,10 +167,7 @@ export function attentionOf(found: Findings): Attention[] {
     vault?.resetTime && { kind: "reset", next: "undoReset", time: vault.resetTime },
     // Paused sharing is not reported during a key replacement, because locking the thief out has caused the pause.
     vault?.isPaused && !walk && { kind: "sharingPaused", next: "checkShares" },
-    (isVaultSilent || arePassesUnchecked || found.couldHideClaim || (custody && doubtIn(custody))) && {
-      kind: "unchecked",
-      next: "askAgain",
-    },
+    mayBeIncomplete && { kind: "unchecked", next: "askAgain" },
   ];
   return all.filter((entry) => !!entry).sort((one, other) => KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind));
 }

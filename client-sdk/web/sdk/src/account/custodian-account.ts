@@ -227,7 +227,8 @@ export class CustodianAccount {
   async unlockWithService(): Promise<UnlockedAccount> {
     return this.#withTokenCache(async () => {
       // Check the level again: another device may have moved the key away from the service since the app called `look`.
-      if ((await this.#finder.find()).level !== "service" && !(await this.isMoveBrokenOff())) {
+      const { level } = await this.#finder.find();
+      if (level !== "service" && !(await this.isMoveBrokenOff())) {
         throw new AccountError("notAtService");
       }
       return this.#recoverAtService(false);
@@ -291,7 +292,8 @@ export class CustodianAccount {
   }
 
   async #unlockWithKey(key: Uint8Array, { isCopy = false, level }: KeyOptions): Promise<UnlockedAccount> {
-    const [given, normalised] = [copyOf(key), rootInFile(key)];
+    const given = copyOf(key);
+    const normalised = rootInFile(key);
     try {
       // Use the normalised key, because an editor may have changed the file's line ends. But keep the exact bytes if they open a vault: it
       // was then created from the changed file.
@@ -299,7 +301,8 @@ export class CustodianAccount {
       const isExact = vault && !equalBytes(given, normalised) && (await (await vaultCode()).opensVault(given, vault));
       const root = isExact ? given : normalised;
       const made = madeFor(root) ?? "custodians";
-      level ??= vault && made === "custodians" && (await this.#finder.lacksRecord()) ? "own" : made;
+      const isOnlyWithUser = !level && vault && made === "custodians" && (await this.#finder.lacksRecord());
+      level ??= isOnlyWithUser ? "own" : made;
       const source = { key: root, level, isFromHolder: level === "own" && !isCopy, mayBeginVault: false };
       return await (await unlockedCode()).byKey(this.#context, source, { readAhead: this.#readAhead, checksKey: true });
     } finally {

@@ -50,12 +50,14 @@ async function requireDeletableKey(held: HeldKey): Promise<void> {
   if (held.level !== "custodians") {
     return;
   }
-  const [{ custodians }, recovered] = [held, held.recoveredOrThrow];
+  const { custodians } = held;
+  const recovered = held.recoveredOrThrow;
   const { absence, record, leftovers, nodes } = await custodians.describe();
   if (absence) {
     throw absence;
   }
-  if (custodians.custodians.participants.some(({ id }) => !["answered", "outdatedSet"].includes(nodes.get(id)?.condition ?? ""))) {
+  const hasAnswered = (node: string): boolean => ["answered", "outdatedSet"].includes(nodes.get(node)?.condition ?? "");
+  if (!custodians.custodians.participants.every(({ id }) => hasAnswered(id))) {
     throw new AccountError("nodesMissing");
   }
   const isReplaced = record?.id !== recovered.record.id;
@@ -72,7 +74,8 @@ async function deleteKey(held: HeldKey): Promise<void> {
     return;
   }
   // The key is not deleted while it opens another vault, which a reset has set aside.
-  if (vault && (await held.withKey(async (key) => (await vaultCode()).opensVault(key, vault)))) {
+  const isStillNeeded = vault && (await held.withKey(async (key) => (await vaultCode()).opensVault(key, vault)));
+  if (isStillNeeded) {
     throw new AccountError("keyStillNeeded");
   }
   if (level === "service") {

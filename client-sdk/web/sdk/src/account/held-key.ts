@@ -57,7 +57,9 @@ export class HeldKey {
     public start: number,
     source: KeySource,
   ) {
-    [this.level, this.isFromHolder, this.mayBeginVault] = [source.level, source.isFromHolder, source.mayBeginVault];
+    this.level = source.level;
+    this.isFromHolder = source.isFromHolder;
+    this.mayBeginVault = source.mayBeginVault;
     this.#key = source.key.slice();
   }
 
@@ -112,7 +114,10 @@ export class HeldKey {
    */
   async keep(recovered: RecoverResult): Promise<void> {
     this.recovered?.dispose();
-    [this.recovered, this.level, this.isFromHolder, this.mayBeginVault] = [recovered, "custodians", true, mayBeginVault(recovered)];
+    this.recovered = recovered;
+    this.level = "custodians";
+    this.isFromHolder = true;
+    this.mayBeginVault = mayBeginVault(recovered);
     this.#storeOwnerKey();
     this.isEndangered = recovered.wasLastAttempt && (await recovered.settlement).confirmed.length < recovered.record.threshold;
     if (!this.#key) {
@@ -133,11 +138,13 @@ export class HeldKey {
     const saving = recovered.use(async ({ header, owner, payload: { secret: key } }) => {
       // Wait for the previous save, so that an older owner key cannot overwrite this one.
       const [{ leftovers }] = await Promise.all([recovered.settlement, former]);
-      if (context.maySealUnder(key) && (isAlone || !leftovers.some(({ isHeld }) => isHeld))) {
+      const isOnlyRecord = isAlone || !leftovers.some(({ isHeld }) => isHeld);
+      if (context.maySealUnder(key) && isOnlyRecord) {
         await store.save(await sealForApp(owner.privateKey, key, header));
       }
     });
-    await (this.ownerKeyStored = saving.catch(() => undefined));
+    this.ownerKeyStored = saving.catch(() => undefined);
+    await this.ownerKeyStored;
   }
 
   /** Switches to the new key after a key replacement, and zeroes it later. The caller must then open the vault again. */
@@ -145,8 +152,13 @@ export class HeldKey {
     const { isDisposed } = this;
     zero(this.#key);
     this.recovered?.dispose();
-    [this.recovered, this.beforeRenewal, this.isEndangered] = [undefined, undefined, false];
-    [this.#key, this.level, this.isFromHolder, this.mayBeginVault] = [key, level, true, false];
+    this.recovered = undefined;
+    this.beforeRenewal = undefined;
+    this.isEndangered = false;
+    this.#key = key;
+    this.level = level;
+    this.isFromHolder = true;
+    this.mayBeginVault = false;
     if (isDisposed) {
       this.dispose();
     }
@@ -166,10 +178,12 @@ export class HeldKey {
         return opener((await vaultCode()).VaultClient, key, { ...this.context.vault, holder, createAccount: false });
       });
       this.vault?.dispose();
-      [this.vault, this.vaultError] = [vault, undefined];
+      this.vault = vault;
+      this.vaultError = undefined;
     } catch (thrown) {
       this.vault?.dispose();
-      [this.vault, this.vaultError] = [undefined, thrown as Error];
+      this.vault = undefined;
+      this.vaultError = thrown as Error;
       throw thrown;
     }
     if (!this.#key) {
@@ -186,12 +200,19 @@ export class HeldKey {
    * unlocking. False if the holder does not answer.
    */
   async mayStillBeginVault(): Promise<boolean> {
+    if (!this.mayBeginVault || this.level === "own") {
+      return this.mayBeginVault;
+    }
     try {
-      const { isKept = true, isInEffect = true } = this.mayBeginVault && this.level !== "own" ? await this.#askHolderAboutKey() : {};
-      this.mayBeginVault &&= isKept;
+      const { isKept, isInEffect = true } = await this.#askHolderAboutKey();
+      if (!isKept) {
+        this.mayBeginVault = false;
+      }
       return this.mayBeginVault && isInEffect;
     } catch (thrown) {
-      this.mayBeginVault &&= !(thrown instanceof RecordNotFoundError);
+      if (thrown instanceof RecordNotFoundError) {
+        this.mayBeginVault = false;
+      }
       return false;
     }
   }

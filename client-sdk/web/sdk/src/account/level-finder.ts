@@ -48,8 +48,11 @@ export class LevelFinder {
    */
   async lacksRecord(): Promise<boolean> {
     const { context } = this;
-    if (!this.context.servers.custodians || !this.hasNoRecord) {
-      return !this.context.servers.custodians;
+    if (!context.servers.custodians) {
+      return true;
+    }
+    if (!this.hasNoRecord) {
+      return false;
     }
     return (await context.custodians(await context.start()).describe()).absence?.name === "RecordNotFoundError";
   }

@@ -33,7 +33,8 @@ export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Pro
   if (goal === "theft") {
     await held.noteTheft();
   }
-  held.replaceBy(await held.withKey(async (root) => (await vaultCode()).replaceKey({ ...walk, root })), level);
+  const newKey = await held.withKey(async (root) => (await vaultCode()).replaceKey({ ...walk, root }));
+  held.replaceBy(newKey, level);
   held.start = start;
 }
 
@@ -42,9 +43,12 @@ export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Pro
  * @internal
  */
 export async function endLoginsLate(context: Context): Promise<void> {
-  const [{ custodians }, { loginsToEnd = [] }] = [context.servers, await context.notes.read()];
+  const { custodians } = context.servers;
+  const { loginsToEnd = [] } = await context.notes.read();
   if (custodians && loginsToEnd.length > 0) {
-    await context.note({ loginsToEnd: failedIn(await (await vaultCode()).endAtNodes(custodians, {}, loginsToEnd)) });
+    const { endAtNodes } = await vaultCode();
+    const results = await endAtNodes(custodians, {}, loginsToEnd);
+    await context.note({ loginsToEnd: failedIn(results) });
   }
 }
 
@@ -58,8 +62,12 @@ function failedIn(results: Iterable<[string, LoginsEnded]>): string[] {
  */
 export async function destroyAtService({ context, level, vault }: HeldKey): Promise<void> {
   const { service } = context.servers;
-  const found = service && vault?.hasReplacedKeys ? await context.describeService() : undefined;
-  if (level === "service" ? found?.leftovers.length : found?.record) {
+  if (!service || !vault?.hasReplacedKeys) {
+    return;
+  }
+  const { record, leftovers } = await context.describeService();
+  const keepsFormerKey = level === "service" ? leftovers.length > 0 : record !== undefined;
+  if (keepsFormerKey) {
     const { destroyFormerKey } = await vaultCode();
     await context.inTurn(() => destroyFormerKey({ holder: "service", service, vault: context.vault, ask: { saveKey: () => false } }));
   }

@@ -42,7 +42,8 @@ export class AccountNotices {
    * `change({ add: addresses })`. Otherwise call {@link decline}. Undefined if there is nothing to ask.
    */
   async toConfirm(): Promise<AddressQuestion | undefined> {
-    const [servers, { context, level }] = [await this.#servers(), this.#held];
+    const servers = await this.#servers();
+    const { context, level } = this.#held;
     const { declinedNodes = [] } = await context.notes.read();
     // If a recovery sheet should be replaced, every present node needs the address, because each will keep the new sheet.
     const willKeep = (node: string): boolean =>
@@ -56,7 +57,8 @@ export class AccountNotices {
    * Notes that the user will not give their addresses to the custodians that {@link toConfirm} names now. This device does not ask again.
    */
   async decline(): Promise<void> {
-    const [{ nodes = [] } = {}, { context }] = [await this.toConfirm(), this.#held];
+    const { nodes = [] } = (await this.toConfirm()) ?? {};
+    const { context } = this.#held;
     const { declinedNodes = [] } = await context.notes.read();
     return context.note({ declinedNodes: [...declinedNodes, ...nodes] });
   }

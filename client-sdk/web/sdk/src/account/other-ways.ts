@@ -10,12 +10,15 @@ import { AccountError } from "./errors.js";
 
 /** @internal */
 export async function keyOfSheet(context: Context, typed: string): Promise<Uint8Array> {
-  const [login, { vault }, code] = [context.custodians(0), context.servers, SheetCode.parse(typed)];
+  const login = context.custodians(0);
+  const { vault } = context.servers;
+  const code = SheetCode.parse(typed);
   const holder = new SheetHolder(login.custodians, code, { ...login.settings, login });
   code.dispose();
   const sheet = await holder.open(context.reporting).finally(() => holder.dispose());
   try {
-    if (!(vault ? await (await vaultCode()).mayBecomeRoot(sheet, vault) : sheet.isOwn)) {
+    const isUsersKey = vault ? await (await vaultCode()).mayBecomeRoot(sheet, vault) : sheet.isOwn;
+    if (!isUsersKey) {
       throw new AccountError("otherSheet");
     }
     return sheet.key.slice();

@@ -28,14 +28,17 @@ export class Renewals {
     const { held } = this;
     const recovered = held.recoveredOrThrow;
     const planning = reasonToRenew(held, recovered, isNewRecord).catch(() => undefined);
-    const isPlanned = (this.isPlanned = planning.then((reason) => reason !== undefined));
+    const isPlanned = planning.then((reason) => reason !== undefined);
+    this.isPlanned = isPlanned;
     try {
       const reason = await planning;
       if (reason) {
         await held.context.inTurn(() => this.#startOrSkip(recovered, secret, reason));
       }
     } finally {
-      this.isPlanned = this.isPlanned === isPlanned ? undefined : this.isPlanned;
+      if (this.isPlanned === isPlanned) {
+        this.isPlanned = undefined;
+      }
     }
   }
 
@@ -72,7 +75,13 @@ async function reasonToRenew(held: HeldKey, recovered: RecoverResult, isNewRecor
   }
   const { isRenewalDue } = await recovered.settlement;
   const sawDepositFail = !isNewRecord && (await shouldRenewForMissedNodes(held, recovered));
-  return (isRenewalDue || sawDepositFail) && !(await held.isTheftUnfinished()) ? { sawDepositFail } : undefined;
+  if (!isRenewalDue && !sawDepositFail) {
+    return undefined;
+  }
+  if (await held.isTheftUnfinished()) {
+    return undefined;
+  }
+  return { sawDepositFail };
 }
 
 /**
@@ -102,13 +111,16 @@ async function renew(held: HeldKey, recovered: RecoverResult, secret: string, un
   // Recover the new record. If that fails, drop the former recovery, whose record is destroyed. A later change then asks for the secret.
   await confirm(held, secret, quietly).catch(() => {
     recovered.dispose();
-    held.recovered = held.recovered === recovered ? undefined : held.recovered;
+    if (held.recovered === recovered) {
+      held.recovered = undefined;
+    }
   });
   // If the app has locked the account meanwhile, still store the new owner key. Without it, nobody could change a forgotten secret.
   const { vault } = held.context.servers;
   if (held.isDisposed && vault) {
     const servers = { custodians: held.custodians, vault: { ...vault, store: undefined } };
-    (await (await vaultCode()).recoverForOwnerKey(servers, secret, record.id))?.dispose();
+    const renewed = await (await vaultCode()).recoverForOwnerKey(servers, secret, record.id);
+    renewed?.dispose();
   } else if (held.isDisposed && held.context.options.ownerKeyStore) {
     const renewed = await held.custodians.recover(secret, { record: record.id });
     await held.giveOwnerKeyToApp(renewed);

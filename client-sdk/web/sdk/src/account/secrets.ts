@@ -93,7 +93,10 @@ export async function freshStart(held: HeldKey, secret: string, number: number |
   await context.custodians(start).enroll(held.key, secret, context.reporting);
   await context.rememberStart(start);
   held.recovered?.dispose();
-  [held.start, held.recovered, held.level, held.isFromHolder] = [start, undefined, "custodians", false];
+  held.start = start;
+  held.recovered = undefined;
+  held.level = "custodians";
+  held.isFromHolder = false;
   // A failed test recovery is ignored: the record exists, so the user must be told its number.
   await confirm(held, secret).catch(() => undefined);
   return start;
@@ -146,6 +149,9 @@ async function ownerFromApp(held: HeldKey): Promise<FoundOwner["owner"]> {
   if (!sealed) {
     return undefined;
   }
-  return (await findOwner(held.custodians, reporting, async (header) => ownerOf(header, await openFromApp(sealed, held.key, header))))
-    .owner;
+  const { owner } = await findOwner(held.custodians, reporting, async (header) => {
+    const ownerKey = await openFromApp(sealed, held.key, header);
+    return ownerOf(header, ownerKey);
+  });
+  return owner;
 }

@@ -91,7 +91,8 @@ export class UnlockedAccount {
     const error = account.vaultError as Partial<VaultError> | undefined;
     if (opening.checksKey && error && !FAILURES_FOR_USER_TO_DECIDE.includes(error.failure ?? "")) {
       account.dispose();
-      throw error.failure === "wrongRoot" || error instanceof AccountError ? new AccountError("otherKey") : (error as Error);
+      const isWrongKey = error.failure === "wrongRoot" || error instanceof AccountError;
+      throw isWrongKey ? new AccountError("otherKey") : (error as Error);
     }
     return account;
   }
@@ -202,10 +203,12 @@ export class UnlockedAccount {
     return this.#withTokenCache(async () => {
       const { context, recovered, vault, isFromHolder } = this.#held;
       if (!vault) {
-        return this.#open((client, key, options) => client.undoReset(key, options, recovered ? !isBeingReplaced(recovered) : isFromHolder));
+        const mayDropOtherRoot = recovered ? !isBeingReplaced(recovered) : isFromHolder;
+        return this.#open((client, key, options) => client.undoReset(key, options, mayDropOtherRoot));
       }
       // The key is not passed as freshly recovered, because it may be hours old. If two roots open the vault, this call then drops neither.
-      (await this.#held.withKey(async (key) => (await vaultCode()).VaultClient.undoReset(key, context.vault))).dispose();
+      const reopened = await this.#held.withKey(async (key) => (await vaultCode()).VaultClient.undoReset(key, context.vault));
+      reopened.dispose();
       await vault.refresh();
     });
   }

@@ -77,7 +77,8 @@ export class RecoverResult {
       await this.settlement;
       return await change(opened);
     } finally {
-      if (--this.#uses === 0 && !this.#opened) {
+      this.#uses--;
+      if (this.#uses === 0 && !this.#opened) {
         opened.dispose();
       }
     }

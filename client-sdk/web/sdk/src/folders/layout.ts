@@ -35,10 +35,13 @@ export function layoutOf(index: Index, newest: readonly NewestVersion[]): Folder
   const names = firstOfEach(index.names, ({ id }) => id);
   const trash = firstOfEach(index.trash, ({ id }) => id);
   const places = newest.map(({ id, version, card }): ItemLocation => {
-    const [renamed, thrown] = [names.get(id), trash.get(id)];
+    const renamed = names.get(id);
+    const trashEntry = trash.get(id);
     const name = renamed?.card === card ? renamed.name : card;
-    const folder = (thrown ? thrown.folder : filed.get(id)?.path) ?? "";
-    return { id, version, card, name, folder, trashed: thrown && version <= thrown.version ? thrown.time : undefined };
+    const folder = (trashEntry ? trashEntry.folder : filed.get(id)?.path) ?? "";
+    // An item leaves the trash when it gets a newer version than the version that was put there.
+    const isStillInTrash = trashEntry && version <= trashEntry.version;
+    return { id, version, card, name, folder, trashed: isStillInTrash ? trashEntry.time : undefined };
   });
   const paths = new Set([...listed.map(({ path }) => path), ...places.filter(isKept).map(({ folder }) => folder)]);
   return { folders: new Set([...paths].flatMap(withParents)), places: new Map(places.map((place) => [place.id, place])) };

@@ -35,7 +35,11 @@ export async function destroyFormerKey(options: FormerKeyOptions): Promise<boole
     const { root, unopened } = await level.giveBack((key) => fitsVault(key, vault));
     const isPresent = await fitsVault(root, vault);
     await giveUp(unopened, ask);
-    await (isPresent ? level.destroyOthers() : level.destroyAll());
+    if (isPresent) {
+      await level.destroyOthers();
+    } else {
+      await level.destroyAll();
+    }
     return !isPresent;
   } finally {
     level.dispose();

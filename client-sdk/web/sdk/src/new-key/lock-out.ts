@@ -57,7 +57,9 @@ export async function endAtNodes(
 async function lockOutOfVault(options: VaultOptions, root?: Uint8Array, signal?: AbortSignal): Promise<Omit<LockOut, "nodes">> {
   const answer = await new Calls({ ...options, ...NEW_TOKENS }).unary(Vault.method.endLogins, {}, { signal }).catch(asValue);
   const isEnded = root && (await endSharingWith(root, options).catch(asValue));
-  const [vault, paused] = answer instanceof VaultError ? [resultOf(answer.outcome), false] : (["ended", answer.paused] as const);
+  const hasFailed = answer instanceof VaultError;
+  const vault = hasFailed ? resultOf(answer.outcome) : "ended";
+  const paused = !hasFailed && answer.paused;
   return { vault, isSharingEnded: typeof isEnded === "boolean" ? isEnded : paused };
 }
 
@@ -75,5 +77,8 @@ function asValue(thrown: unknown): VaultError {
 }
 
 function resultOf(outcome: NodeOutcome | undefined): LoginsEnded {
-  return outcome?.condition === "answered" ? "ended" : outcome?.isUnknownCall ? "unsupported" : "failed";
+  if (outcome?.condition === "answered") {
+    return "ended";
+  }
+  return outcome?.isUnknownCall ? "unsupported" : "failed";
 }

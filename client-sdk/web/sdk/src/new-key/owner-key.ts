@@ -92,13 +92,17 @@ export async function recoverForOwnerKey(
 export async function storeOwnerKey(session: Session, recovered: RecoverResult, { isAlone = false } = {}): Promise<boolean> {
   return recovered.use(async ({ header, owner, payload: { secret: root } }) => {
     const { leftovers } = await recovered.settlement;
-    if (madeFor(root) !== "custodians" || session.isReadOnly || (!isAlone && leftovers.some(({ isHeld }) => isHeld))) {
+    const isOnlyRecord = isAlone || !leftovers.some(({ isHeld }) => isHeld);
+    if (madeFor(root) !== "custodians" || session.isReadOnly || !isOnlyRecord) {
       return false;
     }
     const kept = await ownerIn((await fetchSlots(session.calls)).ownerKey, header, root);
-    kept?.dispose();
+    if (kept) {
+      kept.dispose();
+      return true;
+    }
     const place = { ...session.account, set: header.setId, record: toBase64Url(header.recordId) };
-    return kept !== undefined || putOwnerSlot(session, root, { ...place, key: await sealOwnerKey(owner.privateKey, root, place) });
+    return putOwnerSlot(session, root, { ...place, key: await sealOwnerKey(owner.privateKey, root, place) });
   });
 }
 

@@ -92,7 +92,8 @@ export class RecordLevel implements KeyLevel {
   }
 
   async giveBack(fits: (root: Uint8Array) => Promise<boolean>): Promise<KeptRoot> {
-    const present = (this.#present = await this.#recoverPresent(fits));
+    const present = await this.#recoverPresent(fits);
+    this.#present = present;
     this.#opened.add(present);
     const { beside, sameKey } = await this.#describeOtherRecords();
     this.#givenUp = beside.map(({ record }) => record.id);
@@ -113,7 +114,8 @@ export class RecordLevel implements KeyLevel {
     const secret = await this.#secret("new");
     const typed = this.client.newSecret(secret);
     try {
-      if (this.askSecret && (await this.#present?.use((opened) => Promise.resolve(opened.wasOpenedBy(typed))))) {
+      const isSameSecret = this.askSecret && (await this.#present?.use((opened) => Promise.resolve(opened.wasOpenedBy(typed))));
+      if (isSameSecret) {
         throw new RangeError("the new secret should differ from the present one");
       }
     } finally {
@@ -123,15 +125,19 @@ export class RecordLevel implements KeyLevel {
   }
 
   async deposit(root: Uint8Array, tag: Omit<ReplacementTag, "former"> | undefined): Promise<void> {
-    const [{ client }, former, secret] = [this, this.#present, this.#next?.secret ?? ""];
+    const { client } = this;
+    const former = this.#present;
+    const secret = this.#next?.secret ?? "";
     if (!former) {
-      this.#next = { secret, record: (await client.enroll(root, secret, this.#options)).record.id };
+      const { record } = await client.enroll(root, secret, this.#options);
+      this.#next = { secret, record: record.id };
       return;
     }
     await this.#requireSavedIfNeeded(this.#givenUp);
     const contentType = tag && contentTypeOf({ ...tag, former: former.record.id });
     const how = { ...this.#options, contentType, keepFormerRecord: true, giveUp: this.#givenUp };
-    this.#next = { secret, record: (await client.replace(former, root, secret, how)).record.id };
+    const { record } = await client.replace(former, root, secret, how);
+    this.#next = { secret, record: record.id };
     this.#givenUp.push(former.record.id);
   }
 
@@ -150,7 +156,11 @@ export class RecordLevel implements KeyLevel {
     }
     this.#requireEnough(before);
     await this.#requireSavedIfNeeded(this.#givenUp);
-    await (before.canRetire ? this.client.retire(this.recovered, this.#givenUp, this.#options) : this.#renew());
+    if (before.canRetire) {
+      await this.client.retire(this.recovered, this.#givenUp, this.#options);
+    } else {
+      await this.#renew();
+    }
 
     // Check that no other record is left, because whoever can recover another record can replace the new one.
     const after = await this.#describeOtherRecords();
@@ -168,7 +178,8 @@ export class RecordLevel implements KeyLevel {
       return;
     }
     await this.#requireSavedIfNeeded([this.#present.record.id, ...this.#givenUp]);
-    if ((await this.#describeOtherRecords()).beside.some(({ isNewer }) => isNewer)) {
+    const { beside } = await this.#describeOtherRecords();
+    if (beside.some(({ isNewer }) => isNewer)) {
       // A record's owner key cannot delete a newer record. So a renewal first replaces all records by one that this device can delete.
       await this.#renew();
     }
@@ -251,13 +262,14 @@ export class RecordLevel implements KeyLevel {
       const { view, outcomes } = await this.#describe();
       const present = view.find(header);
       if (!present?.isHeld) {
-        throw view.couldHideRecord || present?.couldBeHeld ? absence(view, outcomes) : new RecordChangedError(outcomes);
+        const mayLackAnswers = view.couldHideRecord || present?.couldBeHeld;
+        throw mayLackAnswers ? absence(view, outcomes) : new RecordChangedError(outcomes);
       }
       const beside = leftoversOf(view.beside(header), header);
       const active = view.takers.filter((node) => view.active(header).includes(node));
       // A Retire call destroys only older records, and only at nodes where the present record is ACTIVE.
-      const canRetire =
-        active.length >= this.#needed && beside.every(({ isNewer, nodes }) => !isNewer && nodes.every((node) => active.includes(node)));
+      const reachesAll = beside.every(({ isNewer, nodes }) => !isNewer && nodes.every((node) => active.includes(node)));
+      const canRetire = active.length >= this.#needed && reachesAll;
       return { view, outcomes, beside, sameKey, canRetire };
     });
   }
@@ -283,7 +295,10 @@ export class RecordLevel implements KeyLevel {
     if (view.takers.length < this.#needed && error instanceof TokenRejectedError) {
       throw error;
     }
-    return missing.length > 0 || !view.couldHideWholeRecord ? missing : [...view.silent, ...view.strays];
+    if (missing.length === 0 && view.couldHideWholeRecord) {
+      return [...view.silent, ...view.strays];
+    }
+    return missing;
   }
 
   async #describe(): Promise<Shown> {

@@ -39,7 +39,8 @@ export async function lookAtNodes(
     needed.flatMap((state) => {
       const absent = new Set([...state.missing, ...state.nodes.filter((id) => lockOut?.nodes.get(id) === "failed")]);
       // The new holder may do without some nodes. A holder that the user leaves needs all nodes, because each must delete the key.
-      return absent.size > (state === next ? state.spare : 0) ? [...absent] : [];
+      const allowedMissing = state === next ? state.spare : 0;
+      return absent.size > allowedMissing ? [...absent] : [];
     }),
   );
   // The vault must have ended the older logins. Otherwise the thief could still replace the new root with a root of their own.
@@ -48,12 +49,13 @@ export async function lookAtNodes(
   }
   const elsewhere = newHolder === "service" && goal !== "finish" && custodians ? await describeAllNumbers(custodians) : [];
   elsewhere.flatMap(nodesThatMayHideAKey).forEach((node) => missing.add(node));
+  const movesToCustodians = from !== to && newHolder === "custodians";
   return {
     missing: [...missing],
     isEveryNodeReady: missing.size === 0,
     canGetKey: present.canGiveBack || (holder === "service" && root !== undefined),
     hasSeveralRecords: present.records > 1,
-    custodiansKeepKey: elsewhere.some(({ record }) => record) || (from !== to && newHolder === "custodians" && next.records > 0),
+    custodiansKeepKey: elsewhere.some(({ record }) => record) || (movesToCustodians && next.records > 0),
     isServiceLocked: holder === "service" && present.isLocked,
   };
 }
@@ -114,11 +116,15 @@ async function presentKey(
   const spare = kind === "service" && root ? { kept: { root, unopened: [] }, isFromHolder: false } : undefined;
   try {
     const kept = await level.giveBack((key) => fitsVault(key, vault));
-    return { ...(spare && !(await fitsVault(kept.root, vault)) ? spare : { kept, isFromHolder: true }), isServiceLocked: false };
+    if (spare && !(await fitsVault(kept.root, vault))) {
+      return { ...spare, isServiceLocked: false };
+    }
+    return { kept, isFromHolder: true, isServiceLocked: false };
   } catch (thrown) {
     const isServiceLocked = [LockedError, WrongSecretError, DamagedRecordError].some((kind) => thrown instanceof kind);
-    const isNoLoss = isServiceLocked || thrown instanceof RecordNotFoundError || (thrown instanceof CustodyError && newHolder !== kind);
-    if (spare && isNoLoss) {
+    const leavesFailingHolder = thrown instanceof CustodyError && newHolder !== kind;
+    const mayUseSpare = isServiceLocked || thrown instanceof RecordNotFoundError || leavesFailingHolder;
+    if (spare && mayUseSpare) {
       return { ...spare, isServiceLocked };
     }
     throw thrown;

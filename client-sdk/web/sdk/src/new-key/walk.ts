@@ -33,7 +33,8 @@ export async function replaceKey(options: NewKeyOptions): Promise<Uint8Array> {
   const { goal, holder, newHolder = holder } = options;
   const mayStay = goal !== "move";
   const mayMove = (goal === "move" || goal === "theft") && newHolder !== "service";
-  if (!(newHolder === holder ? mayStay : mayMove)) {
+  const isAllowed = newHolder === holder ? mayStay : mayMove;
+  if (!isAllowed) {
     throw new RangeError(`newHolder should be ${mayStay ? "the present holder" : "another holder, and not the service"} for this goal`);
   }
   const walk = new Walk(options, newHolder);
@@ -133,7 +134,8 @@ class Walk {
     const isRequired = plan.questions.includes("requireFormerKey");
     // If the app brings its own new key, the former key is always offered as a file. A root that the SDK generates embeds the former keys,
     // which open old backups of the vault. The app's key may lack them.
-    if (isRequired || (options.newKey && ["theft", "move"].includes(options.goal))) {
+    const bringsOwnKey = options.newKey && ["theft", "move"].includes(options.goal);
+    if (isRequired || bringsOwnKey) {
       await this.#saved.offer(resumed?.readFormer ?? present.root, { which: "former", isRequired });
     }
     return plan;
@@ -141,16 +143,18 @@ class Walk {
 
   async #getPresentKey(): Promise<PresentKey> {
     const present = await lookAtKey(this.options, this.#levels.from);
-    [this.#root, this.#session] = [present.root, present.session];
+    this.#root = present.root;
+    this.#session = present.session;
     if (this.#lockOut?.isSharingEnded === false) {
       const isSharingEnded = present.session ? await endSharing(present.session) : present.findings.vault === "none";
       this.#reportLockOut({ ...this.#lockOut, isSharingEnded });
     }
     const isFileNewer = this.options.holder === "own" && present.session?.isFromBeforeNewKey === true;
-    return { ...present, findings: { ...present.findings, mayBeAbandoned: isFileNewer && (await isAnyKeyKept(this.options)) } };
+    const mayBeAbandoned = isFileNewer && (await isAnyKeyKept(this.options));
+    return { ...present, findings: { ...present.findings, mayBeAbandoned } };
   }
 
-  async #takeStep(step: NewKeyStep): Promise<unknown> {
+  async #takeStep(step: NewKeyStep): Promise<void> {
     const { to } = this.#levels;
     switch (step) {
       case "prepare":
@@ -162,7 +166,8 @@ class Walk {
       case "deposit":
         return to.deposit(this.#newRoot, this.#tagsRecord ? { hasVault: !!this.#session, wasMade: !!madeFor(this.#root) } : undefined);
       case "recover":
-        return (this.#root = await to.recover());
+        this.#root = await to.recover();
+        return;
       case "useNewKey":
         return this.#useNewKey();
       case "settle":
@@ -191,7 +196,8 @@ class Walk {
     if (newKey && equalBytes(newKey, this.#root)) {
       throw new RangeError("newKey should differ from the present key");
     }
-    const plain = (this.#newRoot = newKey ? new Uint8Array(newKey) : makeRoot(this.newHolder));
+    const plain = newKey ? new Uint8Array(newKey) : makeRoot(this.newHolder);
+    this.#newRoot = plain;
     const staysAsItIs = this.#tagsRecord && newKey !== undefined && !mayExtendNewKey;
     if (this.#session && !staysAsItIs) {
       this.#newRoot = await extendRoot(this.#session, plain, this.#root, !this.#tagsRecord);
@@ -242,9 +248,11 @@ class Walk {
     const { to } = this.#levels;
     if (this.newHolder === "custodians" && to instanceof RecordLevel) {
       const isAlone = ["theft", "move"].includes(this.options.goal);
-      await (this.#session
-        ? storeOwnerKey(this.#session, to.recovered, { isAlone }).catch(() => undefined)
-        : this.options.keepOwnerKey?.(to.recovered, isAlone));
+      if (this.#session) {
+        await storeOwnerKey(this.#session, to.recovered, { isAlone }).catch(() => undefined);
+      } else {
+        await this.options.keepOwnerKey?.(to.recovered, isAlone);
+      }
     }
   }
 }

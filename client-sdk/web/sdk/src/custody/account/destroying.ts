@@ -110,7 +110,8 @@ function redundantRecords({ view, present, dispensable }: RetirementFacts & { pr
   // Retire all former records or none, unless a node has reached its limit of records. If a lying node could choose which records stay, it
   // could cause a renewal at every unlock.
   const isFull = active.some((node) => view.liveAt(node).length >= MOST_LIVE_RECORDS);
-  return former.every(isRedundant) || isFull ? former.filter(isRedundant) : [];
+  const mayRetire = former.every(isRedundant) || isFull;
+  return mayRetire ? former.filter(isRedundant) : [];
 }
 
 /**
@@ -144,10 +145,10 @@ export function afterChange(
   if (active.length < needed) {
     return [];
   }
-  const formerNodes = view.nodes.filter(
-    ({ node, live }) =>
-      view.set.standingOf(node) === "retired" && !view.strays.includes(node) && !live.some(({ header }) => header.id === kept?.id),
-  );
+  const formerNodes = view.nodes.filter(({ node, live }) => {
+    const hasKeptRecord = live.some(({ header }) => header.id === kept?.id);
+    return view.set.standingOf(node) === "retired" && !view.strays.includes(node) && !hasKeptRecord;
+  });
   const toRetire = view.records.filter(({ header }) => header.id !== kept?.id);
   return [...retire(toRetire, active), ...formerNodes.flatMap(({ live }) => deleteAll(live, isOwned))];
 }

@@ -68,5 +68,6 @@ export function renewalOf(view: AccountView, present: Header, sameKey: readonly 
   // A large change of the set needs the user's request, because the set file may be wrong. After it, fewer nodes than before, or the new
   // nodes alone, could guess the secret offline.
   const isLargeChange = set.threshold < present.threshold || joined.length >= set.threshold;
-  return { when: destroysWhatGoneNodesComplete || leavesNodeOut || hasTooManyRecords || isLargeChange ? "onRequest" : "now", nodes };
+  const needsRequest = destroysWhatGoneNodesComplete || leavesNodeOut || hasTooManyRecords || isLargeChange;
+  return { when: needsRequest ? "onRequest" : "now", nodes };
 }

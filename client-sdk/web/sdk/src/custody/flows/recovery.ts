@@ -135,7 +135,9 @@ export class Recovery {
       return (await this.options.accept?.(copy)) ?? true;
     } finally {
       // If the app has transferred the copy to a worker, its length is 0 here, and it cannot be zeroed.
-      zero(copy.length > 0 ? copy : undefined);
+      if (copy.length > 0) {
+        zero(copy);
+      }
     }
   }
 
@@ -182,6 +184,8 @@ export class Recovery {
     const before = shown.record.attempts;
     const now = (await new AccountQuery(this.operation).decided()).find(shown.record.header);
     const attempts = now?.isHeld ? now.attempts : { ...before, attemptsLeft: before.attemptsLeft - 1 };
-    return new WrongSecretError(attempts, !view.couldHideRecord && wrong.every(({ isCertain }) => isCertain), untried.length > 0, nodes);
+    const isCertain = !view.couldHideRecord && wrong.every((tried) => tried.isCertain);
+    const mayBeLocked = untried.length > 0;
+    return new WrongSecretError(attempts, isCertain, mayBeLocked, nodes);
   }
 }

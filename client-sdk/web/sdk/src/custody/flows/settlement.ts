@@ -33,15 +33,13 @@ export async function settle(
   const active = [...states].filter(([, state]) => state === RecordState.ACTIVE).map(([node]) => node);
   const view = await query.whole();
   blameOtherHeaders(operation, view, present);
-  const retired = await destroy(
-    operation,
-    sameKey ? afterRecovery({ view, present, dispensable: sameKey }, active) : [],
-    () => match.keys.owner,
-  );
+  const retirements = sameKey ? afterRecovery({ view, present, dispensable: sameKey }, active) : [];
+  const retired = await destroy(operation, retirements, () => match.keys.owner);
   await attempt.dispose();
   match.keys.dispose();
 
-  const [nodes, left] = [operation.outcomes, view.after(retired)];
+  const nodes = operation.outcomes;
+  const left = view.after(retired);
   return {
     confirmed: [...states.keys()].sort(),
     faulty: [...nodes].filter(([, { condition }]) => condition === "faulty").map(([node]) => node),

@@ -41,7 +41,8 @@ export async function usualState(
   const canPassRemains = operation.settings.allowPartial && (present !== undefined || canEnrolAt(view, operation.needed));
   const inTheWay = obstacles(situation, canPassRemains);
   if (inTheWay.length > 0) {
-    throw present && !view.find(present.header)
+    const wasReplaced = present && !view.find(present.header);
+    throw wasReplaced
       ? new RecordChangedError(operation.outcomes)
       : new SeveralKeysError(leftoversOf(inTheWay, present?.header), operation.outcomes);
   }

@@ -33,7 +33,8 @@ export async function changeAfter(older: Older, known: DeviceState, account: Acc
   const last = await changes.verify(older.lastChange, keyring.former_signing ?? keyring.signing);
   const previous = hashOf(older.lastChange);
   const isLast = last.counter === keyring.counter && [last.keyring, last.former_keyring].includes(hashOf(older.keyring));
-  if (!isLast || (keyring.counter <= known.counter && previous !== known.lastChange)) {
+  const isRolledBack = keyring.counter <= known.counter && previous !== known.lastChange;
+  if (!isLast || isRolledBack) {
     throw contradiction("it shows an old state of your former account");
   }
   const counter = keyring.counter + 1;

@@ -184,8 +184,12 @@ export class Session {
     // Stop using the embedded former key once the root's own key opens the account: a key replacement may have finished meanwhile.
     const root: RootFacts = carriedKey && (await answer.hasKeyringUnder(own.key)) ? own : this.#root;
     const state = await this.#read(known, answer, root.carriedKey ?? root.key);
-    [this.#hasFormerKeys, this.#state, this.#root] = [await hasFormerKeys(state, root), state, root];
-    zero(root === own ? carriedKey : undefined);
+    this.#hasFormerKeys = await hasFormerKeys(state, root);
+    this.#state = state;
+    this.#root = root;
+    if (root === own) {
+      zero(carriedKey);
+    }
     this.told = { state: answer.state, asks: answer.asks };
     if (this.#state.keyring && this.#state !== known) {
       await this.#save(sealState(this.#state, this.#key));
@@ -225,10 +229,14 @@ export class Session {
       // Change must withdraw them all. But if this device has seen a backup revive grants, the pause comes from that restore, and only the
       // revived grants are withdrawn.
       const isLockedOut = this.told.state.paused && draft.state.isRootChanging && broughtBack(draft.state).length === 0;
-      draft.withdraw(isLockedOut && !draft.deletesAccount ? inForce(draft.state) : []);
+      if (isLockedOut && !draft.deletesAccount) {
+        draft.withdraw(inForce(draft.state));
+      }
       // A backup from before the new key has grants that the key replacement had withdrawn, and that a thief may have made. Withdraw them
       // again, because any Change ends the pause that follows a restore.
-      draft.withdraw(this.isFromBeforeNewKey ? inForce(draft.state) : []);
+      if (this.isFromBeforeNewKey) {
+        draft.withdraw(inForce(draft.state));
+      }
       // If an embedded former key opens the keyring, only the Change that replaces all keys moves it under the new root. So the vault never
       // holds a keyring that opens with the new root and contains keys that the thief knows.
       const key = draft.replacesKeys ? this.#root.key : this.#key;
@@ -281,12 +289,16 @@ export class Session {
     if (this.isKeyOfRoot(key)) {
       return;
     }
-    const [before, formerKey, formerRoot] = [this.#state, this.#key, this.#root];
+    const before = this.#state;
+    const formerKey = this.#key;
+    const formerRoot = this.#root;
     const state = await synchronise(discard(before), await askForChanges(this.calls, 0), this.account, key);
     if (state.lastChange !== before.lastChange) {
       throw new VaultError("contended", "another device changed the account at the same time; try again");
     }
-    [this.#hasFormerKeys, this.#state, this.#root] = [await hasFormerKeys(state, root), state, { ...root, key: key.slice() }];
+    this.#hasFormerKeys = await hasFormerKeys(state, root);
+    this.#state = state;
+    this.#root = { ...root, key: key.slice() };
     // Save the state under both roots, because the user may open the vault with either root next time.
     await this.#save(Promise.all([sealState(state, key), sealState(before, formerKey)]).then((lines) => lines.join("\n")));
     zero(formerRoot.key, formerRoot.carriedKey);
@@ -300,7 +312,8 @@ export class Session {
     try {
       const saved = await text;
       await this.calls.options.store?.save(saved, { counter, replaces: this.saved });
-      [this.saved, this.storeError] = [saved, undefined];
+      this.saved = saved;
+      this.storeError = undefined;
     } catch (thrown) {
       this.storeError = thrown;
     }

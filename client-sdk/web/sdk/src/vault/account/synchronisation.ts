@@ -82,7 +82,8 @@ async function readChain(known: DeviceState, answer: OpenAnswer, account: Accoun
     if (!follows || !isSameAccount(change, account)) {
       throw contradiction("its Changes do not follow the last one that this device saw", chain.length === 0 && counter > 0);
     }
-    [counter, lastChange] = [change.counter, hash];
+    counter = change.counter;
+    lastChange = hash;
     chain.push(change);
   }
   if (toBase64Url(answer.state.change) !== lastChange || answer.state.counter !== BigInt(counter)) {

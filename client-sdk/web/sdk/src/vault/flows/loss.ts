@@ -17,7 +17,8 @@ export async function findLoss(
   const contents = new Set(now.versions.map(({ content }) => content));
   const items = before.versions.filter(({ content }) => !contents.has(content)).map(itemOf);
   items.sort((one, other) => one.card.name.localeCompare(other.card.name) || one.version - other.version);
-  const [known, remaining] = [await contactsIn(before, keys.before), await contactsIn(now, keys.now)];
+  const known = await contactsIn(before, keys.before);
+  const remaining = await contactsIn(now, keys.now);
   const contacts = known.filter((contact) => !remaining.some((other) => isSameUser(contact, other))).map(contactOf);
   return items.length + contacts.length > 0 ? { items, contacts } : undefined;
 }

@@ -53,13 +53,16 @@ export async function changeRoot(session: Session, root: Uint8Array, keptRoot?: 
       if (keptRoot || !session.state.isRootChanging) {
         await turn.change((draft) => {
           const { state, signing } = draft;
-          if (session.hasFormerKeys || (state.isRootChanging && state.lastChange !== seen)) {
+          const hasUnexpectedRoot = state.isRootChanging && state.lastChange !== seen;
+          if (session.hasFormerKeys || hasUnexpectedRoot) {
             throw rootIsChanging();
           }
           if (next.replaces && next.replaces !== thumbprintOf(signing)) {
             throw new VaultError("outdated", "the account has got other keys since the root was marked; mark a new one");
           }
-          draft.withdraw(endsSharing ? inForce(state) : []);
+          if (endsSharing) {
+            draft.withdraw(inForce(state));
+          }
         }, next.key);
       }
       await turn.switchTo(next).catch((thrown: unknown) => {

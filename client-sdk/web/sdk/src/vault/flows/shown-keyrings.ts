@@ -25,11 +25,18 @@ export async function accountsOpenedBy(
 ): Promise<{ present: Fit; older: Fit }> {
   const { present, older, isSetAside } = await askKeyrings(new Calls(options));
   const keys = root.length >= SHORTEST_ROOT ? [keyOfRoot(root, options.vault.id), ...(withCarried ? carriedKeys(root) : [])] : [];
-  const fitOf = async (sealed: string[]): Promise<Fit> =>
-    (await findOpening(keys, sealed)) ? "opened" : sealed.length > 0 ? "closed" : "none";
+  const fitOf = async (sealed: string[]): Promise<Fit> => {
+    if (await findOpening(keys, sealed)) {
+      return "opened";
+    }
+    return sealed.length > 0 ? "closed" : "none";
+  };
   try {
     const fits = { present: await fitOf(present), older: await fitOf(older) };
-    return fits.present === "closed" && isSetAside ? { present: "none", older: fits.older === "opened" ? "opened" : "closed" } : fits;
+    if (fits.present === "closed" && isSetAside) {
+      return { present: "none", older: fits.older === "opened" ? "opened" : "closed" };
+    }
+    return fits;
   } finally {
     zero(...keys);
   }
