@@ -24,7 +24,7 @@ import type { CallOptions, CustodianClientOptions, EnrollOptions, RecoverOptions
 import type { RecoverResult } from "./recover-result.js";
 import type { AccountDescription, CheckResult, EnrollResult, RecordId, RemovalResult } from "./results.js";
 import { throwIfWeak } from "./secrets/advice.js";
-import { prepareStretching } from "./secrets/stretching.js";
+import { prepareStretching, USUAL_COST } from "./secrets/stretching.js";
 import { TypedSecret } from "./secrets/typed-secret.js";
 import type { CustodianSet } from "./set.js";
 
@@ -309,7 +309,7 @@ async function using<R extends { dispose(): void }, T>(resource: R, work: (resou
 
 function settingsOf(options: CustodianClientOptions, { nodes }: CustodianSet): Settings {
   const {
-    stretching = { memoryKib: 65536, iterations: 3, parallelism: 4 },
+    stretching = USUAL_COST,
     maxAttempts = 10,
     attemptStore = new MemoryAttemptStore(),
     slowNodeGraceMs = 500,

@@ -5,7 +5,8 @@ import { TooLittleMemoryError } from "../errors.js";
 import { type Argon2id, checkedArgon2id, knownInput, nativeArgon2id, stretchWith } from "./foreign-argon2id.js";
 import { prepareWorker, stretchInWebAssembly } from "./webassembly.js";
 
-const USUAL_COST = { memoryKib: 65536, iterations: 3, parallelism: 4 };
+/** The default cost of Argon2id (protocol.md, section 5). `USUAL_ANSWER` is the test vector for this cost, so change both together. */
+export const USUAL_COST = { memoryKib: 65536, iterations: 3, parallelism: 4 };
 const USUAL_ANSWER = "60f2483d428cb38faeac276c426369c39d90c8ddfb4aa7900725a145641153ce";
 
 /** The apps' functions that have given that answer. {@link nativeArgon2id} stands for the platform's. */
