@@ -50,7 +50,7 @@ const KINDS = [
    * The `custodians` did not store their key shares when this device sent them. The key survives the loss of only `count` more custodians.
    */
   "smallMargin",
-  /** The `sheet` gives the key, but opens no vault: the vault lacks its pass. If there is an `error`, it says why. */
+  /** The recovery `sheet` gives the key, but cannot read the vault without a login: the vault lacks its pass. An `error` says why. */
   "sheetWithoutPass",
   /** Some custodians of the recovery `sheet` have left or no longer have it, so the user should replace the sheet. */
   "sheetWorn",

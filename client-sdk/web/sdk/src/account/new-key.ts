@@ -57,7 +57,7 @@ function failedIn(results: Iterable<[string, LoginsEnded]>): string[] {
 }
 
 /**
- * Destroys a former key that a crash has left with the service. If the user would have to save it first, it stays.
+ * Destroys a replaced key that a crash has left with the service. A key that the user would have to save first is not destroyed.
  * @internal
  */
 export async function destroyAtService({ context, level, vault }: HeldKey): Promise<void> {

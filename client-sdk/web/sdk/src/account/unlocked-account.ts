@@ -28,13 +28,13 @@ interface Opening {
    */
   readonly beginsVault?: boolean;
   readonly readAhead?: ReadAhead;
-  /** Whether unlocking fails if the vault refuses the key. Set for a key from a file, sheet or passkey, which no recovery has verified. */
+  /** Whether unlocking needs the vault to verify the key. Set for a key from a file, a sheet or a passkey, which may be the wrong key. */
   readonly checksKey?: boolean;
   /** The recovery that got the key from the service. The account disposes it. */
   readonly atService?: RecoverResult;
 }
 
-/** The vault failures that do not mean a wrong key. The account still unlocks, so that the user can decide, for example to undo a reset. */
+/** After these failures of the vault, a key still unlocks the account, so that the user can decide what to do, such as undo a reset. */
 const FAILURES_FOR_USER_TO_DECIDE = ["notFound", "replaced", "untrustworthy", "accountGone"];
 
 /**
@@ -307,7 +307,7 @@ export class UnlockedAccount {
 
   /**
    * Deletes the sheets, the vault and the key, for good. At the custodians, the user must have typed the secret. After a failure, call it
-   * again on this object: the secret may no longer open what is left. Keys under other `starts` stay.
+   * again on this object: the secret may no longer open what is left. Keys under other fresh start numbers stay.
    * @returns The sheets that the `missing` nodes may still have. Tell the user to destroy those pages.
    * @throws {AccountError | SeveralKeysError} With `needsSecret`, `nodesMissing` and several keys, nothing was deleted.
    */

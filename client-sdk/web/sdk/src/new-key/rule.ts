@@ -70,7 +70,7 @@ export interface NodeFindings {
 export interface KeyFindings {
   /** The vault's state. `closed`: the present key does not open it. `leftOut`: the caller has chosen to continue without the vault. */
   readonly vault: "none" | "leftOut" | "closed" | "oneRoot" | "twoRoots";
-  /** Whether the vault still has the keys that this root replaces. */
+  /** Whether the vault's keyring still has the keys from before this root, which a thief or a former holder may know. */
   readonly hasFormerKeys: boolean;
   /**
    * Whether the key may be a file from an abandoned move: it opens the vault only through a former key embedded in it, while the custodians
@@ -103,8 +103,8 @@ export interface WalkFindings extends NodeFindings {
 }
 
 /**
- * The questions to ask and the steps to take. If an obstacle stops the walk, both are empty. If the rule still needs the answer to
- * `presentKey` or `ownWalk`, the steps are empty: ask, and decide again.
+ * The questions to ask and the steps to take. If an obstacle stops the key replacement, both are empty. If the rule still needs the answer
+ * to `presentKey` or `ownWalk`, the steps are empty: ask, and decide again.
  * @internal
  */
 export interface WalkPlan {

@@ -57,9 +57,9 @@ export class VaultClient {
   readonly hybridKey: HybridKey;
   /** @internal */
   readonly passes: Passes;
-  /** For all that a sheet's pass allows. */
+  /** The session for listing and reading items. It also works if the vault was opened with a recovery sheet. */
   readonly #reading: Session;
-  /** For all that needs the owner's login. */
+  /** The session for calls that need the owner's login. It refuses every call if the vault was opened with a recovery sheet. */
   readonly #session: Session;
   readonly #pass: KeyTokens | undefined;
 
@@ -113,7 +113,7 @@ export class VaultClient {
     return new ReadAhead(askIfDeviceIsNew(options));
   }
 
-  /** Asks whether the user has an account. It needs no root, so it takes the vault's word. */
+  /** Asks whether the user has an account. It needs no root, and so cannot verify the vault's answer. */
   static async describe(options: VaultOptions): Promise<VaultDescription> {
     return describe(options);
   }
@@ -127,7 +127,7 @@ export class VaultClient {
   }
 
   /**
-   * Ends a reset, and opens the account. If another account has taken its place, that one is set aside.
+   * Cancels a reset, and opens the account. If another account has taken its place, that other account is set aside.
    * @param isRecovered Whether a recovery has just returned this root. It must be true if the root was being changed.
    */
   static async undoReset(root: Uint8Array, options: VaultOptions, isRecovered = false): Promise<VaultClient> {
@@ -153,12 +153,18 @@ export class VaultClient {
     return dateOf(this.#reading.told.state.resetMs);
   }
 
-  /** Whether nobody can read the user's shares until the next change: after a restored backup, or after `lockOut` under two roots. */
+  /**
+   * Whether nobody can read the shared items until the user's next change. The vault pauses sharing after a restore from a backup, and
+   * after a `lockOut` while two roots open the account.
+   */
   get isPaused(): boolean {
     return this.#reading.told.state.paused;
   }
 
-  /** With `discardStore`: what this device knew, and the vault has lost. Show it to the user, because only this client knows it. */
+  /**
+   * After opening with `discardStore`: the items and contacts that this device knew, and that the vault has lost. Show them to the user
+   * now, because the list is not saved.
+   */
   get lost(): VaultLoss | undefined {
     return this.#reading.lost;
   }
@@ -174,9 +180,9 @@ export class VaultClient {
   }
 
   /**
-   * Whether only a former key that the root carries opens the account. The operator has restored a backup from before the new key, or
-   * somebody with the former key has forged the account. Tell the user so, and let them check the items. The account {@link hasFormerKeys}
-   * until they agree to a walk with the goal `finish`, or take a whole one.
+   * Whether only a former key that is embedded in the root opens the account. The operator has restored a backup from before the new key,
+   * or somebody with the former key has forged the account. Tell the user so, and let them check the items. The account
+   * {@link hasFormerKeys} until `replaceKey` has run, with the goal `finish` or for another new key.
    */
   get isFromBeforeNewKey(): boolean {
     return this.#reading.isFromBeforeNewKey;
@@ -196,7 +202,7 @@ export class VaultClient {
     return new Date(this.#reading.calls.now);
   }
 
-  /** Why the store could not save the last state. The client goes on, but the next start may not notice a vault that goes back. */
+  /** Why the store could not save the last state. The client still works, but may not notice a rollback of the vault when it next opens. */
   get storeError(): unknown {
     return this.#reading.storeError;
   }
@@ -308,17 +314,18 @@ export class VaultClient {
   }
 
   /**
-   * Gives a copy of a new root that names the account's present keys. No client stores anything under it while they are in use. Use it
-   * whenever the vault's operator may know those keys: it could show a new device the account as it was before {@link replaceKeys}.
+   * Returns a copy of a new root with a replacement tag, which names the account's present keys. Clients with that root only read until
+   * those keys are replaced. Use it whenever the vault's operator may know the keys: the operator could show a new device the account as it
+   * was before {@link replaceKeys}.
    */
   async markRoot(root: Uint8Array): Promise<Uint8Array> {
     return markRoot(this.#session, root);
   }
 
   /**
-   * Begins to change the root: from now on both roots open the account. Then keep the new one with the custodians, recover it once, and
-   * call {@link settleRoot}. If this call was broken off, repeat it with the same root.
-   * @param keptRoot A root that a recovery has just returned. If an earlier change has left a second root, the new one takes its place.
+   * Begins to change the root: from now on both roots open the account. Then store the new root with the custodians, recover it once, and
+   * call {@link settleRoot}. If this call was interrupted, repeat it with the same root.
+   * @param keptRoot A root that a recovery has just returned. If an earlier change has left a second root, the new root takes its place.
    */
   async changeRoot(root: Uint8Array, keptRoot?: Uint8Array): Promise<void> {
     return changeRoot(this.#session, root, keptRoot);
@@ -329,7 +336,9 @@ export class VaultClient {
     return isFormerRoot(this.#session, root);
   }
 
-  /** From now on, only the root that a recovery has just returned opens the account. If that is the former one, the change is undone. */
+  /**
+   * Makes a root that a recovery has just returned the only root that opens the account. Passing the former root undoes {@link changeRoot}.
+   */
   async settleRoot(recovered: Uint8Array): Promise<void> {
     return settleRoot(this.#session, recovered);
   }

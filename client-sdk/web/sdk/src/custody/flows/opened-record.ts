@@ -13,7 +13,7 @@ export interface Owner {
   readonly key: SigningKey;
 }
 
-/** A record that a secret opened. Its owner keys never leave the SDK. */
+/** A record that a secret has decrypted, with its owner keys. The SDK never gives an app those keys unencrypted. */
 export class OpenedRecord {
   /** The record's own owner key, followed by the owner keys of former records from its payload. */
   readonly owners: readonly [Owner, ...Owner[]];

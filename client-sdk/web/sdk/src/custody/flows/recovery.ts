@@ -25,7 +25,7 @@ type Try = { readonly record: ShownRecord } & (
   | { readonly end: "notTried"; readonly error: CustodyError }
 );
 
-/** Tries a secret at the held records, until one gives a key that the app accepts (protocol.md, section 14, "Recover"). */
+/** Tries a secret at the user's recoverable records, until one gives a key that the app accepts (protocol.md, section 14, "Recover"). */
 export class Recovery {
   readonly #query: AccountQuery;
   readonly #tries: Try[] = [];

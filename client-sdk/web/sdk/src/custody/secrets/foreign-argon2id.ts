@@ -21,7 +21,7 @@ interface Platform {
 const KNOWN_ANSWER = "539a70b876f2a5264ff45ce293a24ad48e155db3d04f34281f609ae52064c6a0";
 
 /**
- * The public input of the known answers. It shows a library that reads the secret as Latin-1, or the salt as text.
+ * The public input of the Argon2id test vectors. It is chosen to expose a library that reads the secret as Latin-1, or the salt as text.
  * @internal
  */
 export function knownInput(): [secret: Uint8Array, salt: Uint8Array] {

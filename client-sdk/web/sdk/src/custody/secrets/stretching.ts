@@ -9,7 +9,9 @@ import { prepareWorker, stretchInWebAssembly } from "./webassembly.js";
 export const USUAL_COST = { memoryKib: 65536, iterations: 3, parallelism: 4 };
 const USUAL_ANSWER = "60f2483d428cb38faeac276c426369c39d90c8ddfb4aa7900725a145641153ce";
 
-/** The apps' functions that have given that answer. {@link nativeArgon2id} stands for the platform's. */
+/**
+ * The Argon2id functions that have passed the test vector at the default cost. {@link nativeArgon2id} stands for the platform's function.
+ */
 const proven = new WeakSet<object>();
 
 /** Starts the worker for the next stretching, if that needs one. */
@@ -31,14 +33,15 @@ export async function stretch(
 ): Promise<Uint8Array> {
   const { memoryKib, iterations, parallelism } = kdf;
   const cost = { memoryKib, iterations, parallelism };
-  // The caller may zero its bytes during the first wait.
+  // Copy the inputs, because the caller may zero its bytes while this function awaits.
   const secret = typed.slice();
   const salt = kdf.salt.slice();
   try {
     const foreign = await checkedArgon2id(ofApp);
     throwIfAborted(signal);
     if (foreign) {
-      // The function has just worked with little memory. With this error, a liar's huge record does not block the user's other records.
+      // A failure is taken for a lack of memory, because the function has just passed a small test. A recovery then skips only this record,
+      // so a lying node cannot block the user with a record of huge cost.
       return await stretchWith(foreign, secret, salt, cost).catch((cause: unknown) => {
         throw Object.assign(new TooLittleMemoryError(memoryKib), { cause });
       });
@@ -57,8 +60,8 @@ export async function stretch(
 }
 
 /**
- * A foreign Argon2id that silently caps its memory or its lanes passes the quick check. So it gets one full check before it stretches a new
- * secret. An app that has lowered the cost may lack the memory for that.
+ * Tests the app's or the platform's Argon2id once at the default cost, before it stretches a new secret. The quick test misses a function
+ * that silently caps its memory or lanes. An app that has lowered the memory cost is exempt, because its device may lack the memory.
  */
 export async function checkBeforeNewSecret({ memoryKib }: StretchingCost, ofApp: Argon2id | undefined): Promise<void> {
   if ((ofApp ?? nativeArgon2id()) && !proven.has(ofApp ?? nativeArgon2id) && memoryKib >= USUAL_COST.memoryKib) {

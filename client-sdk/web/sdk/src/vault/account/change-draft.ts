@@ -14,7 +14,7 @@ import { versionsAfter } from "./synchronisation.js";
 /** A Change that is ready to be sent. */
 export interface SignedChange {
   readonly jws: string;
-  /** The objects that it names, except contents. */
+  /** The objects that the Change refers to by hash, except the items' contents, which are uploaded separately. */
   readonly objects: readonly string[];
   /** The new list of confirmed contacts. */
   readonly confirmations?: string;
@@ -22,9 +22,9 @@ export interface SignedChange {
   readonly answers?: ReadonlyMap<Hash, string>;
 }
 
-/** The next Change of an account. If another device is faster, a new draft begins from the newest state. */
+/** The next Change of an account. If another device changes the account first, a new draft begins from the newest state. */
 export class ChangeDraft {
-  /** The account's present key. It signs the Change, also one that brings a new key. */
+  /** The account's present signing key. It signs the Change, even if the Change replaces this key. */
   readonly signing: PrivatePoint;
   readonly puts: PutItem[] = [];
   readonly grants: Pick<GivenGrant, "item" | "grant">[] = [];
@@ -48,7 +48,7 @@ export class ChangeDraft {
     this.signing = keyring.signing;
   }
 
-  /** The draft for an empty account makes its keys. */
+  /** Begins a draft from the device's state. If there is no account yet, it generates the account's keys. */
   static async begin(state: DeviceState, key: Uint8Array, account: Account, now: number): Promise<ChangeDraft> {
     if (state.keyring) {
       return new ChangeDraft(state, await keyrings.open(state.keyring, key), account, now);
@@ -64,7 +64,7 @@ export class ChangeDraft {
     return this.keyring.signing !== this.signing;
   }
 
-  /** Adds an object that an item names. */
+  /** Attaches an object to the Change, and returns the hash by which the Change refers to it. */
   add(object: string): Hash {
     this.#objects.push(object);
     return hashOf(object);
@@ -93,8 +93,9 @@ export class ChangeDraft {
   }
 
   /**
-   * The Change also withdraws the grants that a backup brought back, because after any Change the vault lets others read again.
-   * @param formerKey The key under the former root, if this Change begins a change of the root.
+   * Signs the Change. It also withdraws the grants that a restored backup has revived, because any Change ends the pause of sharing that
+   * follows a restore.
+   * @param formerKey The former root's keyring key, if this Change begins a change of the root.
    */
   async sign(key: Uint8Array, formerKey?: Uint8Array): Promise<SignedChange> {
     const { state } = this;

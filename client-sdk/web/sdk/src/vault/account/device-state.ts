@@ -23,7 +23,7 @@ export interface GivenGrant {
   /** The owner's copy of the consent, encrypted under the keyring's key `own`. */
   readonly consent: string;
   /**
-   * The owner's copy of their answer to a request, encrypted under the keyring's key `own`. Only the consent's salt proves it authentic.
+   * The owner's copy of their answer to a request, encrypted under `own`. It is authentic only if its hash is the consent's salt.
    */
   readonly answer?: string;
   /** When the grant was withdrawn, in Unix ms. */
