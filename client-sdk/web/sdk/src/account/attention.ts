@@ -11,7 +11,7 @@ import { doubtIn } from "./state.js";
 
 /** The kinds of warning, from the most urgent to the least. */
 const KINDS = [
-  /** The custodians have no record that a secret could still open. This device may have the only copy of the key. */
+  /** No secret would recover the key from the custodians. This device may have the only copy of the key. */
   "keyNotKept",
   /**
    * A renewal stored the key in a new record, but the test recovery of that record failed. This device may have the only copy of the key.
