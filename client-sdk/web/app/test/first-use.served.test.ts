@@ -62,7 +62,7 @@ test.each(["en", "de"] as const)("FirstUse_OnAPhone_StoresAPassportWithin6Screen
   await read("empty");
   // The harness knows the way to add a file only in English.
   await tab.page.locator(".language select").selectOption("en");
-  await choose(tab, "Add files", file("passport.png", PASSPORT, "image/png"));
+  await choose(tab, "Add files", file("passport.png", PASSPORT, "image/png"), { isInMenu: false });
   await tab.sees("The file is stored");
   await tab.page.locator(".language select").selectOption(language);
 
@@ -72,7 +72,7 @@ test.each(["en", "de"] as const)("FirstUse_OnAPhone_StoresAPassportWithin6Screen
   const words = counts.words.reduce((sum, count) => sum + count);
   console.info(`${language}: ${counts.words.length} screens, ${counts.presses} presses, ${words} words (${counts.words.join(" + ")})`);
   expect(counts.words.length).toBeLessThanOrEqual(6);
-  expect(counts.presses).toBeLessThanOrEqual(7);
+  expect(counts.presses).toBeLessThanOrEqual(6);
   expect(words).toBeLessThanOrEqual(350);
   expect((await tab.page.getByRole("region", { name: t.safety.label }).boundingBox())!.height).toBeLessThanOrEqual(130);
 

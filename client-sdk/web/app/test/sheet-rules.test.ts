@@ -77,7 +77,7 @@ test.each([
   expect(bannerOf(shown(changes), known)).toBe(banner);
 });
 
-const RULES = readJson("tests/Custodian.Client.Tests/vectors/sheet-rules-v1.json");
+const RULES = readJson("docs/spec/vectors/sheet-rules-v1.json");
 const HEADERS = { S: headerOf(RULES.sheets.S) };
 
 test.each([
