@@ -227,8 +227,8 @@ public sealed class ReplaceTests
     public async Task Replace_WithTheOwnerKeyOfARecordThatStaysPending_IsRefusedAndLeavesThatRecord()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
-        set[0].Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Activate");
-        set[1].Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Activate");
+        set[0].Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
+        set[1].Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
         using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "first");
         set.OutwaitPending();
 
