@@ -79,7 +79,7 @@ test.each(["en", "de"] as const)("FirstUse_OnAPhone_StoresAPassportWithin6Screen
   await tab.press(t.protection.spare);
   await tab.sees(t.downloadKey.warning);
   await tab.visit("#/protection");
-  await tab.control(`${t.email.title} ${t.protection.ready}`).waitFor();
+  await tab.control(`${t.email.title} anna@example.com`).waitFor();
   await tab.control(`${t.sheets.title} ${t.protection.toDo}`).waitFor();
   expect(await tab.page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(1.5 * PHONE.viewport.height);
 });

@@ -234,6 +234,7 @@ async function getInAfterTheWait(theft?: "claims first" | "opens first" | "opens
 
 test("Owner_OpensTheirSheetAfterTheWait_IsWarnedOnlyOfEachLaterOpening", async () => {
   const { tab, thief } = await getInAfterTheWait();
+  await tab.sees("Sheet 1 still opens without a wait");
   await tab.inspect("holder-back-in");
   await seesInActivity(tab, "Your vault was created");
   await tab.inspect("holder-activity");

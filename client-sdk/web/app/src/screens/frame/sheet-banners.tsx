@@ -111,6 +111,14 @@ function NeedsCare({ sheets, isShown }: { sheets: readonly Sheet[]; isShown: boo
   if (isUnwatched) {
     return <Notice title={t.unwatched} actions={orLater(problemNotice.signIn, FOR_OTHER_TAB, "_blank")} />;
   }
+  const open = sheets.find(({ state }) => state === "open");
+  if (open) {
+    return (
+      <Notice title={t.stillOpen(which(open))} actions={orLater(t.see, "#/protection/sheets")}>
+        {t.stillOpenAdvice}
+      </Notice>
+    );
+  }
   const title = sheet && (sheet.lacksPass ? t.noPass : t.care)(which(sheet));
   return title && <Notice tone="warning" title={title} actions={orLater(t.see, "#/protection/sheets")} />;
 }

@@ -13,6 +13,7 @@ import {
 } from "lucide-react";
 import type { ReactNode } from "react";
 import type { SafetyStep } from "../../bridge/safety.js";
+import { isClaimed, liveSheets, needsCare } from "../../bridge/sheets.js";
 import { useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
@@ -33,12 +34,18 @@ export function Overview(): ReactNode {
   const { settings } = useSite();
   const level = useTopic("level");
   const steps = useSteps();
-  const hasAlerts = useAddresses().data?.isOffered;
+  const mail = useAddresses().data;
+  const hasTroubledSheet = liveSheets(useTopic("sheets")).some((sheet) => needsCare(sheet) || isClaimed(sheet));
   const hasBrowserPage = useCanStay(true) || settings.packaged !== undefined || extensionSources(settings).length > 0;
 
   function statusOf(wanted: SafetyStep): { tone: Tone; detail: string } | undefined {
+    if (wanted === "sheet" && hasTroubledSheet) {
+      return { tone: "warning", detail: t.needsCare };
+    }
+    // The addresses themselves show a typing mistake, or an address that a thief has added.
+    const done = wanted === "address" && mail ? mail.present.map(({ address }) => address).join(", ") : t.ready;
     const step = steps.find(({ name }) => name === wanted);
-    return step && (step.isDone ? { tone: "good", detail: t.ready } : { tone: "warning", detail: t.toDo });
+    return step && (step.isDone ? { tone: "good", detail: done } : { tone: "warning", detail: t.toDo });
   }
   return (
     <Screen title={t.title}>
@@ -47,7 +54,7 @@ export function Overview(): ReactNode {
         <Rows>
           {settings.custodians && <Row icon={FileText} title={sheets.title} {...statusOf("sheet")} href="#/protection/sheets" />}
           {level !== "service" && <Row icon={Fingerprint} title={passkeys.title} {...statusOf("passkey")} href="#/protection/passkeys" />}
-          {hasAlerts && <Row icon={Mail} title={email.title} {...statusOf("address")} href="#/protection/email" />}
+          {mail?.isOffered && <Row icon={Mail} title={email.title} {...statusOf("address")} href="#/protection/email" />}
           {level !== "own" && <Row icon={FileKey} title={t.spare} href="#/protection/spare" />}
           {level === "custodians" && <Row icon={RectangleEllipsis} title={t.secret} href="#/protection/secret" />}
           <Row icon={LEVEL_ICONS[level]} title={levelSection.title} href="#/protection/key" />

@@ -3,6 +3,7 @@ import type * as english from "../en/protection.js";
 export const protection: typeof english.protection = {
   title: "Schutz",
   ready: "Eingerichtet",
+  needsCare: "Bitte prüfen",
   toDo: "Noch offen",
   browser: "Dieser Browser",
   emergency: "Im Notfall",

@@ -49,7 +49,7 @@ export const sheetWaiting: typeof english.sheetWaiting = {
   title: "Die Wartezeit läuft",
   lead: "Bis sie vorbei ist, kann der Besitzer sie stoppen.",
   opens: "Das Blatt öffnet sich am",
-  close: "Sie können diese Seite schließen. Wir erinnern Sie nicht.",
+  close: "Sie können diese Seite schließen. Wir erinnern Sie nicht. Öffnen Sie den geladenen Termin, oder notieren Sie das Datum.",
   comeBack: "Bewahren Sie das Blatt gut auf. Kommen Sie damit binnen 30 Tagen nach diesem Datum wieder, auf einem beliebigen Gerät.",
   calendar: "Termin herunterladen",
   event: (name) => `Wiederherstellungsblatt für ${name} öffnen`,

@@ -53,14 +53,14 @@ export const levels: typeof english.levels = (name, custodians) => ({
   },
   custodians: {
     title: "Verwahrer hüten meinen Schlüssel",
-    benefit: `${custodians} hüten je einen Teil. Ihr Geheimnis setzt die Teile zusammen.`,
+    benefit: `${custodians} hüten je einen Teil, mit Ihrem Geheimnis verschlossen. Keiner kann Ihren Tresor allein öffnen.`,
     risks:
       "Nur Verwahrer, die sich verschwören und Ihr Geheimnis erraten, können Ihren Tresor öffnen. Ein Dieb Ihrer Anmeldung kann das Geheimnis sperren; dann hilft ein Passkey oder ein Ersatzschlüssel.",
     present: "Verwahrer hüten Ihren Schlüssel",
   },
   own: {
     title: "Nur ich habe meinen Schlüssel",
-    benefit: "In einer Datei, die niemand ersetzen kann.",
+    benefit: "In einer Datei, die Sie nie verlieren dürfen.",
     risks: "Niemand sonst kann Ihren Tresor öffnen. Verlieren Sie die Datei, kann Ihnen niemand helfen. Diese Wahl ist endgültig.",
     present: "Nur Sie haben Ihren Schlüssel",
   },

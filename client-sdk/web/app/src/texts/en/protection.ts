@@ -3,6 +3,7 @@
 export const protection = {
   title: "Protection",
   ready: "Ready",
+  needsCare: "Needs your attention",
   toDo: "Still to do",
   browser: "This browser",
   emergency: "In an emergency",

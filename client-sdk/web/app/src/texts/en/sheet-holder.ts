@@ -48,7 +48,7 @@ export const sheetWaiting = {
   title: "The waiting time has started",
   lead: "Until it is over, the owner can stop it.",
   opens: "The sheet opens on",
-  close: "You can close this page. We send you no reminder.",
+  close: "You can close this page. We send you no reminder, so open the downloaded entry, or note the date.",
   comeBack: "Keep the sheet safe. Come back with it within 30 days after that date, on any device.",
   calendar: "Download a calendar entry",
   event: (name: string) => `Open the recovery sheet for ${name}`,

@@ -53,14 +53,14 @@ export const levels = (name: string, custodians: string): Record<Level, LevelTex
   },
   custodians: {
     title: "Custodians keep my key",
-    benefit: `${custodians} each keep one part. Your secret joins the parts.`,
+    benefit: `${custodians} each keep one part, locked with your secret. None can open your vault alone.`,
     risks:
       "Only custodians who conspire and guess your secret can open your vault. A thief of your sign-in can block the secret; a passkey or a spare key then gets you in.",
     present: "Custodians keep your key",
   },
   own: {
     title: "Only I keep my key",
-    benefit: "In a file that nobody can replace.",
+    benefit: "In a file that you must never lose.",
     risks: "Nobody else can open your vault. If you lose the file, nobody can help you. This choice is final.",
     present: "Only you keep your key",
   },
