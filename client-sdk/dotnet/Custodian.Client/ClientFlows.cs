@@ -194,7 +194,9 @@ internal sealed class ClientFlows(ClientCore core)
     }
 
     /// <param name="utf8">The secret.</param>
-    /// <param name="awaitsSettlement">Whether the caller's call waits for the settlement too.</param>
+    /// <param name="awaitsSettlement">
+    /// Whether the caller's call waits until attempt counters are reset and replaced records are destroyed.
+    /// </param>
     /// <param name="progress">Receives the progress reports.</param>
     /// <param name="cancellation">Cancels.</param>
     internal async Task<RecoverResult> RecoverAsync(

@@ -90,7 +90,7 @@ public sealed partial class CustodianClient
     /// </summary>
     /// <inheritdoc cref="ReplaceAsync(SecretBytes, ReadOnlySpan{byte}, ReadOnlySpan{char}, EnrollOptions, IProgress{CustodyProgress},
     /// CancellationToken)" path="/remarks"/>
-    /// <param name="recovered">The result of the recovery, not disposed. This call waits for its settlement.</param>
+    /// <param name="recovered">The result of the recovery, not disposed. This call waits for its clean-up at the nodes.</param>
     /// <param name="key">See <see cref="EnrollAsync"/>.</param>
     /// <param name="secret">See <see cref="EnrollAsync"/>.</param>
     /// <param name="options">See <see cref="EnrollAsync"/>.</param>
@@ -196,7 +196,7 @@ public sealed partial class CustodianClient
     /// <see cref="RecoverResult.MissingAt"/>. The new record has a new owner key; keep that in the place of the former one, which is
     /// useless afterwards.
     /// </summary>
-    /// <param name="recovered">The result of the recovery, not disposed. This call waits for its settlement.</param>
+    /// <param name="recovered">The result of the recovery, not disposed. This call waits for its clean-up at the nodes.</param>
     /// <param name="secret">The secret that recovered the key. Copied before this returns.</param>
     /// <param name="progress">See <see cref="EnrollAsync"/>.</param>
     /// <param name="cancellation">See <see cref="EnrollAsync"/>.</param>
@@ -232,9 +232,9 @@ public sealed partial class CustodianClient
     }
 
     /// <summary>
-    /// Destroys leftover records, with any key in them. Needs no secret, makes no new record, and the owner key stays valid. Nothing is
-    /// destroyed unless enough nodes have the present record in effect: see <see cref="LeftoverRecord.CanBeRetired"/>. After a change of
-    /// the key, recover the new key once before you give up the former one.
+    /// Destroys records that a change has left beside the present record, with any key in them. Needs no secret, makes no new record, and
+    /// the owner key stays valid. Nothing is destroyed unless enough nodes have the present record in effect: see
+    /// <see cref="LeftoverRecord.CanBeRetired"/>. After a change of the key, recover the new key once before you give up the former one.
     /// </summary>
     /// <param name="ownerKey">The owner key of the record that stays, 32 bytes. Copied before this returns.</param>
     /// <param name="records">The records to destroy. Records that no longer exist are skipped.</param>

@@ -11,8 +11,8 @@ public sealed partial class CustodianClient
     internal CustodianClientOptions Options => _core.Options;
 
     /// <summary>
-    /// Makes a client with changed options that shares this client's connections. <paramref name="start"/> is the number of a fresh start,
-    /// or 0 for the first key. Dispose the new client before this client.
+    /// Makes a client with changed options that shares this client's connections. <paramref name="start"/> selects one of the user's
+    /// enrolments: 0 for the first, or the number that they got when they started over. Dispose the new client before this client.
     /// </summary>
     internal CustodianClient With(Action<CustodianClientOptions> change, int start = 0)
     {

@@ -7,7 +7,8 @@ namespace Custodian.Client;
 
 /// <summary>
 /// A prepared recovery: it connects to the nodes and asks for the records while the user types. It can try several secrets, one after the
-/// other. Dispose it when done; the settlement of a successful recovery continues in the background.
+/// other. Dispose it when done. After a successful recovery, the calls that reset the attempt counters and destroy replaced records
+/// continue in the background.
 /// </summary>
 public sealed class RecoverySession : IDisposable
 {
@@ -42,8 +43,8 @@ public sealed class RecoverySession : IDisposable
     public AccountDescription Account => Leftovers.Describe(_operation, _query.View());
 
     /// <summary>
-    /// The record at which the next secret is tried. After an interrupted change of the secret there are two records, and only one of them
-    /// may be locked: see <see cref="AccountDescription.Attempts"/> of <see cref="Account"/>.
+    /// The record at which the next secret is tried. After an interrupted change of the secret there are two records, and one may be locked
+    /// while the other is not: see <see cref="AccountDescription.Attempts"/> of <see cref="Account"/>.
     /// </summary>
     public RecordSummary Record { get; private set; }
 
@@ -114,7 +115,9 @@ public sealed class RecoverySession : IDisposable
 
     /// <summary>Recovers the key with the secret, and disposes the secret.</summary>
     /// <param name="utf8">The secret.</param>
-    /// <param name="awaitsSettlement">Whether the caller's call waits for the settlement too.</param>
+    /// <param name="awaitsSettlement">
+    /// Whether the caller's call waits until attempt counters are reset and replaced records are destroyed.
+    /// </param>
     /// <param name="cancellation">Cancels.</param>
     internal async Task<RecoverResult> RecoverAsync(SecretBytes utf8, bool awaitsSettlement, CancellationToken cancellation)
     {

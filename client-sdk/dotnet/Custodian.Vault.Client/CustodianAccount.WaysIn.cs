@@ -20,8 +20,8 @@ public sealed partial class CustodianAccount
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="AccountException"><see cref="AccountProblem.NotNew"/> or <see cref="AccountProblem.ShortKey"/>.</exception>
     /// <exception cref="SeveralKeysException">
-    /// Some nodes still hold parts of a former record, and refuse a new record. Pass a free number from <see cref="StartsAsync"/> to
-    /// <see cref="ChooseStart"/>.
+    /// Some nodes still hold parts of a former record, and refuse a new record. To enrol beside it, pass a free number from
+    /// <see cref="StartsAsync"/> to <see cref="ChooseStart"/>.
     /// </exception>
     public Task<UnlockedAccount> CreateAsync(
         ReadOnlySpan<char> secret,
@@ -30,13 +30,13 @@ public sealed partial class CustodianAccount
     ) => TypedSecret.UseAsync(secret, typed => EnrolAsync(typed, key, isFreshStart: false, cancellation));
 
     /// <summary>
-    /// Gives a new key to a user who has lost both secret and key. The key is enrolled as a fresh start, under the lowest free number.
+    /// Gives a new key to a user who has lost both secret and key. The key is enrolled beside the former key, under the lowest free number.
     /// Nothing is deleted: the former secret still recovers the former key. Tell the user the number, <see cref="AccountStarts.Present"/>,
     /// because a new device asks for it.
     /// </summary>
     /// <inheritdoc cref="CreateAsync" path="/param"/>
     /// <exception cref="AccountException">
-    /// All numbers for fresh starts are taken, or the user has a vault, which must be reset first.
+    /// All numbers for further enrolments are taken, or the user has a vault, which must be reset first.
     /// </exception>
     public Task<UnlockedAccount> BeginAgainAsync(
         ReadOnlySpan<char> secret,
@@ -52,8 +52,8 @@ public sealed partial class CustodianAccount
         AccountState state = await RequireNewAsync(cancellation).ConfigureAwait(false);
         AccountException.ThrowIf(!state.MayUseService, AccountProblem.NotAtService);
 
-        // The device saves the level before the enrolment. It may still remember another level, from a vault that was deleted elsewhere.
-        // After a crash, it would then never ask the service for the new record.
+        // The device notes that the service keeps the key before it enrols the key. Its notes may still name the custodians or a key file,
+        // from a vault that was deleted elsewhere. After a crash, it would then never ask the service for the new record.
         _device.Notes.Change(notes => notes with { Level = RootHolder.Service });
         using SecretBytes root = VaultRoots.Make(RootHolder.Service);
         (await _device.Service.EnrollAsync(root.Span, null, cancellation).AtServiceAsync().ConfigureAwait(false)).Dispose();
@@ -81,8 +81,8 @@ public sealed partial class CustodianAccount
 
     /// <summary>
     /// Gets the key back from the custodians. Once the key is back, no later failure discards it: if the vault does not open,
-    /// <see cref="UnlockedAccount.AttentionAsync"/> says so. If custodians have changed, the account then moves the key to the present
-    /// ones in the background. <see cref="UnlockedAccount.DisposeAsync"/> waits for that.
+    /// <see cref="UnlockedAccount.AttentionAsync"/> says so. If custodians have changed, the account then stores the key with the present
+    /// custodians in the background. <see cref="UnlockedAccount.DisposeAsync"/> waits for that.
     /// </summary>
     /// <inheritdoc cref="RecoverySession.RecoverAsync(ReadOnlySpan{char}, CancellationToken)" path="/exception"/>
     public Task<UnlockedAccount> UnlockAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
@@ -143,7 +143,8 @@ public sealed partial class CustodianAccount
     {
         CallToken.BeginCall();
 
-        // The servers are asked again, because another device may have moved the key away from the service since LookAsync.
+        // The servers are asked again, because another device may have switched from the service to custodians or a key file since
+        // LookAsync.
         bool isAtService =
             (await FindAsync(cancellation).ConfigureAwait(false)).Level == RootHolder.Service
             || await IsMoveBrokenOffAsync(cancellation).ConfigureAwait(false);

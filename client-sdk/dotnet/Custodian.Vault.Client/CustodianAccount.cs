@@ -25,7 +25,7 @@ public sealed partial class CustodianAccount : IAsyncDisposable
 
     /// <summary>
     /// Makes an account from clients that the app creates and disposes itself. Do not pass a client from
-    /// <see cref="CustodianClient.ForRestart"/>: the account selects the fresh start itself.
+    /// <see cref="CustodianClient.ForRestart"/>: the account itself selects which of the user's numbered enrolments to use.
     /// </summary>
     /// <exception cref="ArgumentException">There are neither custodians nor a vault, or the service has the custodians' set_id.</exception>
     public CustodianAccount(UserServers servers, AccountOptions? options = null) =>
@@ -50,7 +50,9 @@ public sealed partial class CustodianAccount : IAsyncDisposable
 
     internal bool OwnsClients { private get; init; }
 
-    /// <summary>Says whether the user is new or locked, and at which level. It costs no attempt, and throws only if cancelled.</summary>
+    /// <summary>
+    /// Says whether the user is new or locked, and who keeps their key. It costs no attempt, and throws only if cancelled.
+    /// </summary>
     public async Task<AccountState> LookAsync(CancellationToken cancellation = default)
     {
         CallToken.BeginCall();
@@ -60,7 +62,8 @@ public sealed partial class CustodianAccount : IAsyncDisposable
         cancellation.ThrowIfCancellationRequested();
         try
         {
-            // A failure to list the fresh starts is ignored, so that the user can still unlock their first key.
+            // A failure to list the keys that the user enrolled to start over is ignored, so that the user can still unlock their first
+            // key.
             ImmutableArray<KeptStart> toChoose = starts.IsCompletedSuccessfully ? await starts.ConfigureAwait(false) : [];
             return await found.ConfigureAwait(false) with { StartsToChoose = toChoose };
         }
@@ -71,7 +74,8 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     }
 
     /// <summary>
-    /// Lists the keys that the custodians keep, by the numbers of their fresh starts. The first key has the number 0. It costs no attempt.
+    /// Lists the keys that the custodians keep, by number. The first key has the number 0, and a user who starts over under a new secret
+    /// gets another number. It costs no attempt.
     /// </summary>
     public async Task<AccountStarts> StartsAsync(CancellationToken cancellation = default)
     {
@@ -80,14 +84,15 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     }
 
     /// <summary>
-    /// Selects the fresh start whose number the user has picked; null clears the selection. Never try the secret at numbers that the user
-    /// did not pick. A thief of the login could have enrolled a guessed secret there, and would learn whether the guess was right.
+    /// Selects which of the user's enrolments later calls use; null clears the selection. A user who starts over under a new secret gets a
+    /// further enrolment, and is told its number. Never try the secret at numbers that the user did not pick. A thief of the login could
+    /// have enrolled a guessed secret there, and would learn whether the guess was right.
     /// </summary>
     public void ChooseStart(int? number) => _device.ChosenStart = number;
 
     /// <summary>
-    /// Whether a move from the service to another level was interrupted. Only then may a user of custodians call
-    /// <see cref="UnlockWithServiceAsync"/>, to read the vault and to repeat the move.
+    /// Whether a switch from a key at the service to custodians or a key file was interrupted. Only then may a user of custodians call
+    /// <see cref="UnlockWithServiceAsync"/>, to read the vault and to repeat the switch.
     /// </summary>
     public async Task<bool> IsMoveBrokenOffAsync(CancellationToken cancellation = default) =>
         MayAskService
@@ -114,7 +119,7 @@ public sealed partial class CustodianAccount : IAsyncDisposable
 
     /// <summary>
     /// Whether the service may be asked for the key. False once this device has seen the key with custodians or in a key file, because the
-    /// service could pretend that the user never moved away.
+    /// service could pretend that the user never took the key out of its care.
     /// </summary>
     private bool MayAskService => _device.Servers.Service is not null && _device.Notes.Read().Level is (null or RootHolder.Service);
 
@@ -162,8 +167,8 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     }
 
     /// <summary>
-    /// Lists the other fresh starts that hold a key, as a hint after a failed recovery. If the query fails, the list is empty, so that the
-    /// caller still gets the recovery's own error.
+    /// Lists the other numbers under which the user has enrolled a key to start over, as a hint after a failed recovery. If the query
+    /// fails, the list is empty, so that the caller still gets the recovery's own error.
     /// </summary>
     private async Task<ImmutableArray<int>> OtherStartsAsync(int start, CancellationToken cancellation)
     {
@@ -179,7 +184,8 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     }
 
     /// <summary>
-    /// Lists the fresh starts from which the user must pick on a new device. Empty if the device already knows which key the user uses.
+    /// Lists the keys that the user enrolled to start over, so that they can pick one on a new device. Empty if the device already knows
+    /// which key the user uses.
     /// </summary>
     private async Task<ImmutableArray<KeptStart>> StartsToChooseAsync(CancellationToken cancellation) =>
         _device is { HasCustodians: true, ChosenStart: null }

@@ -13,15 +13,13 @@ public sealed partial class UnlockedAccount
     private IEnumerable<string> NamesOfKeys => new[] { _vault?.Invitation, Record?.Id.ToString() }.OfType<string>();
 
     /// <summary>
-    /// Gives the user a new key, after a theft or for another level, and uses that key from then on. If it fails, call it again.
+    /// Gives the user a new key, after a theft or to change who keeps it, and uses that key from then on. If it fails, call it again.
     /// </summary>
     /// <param name="options">
     /// The settings. The account sets <see cref="NewKeyOptions.Holder"/> and <see cref="NewKeyOptions.Root"/> itself, and ignores
     /// <see cref="NewKeyOptions.LeavesVaultOut"/>.
     /// </param>
-    /// <param name="start">
-    /// An unused number for a fresh start, if the key moves to custodians who already keep another key of the user.
-    /// </param>
+    /// <param name="start">An unused number to enrol the new key under, if the custodians already keep another key of the user.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <inheritdoc cref="UserServers.ReplaceKeyAsync" path="/exception"/>
     public Task ReplaceKeyAsync(NewKeyOptions options, int? start = null, CancellationToken cancellation = default) =>
@@ -42,8 +40,8 @@ public sealed partial class UnlockedAccount
                     lockOut => Device.NoteLoginsToEnd(lockOut.Nodes),
                     (at, steps) =>
                     {
-                        // The device saves the fresh start's number once the new key is stored, and the new level before the former key is
-                        // destroyed. After a crash, it needs both to find the new key.
+                        // The device saves the new enrolment's number once the new key is stored. It saves who keeps the new key before the
+                        // former key is destroyed. After a crash, it needs both to find the new key.
                         if (steps[at] == NewKeyStep.Recover && start is { } number)
                         {
                             Device.RememberStart(number);
@@ -74,7 +72,9 @@ public sealed partial class UnlockedAccount
     /// </summary>
     public Task NoteTheftAsync(CancellationToken cancellation = default) => StepQueue.TakeAsync(() => Task.Run(NoteTheft), cancellation);
 
-    /// <summary>Destroys the key that the custodians still keep after a move. It asks for that key's secret.</summary>
+    /// <summary>
+    /// Destroys the key that the custodians still keep after the user has switched to a key file. It asks for that key's secret.
+    /// </summary>
     /// <returns>False if the custodians' key turns out to open the present vault. That key is not destroyed.</returns>
     public Task<bool> DestroyFormerKeyAsync(NewKeyQuestions ask, CancellationToken cancellation = default) =>
         StepQueue.TakeAsync(() => Servers.DestroyFormerKeyAsync(RootHolder.Custodians, ask, cancellation), cancellation);

@@ -127,18 +127,17 @@ public sealed partial class UnlockedAccount
         );
 
     /// <summary>
-    /// Enrols the same key a second time, under a new secret, as a fresh start with the given number or the lowest free number. The former
-    /// record and its secret stay. A crash before the enrolment leaves nothing. After a later crash, the new secret unlocks under that
-    /// number.
+    /// Enrols the same key a second time, under a new secret, with the given number or the lowest free number. The former record and its
+    /// secret stay. A crash before the enrolment leaves nothing. After a later crash, the new secret unlocks under that number.
     /// </summary>
-    /// <returns>The number of the fresh start. Tell it to the user, because a new device asks for it.</returns>
+    /// <returns>The number of the new enrolment. Tell it to the user, because a new device asks for it.</returns>
     public Task<int> FreshStartAsync(ReadOnlySpan<char> newSecret, int? number = null, CancellationToken cancellation = default) =>
         WithSecretAsync(
             newSecret,
             async typed =>
             {
-                // Only a key that is meant for custodians gets a fresh start. They cannot protect a key that the service knows, and a key
-                // that only the user keeps must not be given to anybody.
+                // Only a key that is meant for custodians may be enrolled a second time. They cannot protect a key that the service knows,
+                // and a key that only the user keeps must not be given to anybody.
                 AccountException.ThrowIf(!HasSecret, AccountProblem.NoSecret);
 
                 // The key must still open the vault, because another device may have replaced it since the unlocking.
@@ -152,7 +151,7 @@ public sealed partial class UnlockedAccount
                 _isFromLevel = false;
                 IsEndangered = false;
 
-                // A failure of this recovery is ignored. The key is already enrolled, so the caller must get the fresh start's number.
+                // A failure of this recovery is ignored. The key is already enrolled, so the caller must get the new enrolment's number.
                 await ((Task)RecoverAgainAsync(typed, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 return start;
             },

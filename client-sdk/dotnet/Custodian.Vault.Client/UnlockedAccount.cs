@@ -54,7 +54,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     /// <summary>The user's recovery sheets.</summary>
     public AccountSheets Sheets { get; }
 
-    /// <summary>The mail addresses to which the servers send warnings.</summary>
+    /// <summary>The email addresses to which the servers send warnings.</summary>
     public AccountNotices Notices { get; }
 
     /// <summary>The custodians' record, if the user has typed its secret.</summary>
@@ -74,7 +74,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     public bool IsEndangered { get; private set; }
 
     /// <summary>
-    /// The lower-level API for the user's present fresh start, such as for the history. It lacks the account's safety checks.
+    /// The lower-level API for the enrolment that this account uses, for example to read the history. It lacks the account's safety checks.
     /// </summary>
     public UserServers Servers => Device.ServersAt(_start);
 
@@ -85,8 +85,8 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     private CustodianClient Custodians => Device.Custodians(_start);
 
     /// <summary>
-    /// Waits for the background steps. They finish the recovery, renew the record, store the owner key, repair the passes of recovery
-    /// sheets, and clean up the service's records.
+    /// Waits for the background steps. They finish the recovery, renew the record, store the owner key, repair the recovery sheets'
+    /// permissions to read the vault, and clean up the service's records.
     /// </summary>
     public Task IdleAsync(CancellationToken cancellation = default) => StepQueue.TakeAsync(() => Task.CompletedTask, cancellation);
 
@@ -104,8 +104,8 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                     ? await Device.ServersAt(0).SheetsAsync(Key, cancellation).ConfigureAwait(false)
                     : null;
 
-                // The background repair of the sheets' passes ignores failures. The repair runs again here, so that a failure becomes a
-                // warning.
+                // The background repair of the recovery sheets' permissions to read the vault ignores failures. The repair runs again here,
+                // so that a failure becomes a warning.
                 TidiedSheets? tidied =
                     _vault is not null && sheets?.Sheets.Any(sheet => sheet.HoldsKey == true) == true
                         ? await Sheets.TidyAsync(cancellation).ConfigureAwait(false)
@@ -210,8 +210,8 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     }
 
     /// <summary>
-    /// Takes ownership of a new recovery of the account's key. Queues the background steps that await its settlement and store its owner
-    /// key.
+    /// Takes ownership of a new recovery of the account's key. Queues the background steps that wait until the nodes have reset their
+    /// attempt counters, and store the owner key.
     /// </summary>
     internal void Keep(Recovery recovery)
     {
@@ -260,7 +260,8 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
             throw;
         }
 
-        // The device remembers who keeps the key, except during an unfinished move, which may still be undone.
+        // The device remembers who keeps the key: the service, custodians or the user. It does not during an unfinished key replacement,
+        // which may still be undone.
         Device.Notes.Change(notes => _vault.HasFormerKeys ? notes : notes with { Level = Level });
         StepQueue.Later(KeepOwnerKeyAsync);
         StepQueue.Later(TidySheetsAsync);

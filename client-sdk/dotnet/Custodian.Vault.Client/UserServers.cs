@@ -6,8 +6,8 @@ using Custodian.Vault.NewKeys;
 namespace Custodian.Vault;
 
 /// <summary>
-/// All of a user's servers, and the operations that need them together: replacing the key, changing a forgotten secret (new-key.md),
-/// addresses for notices (notices.md), and recovery sheets (sheets.md). Leave out the servers that the app does not have. It disposes none
+/// All of a user's servers, and the operations that need them together: replacing the key, changing a forgotten secret (new-key.md), email
+/// addresses for warnings (notices.md), and recovery sheets (sheets.md). Leave out the servers that the app does not have. It disposes none
 /// of the clients. <see cref="CustodianAccount"/> is built on this class.
 /// </summary>
 /// <example>
@@ -115,7 +115,10 @@ public sealed partial class UserServers
         return FormerKeyFlow.RunAsync(this, holder, ask, cancellation);
     }
 
-    /// <summary>Whether <see cref="ChangeForgottenSecretAsync"/> works now. If not, the user can make a fresh start.</summary>
+    /// <summary>
+    /// Whether <see cref="ChangeForgottenSecretAsync"/> works now. If not, the user can enrol the key again under a new secret, beside the
+    /// former record.
+    /// </summary>
     /// <param name="root">The key that the custodians keep.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="ArgumentException"><see cref="Custodians"/> or <see cref="Vault"/> is null.</exception>
@@ -174,18 +177,18 @@ public sealed partial class UserServers
     }
 
     /// <summary>
-    /// Asks every server whether it sends the user warnings about their key or vault, and to which addresses. Needs only the login, and
-    /// throws nothing for servers that fail.
+    /// Asks every server whether it sends the user warnings about their key or vault, and to which email addresses. Needs only the login,
+    /// and throws nothing for servers that fail.
     /// </summary>
     /// <param name="cancellation">Cancels.</param>
     public Task<NoticeOverview> NoticesAsync(CancellationToken cancellation = default) =>
         UserNoticesFlow.RunAsync(this, NoticeFlow.ReadAsync, cancellation);
 
     /// <summary>
-    /// Adds and removes addresses at every server that sends mail. Needs only the login, and throws nothing for servers that fail: if
-    /// <see cref="NoticeOverview.Failed"/> names some, make the same change again later.
+    /// Adds and removes the user's email addresses at every server that sends mail. Needs only the login, and throws nothing for servers
+    /// that fail: if <see cref="NoticeOverview.Failed"/> names some, make the same change again later.
     /// </summary>
-    /// <param name="change">The addresses.</param>
+    /// <param name="change">The email addresses.</param>
     /// <param name="cancellation">Cancels. Some servers may have made the change.</param>
     public Task<NoticeOverview> ChangeAddressesAsync(AddressChange change, CancellationToken cancellation = default)
     {
@@ -194,8 +197,8 @@ public sealed partial class UserServers
     }
 
     /// <summary>
-    /// Has every server send a test mail to the user's present addresses, at most once a day. Only the mail shows that warnings arrive.
-    /// Needs only the login, and throws nothing for servers that fail. A server will write if it has a present address and no
+    /// Has every server send a test mail to the user's present email addresses, at most once a day. Only the mail shows that warnings
+    /// arrive. Needs only the login, and throws nothing for servers that fail. A server will write if it has a present address and no
     /// <see cref="ServerNotices.Problem"/>.
     /// </summary>
     /// <param name="cancellation">Cancels. Some servers may send their mail.</param>

@@ -14,16 +14,17 @@ public sealed partial class VaultClient
     public bool IsRootChanging => _session.State.IsRootChanging;
 
     /// <summary>
-    /// Whether the account still has the keys that its root replaces (keys.md section 2): a move to another level has not finished, or the
-    /// vault shows older data. Whoever kept the former root knows these keys. So every change fails with
+    /// Whether the account still has the keys that its root replaces (keys.md section 2): a key replacement has not finished, or the vault
+    /// shows older data. Whoever kept the former root knows these keys. So every change fails with
     /// <see cref="VaultFailure.RootIsChanging"/>, except <see cref="SettleRootAsync"/> and then <see cref="ReplaceKeysAsync"/>.
     /// </summary>
     public bool HasFormerKeys => _session.HasFormerKeys;
 
     /// <summary>
-    /// Whether the account opens only with a former key that the root contains. The operator has restored a backup from before the new key,
-    /// or somebody with the former key has forged the account. Tell the user so, and let them check the items. <see cref="HasFormerKeys"/>
-    /// stays true until they finish the replacement with <see cref="NewKeyGoal.Finish"/>, or replace the key again.
+    /// Whether the account opens only with a former key that the root contains for older backups. The operator has restored a backup from
+    /// before the new key, or somebody with the former key has forged the account. Tell the user so, and let them check the items.
+    /// <see cref="HasFormerKeys"/> stays true until they finish the replacement with <see cref="NewKeyGoal.Finish"/>, or replace the key
+    /// again.
     /// </summary>
     public bool IsFromBeforeNewKey => _session.IsFromBeforeNewKey;
 
@@ -49,7 +50,7 @@ public sealed partial class VaultClient
     /// <summary>
     /// Begins to change the root: from now on both roots open the account. Then store the new root with the custodians, recover it once,
     /// and call <see cref="SettleRootAsync"/>. Until then, other clients can only read. If the call was interrupted, repeat it with the
-    /// same root. The client refuses a third root until the change is settled, because the custodians may keep either of the two.
+    /// same root. The client refuses a third root until the change is finished, because the custodians may keep either of the two.
     /// </summary>
     /// <param name="root">The new root: at least 32 random bytes.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -57,8 +58,8 @@ public sealed partial class VaultClient
         RootChange.BeginAsync(_session, root, cancellation);
 
     /// <summary>
-    /// Whether a root is the former one, while <see cref="IsRootChanging"/>. After a theft, do not settle on it: the thief may have
-    /// it.
+    /// Whether a root is the former one, while <see cref="IsRootChanging"/>. After a theft, do not make it the only root: the thief may
+    /// have it.
     /// </summary>
     /// <param name="root">The root that a recovery returned.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -80,7 +81,9 @@ public sealed partial class VaultClient
     /// Keeps the owner key of a recovered record in the vault, so that <see cref="UserServers.ChangeForgottenSecretAsync"/> works later.
     /// Call it after each recovery. Whoever has the root and the login can then replace or delete that record.
     /// </summary>
-    /// <param name="recovered">The recovery that gave this vault's root, not disposed. This call waits for its settlement.</param>
+    /// <param name="recovered">
+    /// The recovery that gave this vault's root, not disposed. This call waits for its clean-up at the nodes.
+    /// </param>
     /// <param name="cancellation">Cancels.</param>
     /// <returns>
     /// Whether the vault has the owner key now. It is stored only if the root was generated for custodians, and no change of key or secret

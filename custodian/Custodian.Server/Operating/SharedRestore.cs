@@ -46,7 +46,9 @@ internal static class SharedRestore
     /// Enables a PostgreSQL database again that was disabled when its data moved to an SQLite file. If that file is lost, this database may
     /// be the only copy left. Call it in the transaction that flags the database as restored.
     /// </summary>
-    /// <exception cref="OperatorException">The database is the target of an unfinished move, or the SQLite file still exists.</exception>
+    /// <exception cref="OperatorException">
+    /// The database is the target of an unfinished data migration, or the SQLite file still exists.
+    /// </exception>
     internal static void Revive(DatabaseOptions database, Sql sql)
     {
         if (MoveMark.Read(sql) is not { } mark)

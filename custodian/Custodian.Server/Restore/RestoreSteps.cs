@@ -8,7 +8,7 @@ namespace Custodian.Server.Restore;
 /// the lost changes. Last, the operator accepts the loss, which begins another epoch. <see cref="RestoreSequence"/> runs these steps while
 /// the database is open.
 /// </summary>
-/// <remarks>The single row of the table <c>restoration</c> says since when the database lacks changes, and when that was accepted.</remarks>
+/// <remarks>The only row of the table <c>restoration</c> says since when the database lacks changes, and when that was accepted.</remarks>
 /// <param name="words">How the server tells its operator of the loss.</param>
 internal abstract class RestoreSteps(RestorationWords words, TimeProvider time)
 {

@@ -3,9 +3,9 @@ using Custodian.Server.Log;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Refuses Change, Read, Received, GetGrant, PutIndex, KeepHalf and the calls for slots while the database may have been rolled back, and
-/// no operator has accepted that. An older database can lack the withdrawal of a grant, the removal of a slot, or the newest Changes of an
-/// account.
+/// Refuses Change, Read, Received, GetGrant, PutIndex, KeepHalf and the calls for slots (stored passkeys and owner keys) while the database
+/// may have been rolled back, and no operator has accepted that. An older database can lack the withdrawal of a grant, the removal of a
+/// slot, or the newest Changes of an account.
 /// </summary>
 /// <remarks>
 /// A call's own transaction may be the first to notice a rollback: it may use a new connection, or find that another replica has flagged

@@ -40,8 +40,8 @@ internal sealed class OwnerKeyRing : IDisposable
     /// records. Null if the node holds ACTIVE or SUPERSEDED records, and none of their keys is known.
     /// </summary>
     /// <remarks>
-    /// If the node holds no such record, the replaced record's key signs anyway. After a move to other nodes, only that signature shows
-    /// that the new record replaces the record at the former nodes.
+    /// If the node holds no such record, the replaced record's key signs anyway. If the new record is stored at other nodes, only that
+    /// signature shows that the new record replaces the record at the former nodes.
     /// </remarks>
     internal (Header Replaced, SigningKey Key)? For(NodeView node)
     {

@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace Custodian.Client.Recovery;
 
 /// <summary>
-/// A record that the secret opened, with the content of its envelope. Dispose zeroes the content; the attempt is disposed by its
-/// settlement.
+/// A record that the secret opened, with the content of its envelope. Dispose zeroes the content; the attempt is disposed later, by the
+/// step that resets the nodes' attempt counters.
 /// </summary>
 internal sealed class OpenedRecord : IDisposable
 {

@@ -5,8 +5,8 @@ using Custodian.Client.Retirement;
 namespace Custodian.Client.Recovery;
 
 /// <summary>
-/// Builds the caller's result from the records that a secret opened, and starts their settlements, which reset the attempt counters. The
-/// newest readable record is the main record: only its settlement activates a record or retires others.
+/// Builds the caller's result from the records that a secret opened, and starts the follow-up calls that reset their attempt counters. The
+/// newest readable record is the main record: only its follow-up activates a record or destroys others.
 /// </summary>
 /// <param name="operation">Sends the calls to the nodes, for one user.</param>
 /// <param name="query">The nodes' answers to Describe. Slow nodes may still add theirs.</param>
@@ -18,7 +18,7 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
 
     /// <summary>Builds the result from the records that the secret opened, and disposes them.</summary>
     /// <param name="opened">The records that the secret opened, newest first. There must be at least one.</param>
-    /// <param name="isAwaited">Whether the caller's call waits for the settlement.</param>
+    /// <param name="isAwaited">Whether the caller's call waits until attempt counters are reset and replaced records are destroyed.</param>
     /// <exception cref="DamagedRecordException">No opened record has a readable envelope.</exception>
     internal async Task<RecoverResult> ConcludeAsync(ImmutableArray<OpenedRecord> opened, bool isAwaited)
     {
@@ -44,7 +44,8 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
         RetirementFacts now = new(RetirementGoal.Recovery, _view, main.Header) { Tries = flow.Tries(main.HoldsKeyOf) };
         ImmutableArray<LeftoverRecord> leftovers = Leftovers.Kept(now.ActiveAsShown());
 
-        // Settlement must be the last member of this initializer. It disposes the attempts, which the other members still read.
+        // The property Settlement must be the last member of this initializer. Its task disposes the attempts, which the other members
+        // still read.
         return new RecoverResult(main, others)
         {
             IsOlderRecord = _view.Choice.Chosen?.Header.Generation > main.Header.Generation,
@@ -96,7 +97,8 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
         _view.Outcomes.SetItems(attempt.Header.Participants.Select(p => KeyValuePair.Create(p.Node, attempt.Outcomes[p.Node])));
 
     /// <summary>
-    /// Awaits all settlements. Returns the main record's report, with other devices' attempts summed over all opened records.
+    /// Waits for the calls that reset attempt counters and destroy replaced records. Returns the main record's report, with other devices'
+    /// attempts summed over all opened records.
     /// </summary>
     private static async Task<SettlementReport> SettleAsync(Task<SettlementReport> main, ImmutableArray<Task<SettlementReport>> others)
     {

@@ -35,7 +35,10 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
 
     private bool HasTriesLeft => _failed.Count + _opened.Count < MostRecordsTried;
 
-    /// <summary>The records that the secret opens, newest first, for the caller to settle; empty if it opens none.</summary>
+    /// <summary>
+    /// The records that the secret opens, newest first; empty if it opens none. The caller must have the nodes reset their attempt
+    /// counters.
+    /// </summary>
     /// <exception cref="OperationCanceledException">Cancelled. Attempts that were sent stay charged until the next recovery.</exception>
     internal Task<ImmutableArray<OpenedRecord>> RunAsync(SecretBytes utf8, CancellationToken cancellation) =>
         CollectAsync(async () =>

@@ -29,15 +29,18 @@ internal sealed class SettlementFlow
 
     private CancellationToken Closing => _operation.Core.Closing;
 
-    /// <summary>Settles an attempt that opened its record, and disposes the attempt in the end. Never throws.</summary>
+    /// <summary>
+    /// After an attempt has opened its record, resets the attempt counters and destroys replaced records. Disposes the attempt in the end.
+    /// Never throws.
+    /// </summary>
     /// <param name="operation">Sends the calls to the nodes, for one user.</param>
     /// <param name="query">The nodes' answers to Describe. Slow nodes may still add theirs.</param>
     /// <param name="attempt">The attempt.</param>
     /// <param name="foreign">Attempts that others made, as far as is known.</param>
     /// <param name="tries">The tries of the recovery, at all records.</param>
     /// <param name="isAwaited">
-    /// Whether the caller waits for the settlement. The settlement then reports progress, and waits for slow nodes' answers to Describe, so
-    /// that it retires older records there too.
+    /// Whether the caller waits for this method. It then reports progress, and waits for slow nodes' answers to Describe, so that it
+    /// retires older records there too.
     /// </param>
     internal static Task<SettlementReport> RunAsync(
         Operation operation,
@@ -93,7 +96,7 @@ internal sealed class SettlementFlow
 
     private async Task<SettlementReport> RunAsync(Func<Task<SettlementReport>> steps)
     {
-        // Yielding lets the caller return the key at once, while the settlement continues in the background.
+        // Yielding lets the caller return the key at once, while the nodes' attempt counters are reset in the background.
         await Task.Yield();
         using (_attempt)
         {

@@ -7,8 +7,8 @@ namespace Custodian.Client.Retirement;
 internal static class Leftovers
 {
     /// <summary>
-    /// Describes the account, with its leftover records and whether a renewal is due. A recovery, if given, shows which records hold the
-    /// same key, and which owner keys the client has.
+    /// Describes the account, with the records that interrupted changes have left, and whether a renewal is due. A recovery, if given,
+    /// shows which records hold the same key, and which owner keys the client has.
     /// </summary>
     internal static AccountDescription Describe(Operation operation, AccountView view, RecoverResult? recovered = null)
     {

@@ -8,7 +8,7 @@ internal enum RetirementGoal
     /// <summary>A recovery or a check, which tidies up after an interrupted change.</summary>
     Recovery,
 
-    /// <summary>The user has asked to remove certain leftover records.</summary>
+    /// <summary>The user has asked to remove certain records that an interrupted change has left.</summary>
     Removal,
 
     /// <summary>A change or a renewal: a new record takes the place of all others.</summary>

@@ -3,8 +3,8 @@ using Custodian.Client.Operations;
 namespace Custodian.Client.Retirement;
 
 /// <summary>
-/// Destroys the leftover records that the user has agreed to remove. The present record's owner key signs the Retire calls (protocol.md
-/// section 14).
+/// Destroys the records that an interrupted change has left, if the user has agreed to remove them. The present record's owner key signs
+/// the Retire calls (protocol.md section 14).
 /// </summary>
 internal static class RetirementFlow
 {

@@ -15,7 +15,7 @@ internal static class AccountOpening
     /// </summary>
     /// <param name="root">The root.</param>
     /// <param name="isRecovered">Whether the root was just recovered from where it is kept.</param>
-    /// <param name="options">The vault's address, and the client's settings.</param>
+    /// <param name="options">The vault's URL, and the client's settings.</param>
     /// <param name="cancellation">Cancels.</param>
     internal static Task<VaultSession> UndoResetAsync(
         ReadOnlyMemory<byte> root,
@@ -43,8 +43,9 @@ internal static class AccountOpening
     }
 
     /// <summary>
-    /// Opens a session. If the root opens no account, it tries the former keys that the root contains. It does not for a recovery sheet's
-    /// holder: a real backup from before the sheet's key lacks the sheet's pass, so only a forged vault would open.
+    /// Opens a session. If the root opens no account, it tries the former keys that the root contains for older backups. It does not for
+    /// somebody who uses a recovery sheet: a real backup from before the sheet's key lacks the sheet's permission to read, so only a forged
+    /// vault would open.
     /// </summary>
     private static async Task<VaultSession> BeginAsync(
         ReadOnlyMemory<byte> root,
@@ -70,7 +71,8 @@ internal static class AccountOpening
     }
 
     /// <summary>
-    /// Finds, among the former keys that a root contains, a key that opens an account of this login; null if there is no such key.
+    /// Finds, among the former keys that a root contains for older backups, a key that opens an account of this login; null if there is no
+    /// such key.
     /// </summary>
     private static async Task<byte[]?> FindOpeningAsync(CarriedKeys carried, VaultOptions options, CancellationToken cancellation) =>
         carried.All.Count == 0 ? null : (await ShownKeyrings.AskAsync(options, cancellation).ConfigureAwait(false)).FindOpening(carried);
@@ -204,8 +206,8 @@ internal static class AccountOpening
             return;
         }
 
-        // Any Change cancels a reset, but a read-only account accepts only the Change that settles on a root. With one root, that Change
-        // removes nothing. With two roots it removes the other root, so it needs a root that was just recovered.
+        // Any Change cancels a reset, but a read-only account accepts only the Change that makes one root key the only root. With one root,
+        // that Change removes nothing. With two roots it removes the other root, so it needs a root that was just recovered.
         bool settlesOnRoot = session.State.IsRootChanging ? isRecovered : session.HasFormerKeys;
         if (settlesOnRoot)
         {

@@ -9,15 +9,15 @@ namespace Custodian.Vault.Accounts;
 internal static class RootChange
 {
     /// <summary>
-    /// Encrypts the keyring under a new root, and keeps a copy under the present root until <see cref="SettleAsync"/>. If the call was
-    /// interrupted, repeat it with the same new root.
+    /// Encrypts the vault's keyring under a new root key, and keeps a copy under the present root until <see cref="SettleAsync"/>. If the
+    /// call was interrupted, repeat it with the same new root.
     /// </summary>
     /// <param name="session">The session of the account.</param>
     /// <param name="root">The new root.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <param name="isWalk">
-    /// Whether the caller is the walk, which has just recovered the session's root, and treats that root as stolen. The same Change then
-    /// drops any second root, and ends all grants.
+    /// Whether this is a step of a full key replacement, which has just recovered the present root and treats it as stolen. The same write
+    /// then ends all sharing. If an interrupted change has left another root beside the present root, the write drops that other root.
     /// </param>
     internal static Task BeginAsync(VaultSession session, ReadOnlyMemory<byte> root, CancellationToken cancellation, bool isWalk = false) =>
         WithKeyAsync(
@@ -85,7 +85,7 @@ internal static class RootChange
             cancellation
         );
 
-    /// <summary>Refuses a Change while two roots open the account.</summary>
+    /// <summary>Refuses a write to the vault while two root keys open the account.</summary>
     internal static VaultException IsGoingOn() =>
         new(
             VaultFailure.RootIsChanging,
@@ -107,7 +107,7 @@ internal static class RootChange
 
     /// <summary>
     /// If the new root names the signing key that it replaces, checks that the vault still has that key. Whoever kept the former root may
-    /// have swapped in other keys that they know. Devices would then wrongly treat the move as finished.
+    /// have swapped in other keys that they know. Devices would then wrongly treat the key replacement as finished.
     /// </summary>
     private static void RequireNamedSigningKey(RootLines next, Keyring keyring)
     {

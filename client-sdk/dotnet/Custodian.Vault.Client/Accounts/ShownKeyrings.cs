@@ -96,8 +96,8 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
     internal bool OpensAny(SecretBytes key) => FitOf(key, [.. Present, .. Older]) == KeyMatch.Opened;
 
     /// <summary>
-    /// Whether the key itself is the root of any account. The former keys that it contains are ignored: the new root of an abandoned
-    /// replacement contains the present key, yet no account needs that root.
+    /// Whether the key itself is the root of any account. The former keys that it contains, to open older backups, are ignored. The new
+    /// root of an abandoned key replacement contains the present key, yet no account needs that root.
     /// </summary>
     internal bool IsRootOfAny(SecretBytes key)
     {
@@ -118,8 +118,8 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
     }
 
     /// <summary>
-    /// Finds, among the former keys that a root contains, the key that opens the present account, or else an older account. Null if there
-    /// is no such key.
+    /// Finds, among the former keys that a root contains for older backups, the key that opens the present account, or else an older
+    /// account. Null if there is no such key.
     /// </summary>
     internal byte[]? FindOpening(CarriedKeys carried) => FindOpening(carried, [.. Present, .. Older]);
 

@@ -21,7 +21,7 @@ internal sealed record LevelState(bool CanGiveBack, int Records, bool IsLocked, 
 /// <param name="Recovery">The recovery that returned the root; null for a key file.</param>
 internal sealed record KeptRoot(SecretBytes Root, RecoverResult? Recovery = null)
 {
-    /// <summary>The tag in the root's record, if that tag shows an unfinished key replacement; else null.</summary>
+    /// <summary>The note in the root's record that names the record it replaces; null unless that key replacement is unfinished.</summary>
     internal ReplacementTag? Unfinished { get; init; }
 
     /// <summary>The user's other records at the same nodes that no secret has opened. Their keys are unknown.</summary>
@@ -29,8 +29,8 @@ internal sealed record KeptRoot(SecretBytes Root, RecoverResult? Recovery = null
 }
 
 /// <summary>
-/// A place that keeps the user's root: the custodians, the service, or a key file. The walk, which replaces the root, uses it to store,
-/// recover and destroy roots. Each walk makes its own instances.
+/// A place that keeps the user's root: the custodians, the service, or a key file. A key replacement uses it to store, recover and destroy
+/// roots. Each run makes its own instances.
 /// </summary>
 internal interface IKeyLevel : IDisposable
 {

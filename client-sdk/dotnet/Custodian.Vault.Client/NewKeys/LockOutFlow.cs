@@ -35,7 +35,7 @@ internal static class LockOutFlow
     }
 
     /// <summary>
-    /// Withdraws all grants, and returns whether sharing has ended. While two roots open the account, it withdraws nothing, because a
+    /// Withdraws all grants, and returns whether sharing has ended. While two root keys open the account, it withdraws nothing, because a
     /// Change by this device would remove the other root. Sharing has then ended only if the vault has paused it, or there are no grants.
     /// </summary>
     internal static async Task<bool> EndSharingAsync(VaultSession session, CancellationToken cancellation)

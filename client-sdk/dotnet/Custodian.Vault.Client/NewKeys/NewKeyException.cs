@@ -13,13 +13,14 @@ public enum NewKeyObstacle
     NodesMissing,
 
     /// <summary>
-    /// The custodians already keep another key of the user. Move the new key to the custodians as a fresh start, with an unused number for
+    /// The custodians already keep another key of the user. Enrol the new key beside it, with an unused number for
     /// <see cref="CustodianClient.ForRestart"/>.
     /// </summary>
     CustodiansKeepKey,
 
     /// <summary>
-    /// The service's record does not open. Pass a spare key as <see cref="NewKeyOptions.Root"/>, and name another level.
+    /// The service's record does not open. Pass a spare key as <see cref="NewKeyOptions.Root"/>, and have the custodians or the user keep
+    /// the new key.
     /// </summary>
     ServiceLocked,
 
@@ -45,8 +46,8 @@ public enum NewKeyObstacle
     FormerKeyStays,
 
     /// <summary>
-    /// The key file may be left from a move that was never finished: the vault is still under an earlier key, and the custodians or the
-    /// service still keep a key. Unlock with the key that they keep.
+    /// The key file may be left from an unfinished switch to keeping the key only in a file: the vault is still under an earlier key, and
+    /// the custodians or the service still keep a key. Unlock with the key that they keep.
     /// </summary>
     AbandonedKeyFile,
 }

@@ -4,7 +4,7 @@ using Custodian.Vault.NewKeys;
 
 namespace Custodian.Vault;
 
-/// <summary>The purpose of a walk: the steps that replace a user's key (new-key.md section 1).</summary>
+/// <summary>The purpose of a key replacement (new-key.md section 1).</summary>
 public enum NewKeyGoal
 {
     /// <summary>Locks a thief out, and replaces the key. After a failure, repeat the call with the same goal.</summary>
@@ -26,7 +26,7 @@ public enum NewKeyGoal
 public enum NewKeyStep
 {
     /// <summary>
-    /// Makes the new key. The user chooses a new secret, or saves the new file. Then the former key's sheets are deleted.
+    /// Makes the new key. The user chooses a new secret, or saves the new file. Then the former key's recovery sheets are deleted.
     /// </summary>
     Prepare,
 
@@ -68,9 +68,9 @@ public sealed class NewKeyOptions
     public RootHolder? NewHolder { get; init; }
 
     /// <summary>
-    /// The root that this device has, if any. If you give it after a theft, all sharing ends before the user is asked for a secret. The
-    /// level <see cref="RootHolder.Own"/> needs it, and it must then come from the user's file. If the service's record is locked, this
-    /// root is used instead.
+    /// The root that this device has, if any. If you give it after a theft, all sharing ends before the user is asked for a secret. It is
+    /// required if only the user keeps the key (<see cref="RootHolder.Own"/>), and it must then come from the user's file. If the service's
+    /// record is locked, this root is used instead.
     /// </summary>
     public SecretBytes? Root { get; init; }
 
@@ -104,7 +104,7 @@ public sealed class NewKeyOptions
     /// </summary>
     public Action<LockOut>? OnLockOut { get; init; }
 
-    /// <summary>Called when a step begins, with its index and all steps of this walk. To stop the walk, throw.</summary>
+    /// <summary>Called when a step begins, with its index and all steps of this key replacement. To stop the replacement, throw.</summary>
     public Action<int, ImmutableArray<NewKeyStep>>? OnStep { get; init; }
 
     /// <summary>For an app without a vault: stores the new record's owner key at the end of the replacement.</summary>

@@ -25,8 +25,8 @@ public sealed class NewKeyQuestions
     public required Func<KeyToSave, CancellationToken, Task<bool>> SaveKey { get; init; }
 
     /// <summary>
-    /// Asks for a secret; needed for custodians. The SDK reads the characters until the walk ends, so zero them afterwards. A wrong secret
-    /// ends the walk with a <see cref="WrongSecretException"/>.
+    /// Asks for a secret; needed for custodians. The SDK reads the characters until the key replacement ends, so zero them afterwards. A
+    /// wrong secret ends the replacement with a <see cref="WrongSecretException"/>.
     /// </summary>
     public Func<WhichSecret, CancellationToken, Task<ReadOnlyMemory<char>>>? Secret { get; init; }
 
@@ -43,8 +43,8 @@ public sealed class NewKeyQuestions
     public Func<SecretBytes, CancellationToken, Task<SecretBytes>>? NewFile { get; init; }
 
     /// <summary>
-    /// Asked if a record seems to be from an interrupted replacement. A thief who knows a secret can fake such a record. Returns whether
-    /// the user chose its secret after the theft, and no device was stolen since. Default no: the walk begins again.
+    /// Asked if a record seems to be from an interrupted key replacement. A thief who knows a secret can fake such a record. Returns
+    /// whether the user chose its secret after the theft, and no device was stolen since. Default no: the replacement begins again.
     /// </summary>
     public Func<RecordSummary, CancellationToken, Task<bool>>? IsOwnWalk { get; init; }
 

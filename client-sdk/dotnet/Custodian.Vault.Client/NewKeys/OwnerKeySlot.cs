@@ -175,7 +175,7 @@ internal static class OwnerKeySlot
         return isSame;
     }
 
-    /// <summary>The owner key in the vault's slot; null if there is none for this record under this root.</summary>
+    /// <summary>The owner key that is stored in the vault; null if there is none for this record under this root.</summary>
     private static async Task<SecretBytes?> ReadAsync(
         VaultSession session,
         SetId set,

@@ -3,9 +3,9 @@ using Custodian.Client;
 namespace Custodian.Vault.NewKeys;
 
 /// <summary>
-/// A tag in a new key's record that names the record which it replaces. With it, any device can continue an interrupted replacement
-/// (new-key.md section 5). The tag is the content type in the record's encrypted envelope, so no node can read or change it. A thief who
-/// knows a secret can forge a tag under that secret.
+/// A note in a new key's record that names the record which it replaces. With it, any device can continue an interrupted replacement
+/// (new-key.md section 5). The note is the content type in the record's encrypted envelope, so no node can read or change it. A thief who
+/// knows a secret can forge such a note under that secret.
 /// </summary>
 /// <param name="Former">The record of the stolen key.</param>
 /// <param name="HasVault">Whether the stolen key opened a vault.</param>
@@ -20,9 +20,9 @@ internal sealed record ReplacementTag(RecordId Former, bool HasVault, bool WasMa
     internal string ContentType => $"{Start}{Former}{(HasVault ? Vault : "")}{(WasMade ? Made : "")}";
 
     /// <summary>
-    /// Returns the tag if the replacement is unfinished, which means that a threshold of nodes still show the former record; else null.
-    /// Fewer nodes are not enough: after a second theft, a few lying nodes could make the device resume the first replacement, and so keep
-    /// a stolen key.
+    /// Returns a record's note of which record it replaces, if a threshold of nodes still show that former record; else null. The key
+    /// replacement is then unfinished. Fewer nodes are not enough: after a second theft, a few lying nodes could make the device resume the
+    /// first replacement, and so keep a stolen key.
     /// </summary>
     internal static ReplacementTag? Unfinished(string contentType, IEnumerable<LeftoverRecord> beside) =>
         Parse(contentType) is { } tag && beside.Any(other => other.IsHeld && other.Record.Id == tag.Former) ? tag : null;

@@ -4,7 +4,8 @@ using Custodian.Client;
 namespace Custodian.Vault.NewKeys;
 
 /// <summary>
-/// The keys that the user has saved or given up during one walk. Every root passes <see cref="ReleaseAsync"/> before it is destroyed.
+/// The keys that the user has saved or given up during one key replacement. Every root is checked by <see cref="ReleaseAsync"/> before it
+/// is destroyed.
 /// </summary>
 /// <param name="ask">The questions for the user.</param>
 /// <param name="vault">The vault; null if there is none.</param>

@@ -3,7 +3,7 @@ using Custodian.Vault.NewKeys;
 
 namespace Custodian.Vault;
 
-/// <summary>Who keeps a root (keys.md).</summary>
+/// <summary>Who keeps a root, the key that opens a vault (keys.md).</summary>
 public enum RootHolder
 {
     /// <summary>Custodians, under the user's secret.</summary>
@@ -24,11 +24,11 @@ public static class VaultRoots
     private const int Digits = 64;
 
     /// <summary>
-    /// A new root, for the caller to dispose: a first line that names its level, and 32 random bytes in hexadecimal (keys.md section 2).
+    /// A new root, for the caller to dispose: a first line that names who keeps it, and 32 random bytes in hexadecimal (keys.md section 2).
     /// It is a text, so that its file survives a mail or a printer.
     /// </summary>
     /// <param name="holder">Who will keep the root.</param>
-    /// <exception cref="ArgumentOutOfRangeException">There is no such level.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The value is not a member of the enum.</exception>
     public static SecretBytes Make(RootHolder holder)
     {
         ReadOnlySpan<byte> first = holder switch
@@ -56,7 +56,9 @@ public static class VaultRoots
         : key.StartsWith(RootLines.OfOwner) ? RootHolder.Own
         : null;
 
-    /// <summary>Whether the record is tagged as the replacement of a stolen key. A thief who knows the secret can forge that tag.</summary>
+    /// <summary>
+    /// Whether the record says that its key replaces a stolen key. A thief who knows the secret can forge that statement.
+    /// </summary>
     /// <param name="recovered">A recovery from the custodians.</param>
     public static bool IsFromWalk(RecoverResult recovered)
     {

@@ -6,9 +6,9 @@ using Custodian.Vault.Sheets;
 namespace Custodian.Vault.NewKeys;
 
 /// <summary>
-/// One run of the walk: the steps that replace a user's key (new-key.md section 4). It reads the servers' state, asks the user its
-/// questions, and then takes the steps that <see cref="WalkRule"/> returns. It saves no progress: after a crash, the next run finds out
-/// from the servers what is left to do.
+/// One run of the steps that replace a user's key (new-key.md section 4). It reads the servers' state, asks the user its questions, and
+/// then takes the steps that <see cref="WalkRule"/> returns. It saves no progress: after a crash, the next run finds out from the servers
+/// what is left to do.
 /// </summary>
 internal sealed class Walk : IDisposable
 {
@@ -48,8 +48,8 @@ internal sealed class Walk : IDisposable
     private UserSheetsFlow? Sheets => _servers.Custodians is { } custodians ? new(custodians, _servers.Vault, _kept.Root) : null;
 
     /// <summary>
-    /// Whether the new record gets a <see cref="ReplacementTag"/>, which it does if the key stays with the custodians. Otherwise the new
-    /// root itself names the vault keys that it replaces.
+    /// Whether the new record names the record that it replaces (<see cref="ReplacementTag"/>), which it does if the key stays with the
+    /// custodians. Otherwise the new root itself names the vault keys that it replaces.
     /// </summary>
     private bool TagsRecord => _options.Holder == RootHolder.Custodians && _from == _to;
 

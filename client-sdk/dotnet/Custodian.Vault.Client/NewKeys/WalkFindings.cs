@@ -41,14 +41,15 @@ internal sealed record WalkFindings(NewKeyGoal Goal, RootHolder Level, RootHolde
 /// <summary>The facts that the device learns once it has the user's present key.</summary>
 /// <param name="Vault">Whether the key opens the user's present account at the vault.</param>
 /// <param name="OlderVault">Whether the key opens an account that a reset has set aside.</param>
-/// <param name="Tag">The tag in the key's record, if it shows an unfinished replacement; else null.</param>
+/// <param name="Tag">The note in the key's record that names the record it replaces; null unless that replacement is unfinished.</param>
 internal sealed record KeyFindings(VaultFinding Vault, KeyMatch OlderVault, ReplacementTag? Tag)
 {
     internal bool HasFormerKeys { get; init; }
 
     /// <summary>
-    /// Whether the key may be a file from a move that was never finished: it opens the vault only through a former key that it contains,
-    /// and the custodians or the service still keep a record.
+    /// Whether the user may have saved this key file, and then abandoned the switch to keeping the key themselves. Two signs suggest that:
+    /// the custodians or the service still keep a key, and the vault opens only with a former key, which the file includes for older
+    /// backups.
     /// </summary>
     internal bool MayBeAbandoned { get; init; }
 
@@ -62,7 +63,9 @@ internal sealed record KeyFindings(VaultFinding Vault, KeyMatch OlderVault, Repl
     /// </summary>
     internal bool? IsOwnWalk { get; init; }
 
-    /// <summary>Whether the nodes hold records that no secret has opened, apart from the former record that the tag names.</summary>
+    /// <summary>
+    /// Whether the nodes hold records that no secret has opened, apart from the record that an unfinished key replacement is replacing.
+    /// </summary>
     internal bool HasOthers { get; init; }
 
     internal bool HasVault => Vault is VaultFinding.OneRoot or VaultFinding.TwoRoots;

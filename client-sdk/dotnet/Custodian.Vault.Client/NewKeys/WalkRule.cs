@@ -13,8 +13,8 @@ internal enum WalkQuestion
 }
 
 /// <summary>
-/// The questions to ask and the steps to take. If an obstacle stops the walk, both are empty. If the rule still needs the answer to
-/// <see cref="WalkQuestion.PresentKey"/> or <see cref="WalkQuestion.OwnWalk"/>, the steps are empty: ask, and decide again.
+/// The questions to ask and the steps to take. If an obstacle stops the key replacement, both are empty. If the rule still needs the answer
+/// to <see cref="WalkQuestion.PresentKey"/> or <see cref="WalkQuestion.OwnWalk"/>, the steps are empty: ask, and decide again.
 /// </summary>
 internal sealed record WalkPlan(ImmutableArray<WalkQuestion> Questions, ImmutableArray<NewKeyStep> Steps, NewKeyObstacle? Obstacle = null);
 
@@ -41,15 +41,15 @@ internal static class WalkRule
             return Stop(NewKeyObstacle.WrongKey);
         }
 
-        // The key file may be from an abandoned move. Going on would make it the vault's only root, and the key that the custodians or the
-        // service keep would no longer open the vault.
+        // The user may have abandoned the switch to this key file. Going on would make the file the vault's only root, and the key that the
+        // custodians or the service keep would no longer open the vault.
         if (key.MayBeAbandoned)
         {
             return Stop(NewKeyObstacle.AbandonedKeyFile);
         }
 
-        // A tag shows an interrupted replacement, but a thief can forge a tag. So the replacement is resumed only if the user confirms that
-        // they began it.
+        // A note in the record shows an interrupted key replacement, but a thief can forge that note. So the replacement is resumed only if
+        // the user confirms that they began it.
         ReplacementTag? tag = found is { Goal: NewKeyGoal.Theft, NewLevel: RootHolder.Custodians } ? key.Tag : null;
         if (tag is not null && key.IsOwnWalk is null)
         {

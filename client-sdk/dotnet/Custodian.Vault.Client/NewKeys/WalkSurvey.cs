@@ -4,7 +4,7 @@ namespace Custodian.Vault.NewKeys;
 
 /// <summary>Gathers what <see cref="WalkRule"/> needs to know. It changes nothing.</summary>
 /// <param name="servers">The user's servers.</param>
-/// <param name="options">The settings of the walk.</param>
+/// <param name="options">The settings of the key replacement.</param>
 /// <param name="from">The place that keeps the present key.</param>
 /// <param name="to">
 /// The place that will keep the new key. It is the same object as <paramref name="from"/> if the place does not change.
@@ -33,7 +33,7 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
         if (NewLevel == RootHolder.Service && options.Goal != NewKeyGoal.Finish && shortage is null)
         {
             // Devices ignore the service's key if the custodians keep a key for the user. So the custodians are asked for the first key and
-            // for every fresh start.
+            // for every key that the user enrolled beside it to start over.
             AccountDescription[] all = await DescribeAllNumbersAsync(cancellation).ConfigureAwait(false);
             keepKey = all.Any(account => account.Record is not null);
             shortage = DoubtIn(all);
@@ -85,7 +85,8 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
     }
 
     /// <summary>
-    /// Whether the custodians or the service keep a record that has attempts left. A finished move to a key file leaves none.
+    /// Whether the custodians or the service keep a record that has attempts left. None is left once the user has switched to keeping the
+    /// key only in a file.
     /// </summary>
     /// <exception cref="NewKeyException">Too few nodes answer to rule such a record out.</exception>
     internal async Task<bool> IsAnyKeyKeptAsync(CancellationToken cancellation)

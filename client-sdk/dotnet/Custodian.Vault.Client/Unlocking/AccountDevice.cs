@@ -48,8 +48,8 @@ internal sealed class AccountDevice : IAsyncDisposable
     internal AppOwnerKeys? OwnerKeys { get; }
 
     /// <summary>
-    /// The number of the fresh start that the user has picked. It is saved on the device only after a recovery or enrolment has succeeded
-    /// under it.
+    /// The number of the enrolment that the user has picked, if starting over has left several. It is saved on the device only after a
+    /// recovery or enrolment has succeeded under it.
     /// </summary>
     internal int? ChosenStart { get; set; }
 
@@ -122,8 +122,8 @@ internal sealed class AccountDevice : IAsyncDisposable
         AccountDescription first = await Custodians(0).DescribeAsync(null, cancellation).ConfigureAwait(false);
         var all = (await Custodians(0).DescribeRestartsAsync(cancellation).ConfigureAwait(false)).Prepend(new(0, first));
 
-        // A number is taken even if only a few nodes hold a record under it. They are too few to recover a key, but would refuse a new
-        // enrolment.
+        // An enrolment number is taken even if only a few nodes hold a record under it. They are too few to recover a key, but would refuse
+        // a new enrolment.
         var taken = all.Where(at => at.Value.Certain().Absence is not RecordNotFoundException { Remains: [] }).ToDictionary();
         return new(Start, Kept(taken), [.. Enumerable.Range(0, SetId.MaxFreshStarts + 1).Except(taken.Keys)]);
     }
@@ -133,10 +133,7 @@ internal sealed class AccountDevice : IAsyncDisposable
             ? lowest
             : throw new AccountException(AccountProblem.NoFreeStart);
 
-    /// <summary>
-    /// Whether it is certain that the custodians keep no key for the fresh start that this device uses, or for the first key if it uses
-    /// none.
-    /// </summary>
+    /// <summary>Whether it is certain that the custodians keep no key under the enrolment number that this device uses.</summary>
     internal async Task<bool> LacksRecordAsync(CancellationToken cancellation)
     {
         if (!HasCustodians)

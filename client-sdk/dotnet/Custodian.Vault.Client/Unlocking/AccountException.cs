@@ -29,10 +29,13 @@ public enum AccountProblem
     /// <summary>The call needs the user's secret. Call <see cref="UnlockedAccount.ConfirmAsync"/> first.</summary>
     NeedsSecret,
 
-    /// <summary>The forgotten secret cannot be changed, because the record's owner key is not stored. Offer a fresh start.</summary>
+    /// <summary>
+    /// The forgotten secret cannot be changed, because the record's owner key is not stored. Offer to enrol the key again under a new
+    /// secret.
+    /// </summary>
     NeedsFreshStart,
 
-    /// <summary>No fresh start is possible, because all its numbers are taken.</summary>
+    /// <summary>The user cannot start over again, because all numbers for further enrolments are taken.</summary>
     NoFreeStart,
 
     /// <summary>Some custodians do not answer, and a deletion needs all of them.</summary>

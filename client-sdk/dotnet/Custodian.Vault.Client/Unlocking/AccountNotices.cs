@@ -4,7 +4,7 @@ using Custodian.Vault.Unlocking;
 namespace Custodian.Vault;
 
 /// <summary>
-/// The mail addresses to which the servers send warnings. Only servers that keep data of the user get the addresses, because other servers
+/// The email addresses to which the servers send warnings. Only servers that keep data of the user get the addresses, because other servers
 /// would drop them after 30 days. For the user's first recovery sheet, pass the addresses to <see cref="AccountSheets.BeginAsync"/>.
 /// </summary>
 public sealed class AccountNotices
@@ -27,8 +27,8 @@ public sealed class AccountNotices
         AskAsync(servers => servers.SendTestMailAsync(cancellation), cancellation);
 
     /// <summary>
-    /// Returns a question for the user if a new custodian has no address. Show it. Then add its addresses with <see cref="ChangeAsync"/>,
-    /// or call <see cref="DeclineAsync"/>. Null if there is nothing to ask.
+    /// Returns a question for the user if a new custodian has no email address to send warnings to. Show it. Then add its addresses with
+    /// <see cref="ChangeAsync"/>, or call <see cref="DeclineAsync"/>. Null if there is nothing to ask.
     /// </summary>
     public async Task<AddressQuestion?> ToConfirmAsync(CancellationToken cancellation = default)
     {
@@ -38,15 +38,15 @@ public sealed class AccountNotices
         NodeId[] keeping = [.. present.Where(node => WillKeep(node) && !declined.Contains(node.Value))];
         return keeping is [] ? null : AddressQuestion.Of((await servers.NoticesAsync(cancellation).ConfigureAwait(false)).Servers, keeping);
 
-        // A node needs an address if it keeps, or will keep, the user's key or a recovery sheet. If a sheet is due for replacement, every
-        // present node will keep the new sheet.
+        // A node needs the user's email address for warnings if it keeps, or will keep, the user's key or a recovery sheet. If a sheet is
+        // due for replacement, every present node will keep the new sheet.
         bool WillKeep(NodeId node) =>
             _account.Level == RootHolder.Custodians || _sheets.Any(sheet => sheet.ShouldBeReplaced || sheet.AtNodes.ContainsKey(node));
     }
 
     /// <summary>
-    /// Records that the user gives no address to the custodians that <see cref="ToConfirmAsync"/> names now. This device does not ask about
-    /// them again.
+    /// Records that the user gives no email address to the custodians that <see cref="ToConfirmAsync"/> names now. This device does not ask
+    /// about them again.
     /// </summary>
     public async Task DeclineAsync(CancellationToken cancellation = default)
     {
@@ -67,7 +67,8 @@ public sealed class AccountNotices
             _sheets = seen.Silent.Length < seen.Nodes.Count ? [.. seen.Sheets.Where(sheet => sheet.State != SheetState.Deleted)] : _sheets;
         }
 
-        // The client is that of the fresh start in use, because a retired node may hold that record and no other record of the user.
+        // The client is for the enrolment that this device uses, because a retired node may hold that enrolment's record and no other
+        // record of the user.
         AccountDevice device = _account.Device;
         return device.ServersAt(device.Start, level == RootHolder.Custodians || _sheets.Length > 0, level == RootHolder.Service);
     }

@@ -3,8 +3,8 @@ using Custodian.Client;
 namespace Custodian.Vault;
 
 /// <summary>
-/// The user's recovery sheets. The account also updates each sheet's pass, which lets the sheet read the vault. A node's failure is
-/// reported in the result, and is not thrown.
+/// The user's recovery sheets. The account also updates each sheet's permission to read the vault. A node's failure is reported in the
+/// result, and is not thrown.
 /// </summary>
 public sealed class AccountSheets
 {
@@ -15,7 +15,8 @@ public sealed class AccountSheets
     private UserServers Servers => _account.Device.ServersAt(0, withService: _account.Level == RootHolder.Service);
 
     /// <summary>
-    /// Lists the recovery sheets. It also repairs their passes at the vault, and deletes the remains of sheets that were never finished.
+    /// Lists the recovery sheets. It also repairs their permissions to read the vault, and deletes the remains of sheets that were never
+    /// finished.
     /// </summary>
     public Task<TidiedSheets> ListAsync(CancellationToken cancellation = default) =>
         _account.StepQueue.TakeAsync(() => TidyAsync(cancellation), cancellation);

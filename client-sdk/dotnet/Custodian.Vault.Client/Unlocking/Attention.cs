@@ -34,7 +34,7 @@ public enum AttentionKind
     /// <summary>The custodians keep a second record. Whoever knows its secret can replace or delete the present key.</summary>
     Leftover,
 
-    /// <summary>The user has moved to a key file, and the custodians still keep a former key.</summary>
+    /// <summary>The user has switched to keeping their key only in a file, and the custodians still keep a former key.</summary>
     FormerKey,
 
     /// <summary>The nodes in <see cref="Attention.Nodes"/> gave false answers.</summary>
@@ -53,8 +53,8 @@ public enum AttentionKind
     RenewalDue,
 
     /// <summary>
-    /// A recovery sheet recovers the key, but cannot read the vault, because the vault lacks its pass. <see cref="Attention.Error"/> may
-    /// say why.
+    /// A recovery sheet recovers the key, but cannot read the vault, because the vault has no permission stored for it.
+    /// <see cref="Attention.Error"/> may say why.
     /// </summary>
     SheetWithoutPass,
 
@@ -62,7 +62,7 @@ public enum AttentionKind
     SheetWorn,
 
     /// <summary>
-    /// The nodes in <see cref="Attention.Nodes"/> have no mail address for warnings, although other servers have an address.
+    /// The nodes in <see cref="Attention.Nodes"/> have no email address for warnings, although other servers have an address.
     /// </summary>
     AddressesMissing,
 
@@ -101,7 +101,7 @@ public enum NextStep
 
     /// <summary>
     /// Print a new recovery sheet with the same kind, waiting time and label. Delete the old sheet once the user has handed the new sheet
-    /// to its holder.
+    /// to the person who keeps it.
     /// </summary>
     ReplaceSheet,
 
@@ -118,7 +118,7 @@ public enum NextStep
 
     /// <summary>
     /// Unlock with the secret or the key file that the user got last. After <see cref="AttentionKind.BeforeNewKey"/>: with the secret,
-    /// because the move to the file was abandoned.
+    /// because the switch to a key file was abandoned.
     /// </summary>
     UnlockAgain,
 

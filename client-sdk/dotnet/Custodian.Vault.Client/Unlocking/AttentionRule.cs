@@ -81,8 +81,8 @@ internal static class AttentionRule
                 ? new(ForeignRecord, NextStep.TellOperator, Nodes: blocked) { Custodians = Named(found, blocked) }
                 : null,
             .. found.Sheets.SelectMany(OfSheet),
-            // Missing passes of recovery sheets are not reported while the vault does not open. The user must solve that first, and gets a
-            // separate warning for it.
+            // A recovery sheet's missing permission to read the vault is not reported while the vault does not open. The user must solve
+            // that first, and gets a separate warning for it.
             .. (error is null ? found.WithoutPass : []).Select(sheet => OfMissingPass(sheet, found.PassError)),
             found.WithoutAddress is { } nodes ? new(AddressesMissing, NextStep.ConfirmAddresses, Nodes: nodes) : null,
             found.ForeignAttempts > 0 ? new(UnknownAttempts, NextStep.CheckHistory, Count: found.ForeignAttempts) : null,
@@ -117,8 +117,8 @@ internal static class AttentionRule
     private static Attention? OfWalk(AccountFindings found) =>
         found switch
         {
-            // The custodians still keep a key, so the key file may be from an abandoned move. The user should unlock with the secret
-            // instead.
+            // The custodians still keep a key, so the switch to this key file may have been abandoned. The user should unlock with the
+            // secret instead.
             { Vault.IsFromBeforeNewKey: true, Level: RootHolder.Own, Custody: { Record: not null, IsExhausted: false } } => new(
                 BeforeNewKey,
                 NextStep.UnlockAgain
@@ -181,8 +181,8 @@ internal static class AttentionRule
     }
 
     /// <summary>
-    /// The warnings about one recovery sheet. A claim is reported even if the sheet holds another key, because that key may open a former
-    /// vault.
+    /// The warnings about one recovery sheet. A request to open it is reported even if the sheet holds another key, because that key may
+    /// open a former vault.
     /// </summary>
     private static Attention?[] OfSheet(SheetSummary sheet) =>
         [

@@ -5,11 +5,12 @@ namespace Custodian.Vault.Unlocking;
 
 /// <summary>What a device remembers of one user. Nothing in it is secret.</summary>
 /// <param name="Level">
-/// Who kept the key when the vault was last open. Without this note, the service could pretend that the user never moved away from it.
+/// Who kept the key when the vault was last open. Without this note, the service could pretend that the user never took the key out of its
+/// care.
 /// </param>
-/// <param name="Start">The number of the fresh start that the user uses, or 0.</param>
+/// <param name="Start">The number of the enrolment in use; 0 unless the user has started over.</param>
 /// <param name="Stolen">Names the keys that the user has reported as stolen: the vault's invitation, or the record's id.</param>
-/// <param name="DeclinedNodes">The custodians to which the user has declined to give their addresses.</param>
+/// <param name="DeclinedNodes">The custodians to which the user has declined to give their email addresses.</param>
 /// <param name="LoginsToEnd">The nodes that failed to end the logins after a theft, and may still accept the thief's login.</param>
 /// <param name="Missed">The nodes that failed to store the last record that this device made; null if all stored it.</param>
 internal sealed record DeviceNotes(

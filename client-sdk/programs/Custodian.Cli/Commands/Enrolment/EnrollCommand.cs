@@ -81,7 +81,7 @@ internal static class EnrollCommand
         };
 
     /// <summary>Reads the key, asks for a secret, and enrols the key. Later commands on this device use this key by default.</summary>
-    /// <param name="freshStart">The number of the fresh start; null for the first key.</param>
+    /// <param name="freshStart">The number under which a person who starts over enrols the key; null for the first key.</param>
     internal static async Task<EnrollResult> EnrolAsync(
         KeyCommandContext call,
         CustodianClient client,

@@ -54,8 +54,8 @@ internal sealed class SheetsAtDeletion
     }
 
     /// <summary>
-    /// Whether the command deletes the copy of the key that the person uses. After a fresh start, they may delete only the former copy.
-    /// They still use the key then, so its recovery sheets must stay.
+    /// Whether the command deletes the copy of the key that the person uses. After <c>custody start-over</c> has enrolled a second copy,
+    /// they may delete only the former copy. They still use the key then, so its recovery sheets must stay.
     /// </summary>
     private static async Task<bool> IsLastCopyAsync(KeyCommandContext call, CancellationToken cancellation) =>
         call.Set.Id.Value.Contains(".again-", StringComparison.Ordinal)

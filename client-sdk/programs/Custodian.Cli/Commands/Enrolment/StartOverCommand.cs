@@ -56,7 +56,9 @@ internal static class StartOverCommand
         return command;
     }
 
-    /// <summary>Finds the lowest unused number for a fresh start, and tells the person what is about to happen.</summary>
+    /// <summary>
+    /// Finds the lowest unused number under which the key can be enrolled again, and tells the person what is about to happen.
+    /// </summary>
     private static async Task<int> FindFreeNumberAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         AccountDescription first = await call.Client.DescribeAsync(call.Progress, cancellation);
@@ -78,7 +80,8 @@ internal static class StartOverCommand
             return free;
         }
 
-        // A number also looks taken if too few nodes answer for it. That failure is then reported instead of "no number is free".
+        // An enrolment number also looks taken if too few nodes answer for it. That failure is then reported instead of "no number is
+        // free".
         throw taken.Values.FirstOrDefault(account => account.Record is null)?.Absence
             ?? (Exception)
                 new CommandFailedException(
@@ -90,7 +93,7 @@ internal static class StartOverCommand
     }
 
     /// <summary>
-    /// Tells the person how many copies of the key the custodians keep. Warns that no fresh start is needed if this device has the owner
+    /// Tells the person how many copies of the key the custodians keep. Warns that no further copy is needed if this device has the owner
     /// key.
     /// </summary>
     private static void Explain(KeyCommandContext call, AccountDescription first, IReadOnlyDictionary<int, AccountDescription> later)

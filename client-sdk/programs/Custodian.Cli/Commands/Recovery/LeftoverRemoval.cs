@@ -5,8 +5,8 @@ using Custodian.Cli.State.Vaults;
 namespace Custodian.Cli.Commands.Recovery;
 
 /// <summary>
-/// Asks the person before a leftover record is destroyed. Its secret could be used to replace the present key, but it may also hold the
-/// only copy of another key.
+/// Asks the person before destroying a record that an interrupted change has left. Its secret could be used to replace the present key, but
+/// it may also hold the only copy of another key.
 /// </summary>
 internal static class LeftoverRemoval
 {
@@ -29,14 +29,14 @@ internal static class LeftoverRemoval
             : null;
 
     /// <summary>
-    /// Offers to remove the leftover records, and does so if the person agrees. The command's main work is done, so Ctrl-C only declines
-    /// the offer.
+    /// Offers to remove the records that an interrupted change has left, and does so if the person agrees. The command's main work is done,
+    /// so Ctrl-C only declines the offer.
     /// </summary>
     /// <param name="ownerKey">
     /// The present record's owner key, from <see cref="OwnerKeyFor"/>. It comes from a recovery, so the person knows the secret of the
     /// record that stays.
     /// </param>
-    /// <param name="settlement">The result of the settlement; null if it has not come in time.</param>
+    /// <param name="settlement">The result of the clean-up at the nodes after the recovery; null if it has not come in time.</param>
     /// <returns>Whether no other record is left.</returns>
     internal static async Task<bool> OfferAsync(
         KeyCommandContext call,
@@ -105,8 +105,8 @@ internal static class LeftoverRemoval
     }
 
     /// <summary>
-    /// The leftover records whose keys are unknown: no secret has revealed them, and this device's saved state does not show that they hold
-    /// the key that stays.
+    /// The records that an interrupted change has left, and whose keys are unknown: no secret has revealed them, and this device's saved
+    /// state does not show that they hold the key that stays.
     /// </summary>
     internal static LeftoverRecord[] Unread(KeyCommandContext call, IEnumerable<LeftoverRecord> leftovers, SecretBytes staying) =>
         [
@@ -129,8 +129,8 @@ internal static class LeftoverRemoval
         string.Concat(leftovers.Select(l => $"your custodians keep {LeftoverReport.Name(l)}\n{LeftoverReport.Content(l)}\n"));
 
     /// <summary>
-    /// Whether some vault may need a leftover record: it relies on the custodians for its root, and the present key is not known to open
-    /// it.
+    /// Whether some vault may need a record that an interrupted change has left: the vault relies on the custodians for its root, and the
+    /// present key is not known to open it.
     /// </summary>
     private static bool IsVaultInDoubt(KeyCommandContext call, RecordId present) =>
         KnownVault

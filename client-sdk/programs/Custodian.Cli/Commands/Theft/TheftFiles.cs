@@ -14,7 +14,7 @@ internal sealed class TheftFiles
     private readonly string _folder;
     private readonly string? _root;
 
-    /// <param name="named">The file that the person named for the new key; null for one beside this device's root.</param>
+    /// <param name="named">The file that the person named for the new key; null for one beside this device's present key file.</param>
     /// <exception cref="CommandFailedException">The folder cannot be written.</exception>
     internal TheftFiles(KeyCommandContext call, string? named)
     {

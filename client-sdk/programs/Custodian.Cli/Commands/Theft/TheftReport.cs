@@ -7,7 +7,7 @@ namespace Custodian.Cli.Commands.Theft;
 internal static class TheftReport
 {
     /// <summary>
-    /// The advice to check the mail addresses for warnings. Replacing the key does not remove an address that the thief has added.
+    /// The advice to check the email addresses for warnings. Replacing the key does not remove an address that the thief has added.
     /// </summary>
     internal const string CheckAddresses =
         "run custody notices, and remove each mail address that is not yours: the thief may have added one";

@@ -152,7 +152,7 @@ internal static class VaultChangeRootCommand
             "your custodians still keep it: run custody change-secret --key with the new key's file, and custody recover again"
         );
 
-    /// <summary>Remembers who keeps the root from now on.</summary>
+    /// <summary>Remembers whether the custodians or the person keep the vault's root key from now on.</summary>
     private static void Remember(VaultCommandContext call, VaultId vault, VaultRoot root, bool isOwn, bool isKept)
     {
         var watch = RootWatch.OfLastUser(call.Environment);

@@ -132,8 +132,8 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
     }
 
     /// <summary>
-    /// Refuses a key file that may be from an unfinished move, because the custodians may still keep a key. Call it before the file becomes
-    /// the root of a vault that is still under an earlier key. See <see cref="NewKeyObstacle.AbandonedKeyFile"/>.
+    /// Refuses a key file if the custodians may still keep a key, because the person may have abandoned the switch to that file. Call it
+    /// before the file becomes the root of a vault that is still under an earlier key. See <see cref="NewKeyObstacle.AbandonedKeyFile"/>.
     /// </summary>
     /// <exception cref="CommandFailedException">The custodians still keep a key, or do not answer.</exception>
     internal async Task RefuseAbandonedAsync(VaultRoot root, CancellationToken cancellation)

@@ -113,7 +113,7 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
         bool isOnlyOne = !client.IsRootChanging && vault.Stores.Length == 1;
         if (isOnlyOne && root.IsMadeForOwner && _watch.LastKey?.Opens(opened) != Tristate.Yes)
         {
-            // The person has moved from the custodians to their own key file in the app. So the device stops comparing this vault's root
+            // The person has switched from the custodians to their own key file in the app. So the device stops comparing this vault's root
             // with the custodians' key.
             _watch.Forget(vault.Id);
         }
