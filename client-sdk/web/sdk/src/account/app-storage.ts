@@ -64,7 +64,10 @@ class Entry<T> {
   }
 }
 
-/** @internal */
+/**
+ * Keeps what this device remembers of one user, including its attempts at the secret, in the app's storage.
+ * @internal
+ */
 export function notesIn(storage: AppStorage, owner: string): NoteStore & { attempts: AttemptStore } {
   const entry = new Entry<AccountNotes & { attempts: string[] }>(storage, "notes", owner);
   return {
@@ -78,7 +81,10 @@ export function notesIn(storage: AppStorage, owner: string): NoteStore & { attem
   };
 }
 
-/** @internal */
+/**
+ * Keeps this device's copy of one user's vault state in the app's storage.
+ * @internal
+ */
 export function vaultStoreIn(storage: AppStorage, owner: string): VaultStore {
   const entry = new Entry<{ text: string; counter: number }>(storage, "vault", owner);
   return {

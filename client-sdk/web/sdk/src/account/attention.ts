@@ -33,7 +33,7 @@ const KINDS = [
   "unknownAttempts",
   /** The custodians keep a second record. Whoever knows its secret can replace or delete the present key. */
   "leftover",
-  /** The custodians still keep a key, although the user has moved to a key file. */
+  /** The custodians still keep a key, although the user has switched to a key file that only they keep. */
   "formerKey",
   /** These `nodes` gave false answers. */
   "faultyNodes",
@@ -50,11 +50,14 @@ const KINDS = [
    * The `custodians` did not store their key shares when this device sent them. The key survives the loss of only `count` more custodians.
    */
   "smallMargin",
-  /** The recovery `sheet` gives the key, but cannot read the vault without a login: the vault lacks its pass. An `error` says why. */
+  /**
+   * The recovery `sheet` gives the key, but cannot read the vault without a login: the vault has no permission stored for it. An `error`
+   * says why.
+   */
   "sheetWithoutPass",
   /** Some custodians of the recovery `sheet` have left or no longer have it, so the user should replace the sheet. */
   "sheetWorn",
-  /** These `nodes` have no mail address for warning the user, although other servers have one. */
+  /** These `nodes` have no email address for warning the user, although other servers have one. */
   "addressesMissing",
   /** Nobody can read the items that the user has shared, until the user next changes the vault. */
   "sharingPaused",
@@ -77,8 +80,8 @@ export type NextStep =
   | "openVault"
   | "believeVault"
   /**
-   * Have the user unlock with their newest secret or key file. For the warning `beforeNewKey`, they must use the secret, because the move
-   * to a key file was abandoned.
+   * Have the user unlock with their newest secret or key file. For the warning `beforeNewKey`, they must use the secret, because their
+   * switch from the custodians to a key file was abandoned.
    */
   | "unlockAgain"
   /** Call `replaceKey` with the goal `theft`. */
@@ -106,7 +109,10 @@ export interface Attention {
   readonly error?: Error;
 }
 
-/** @internal */
+/**
+ * The facts about an unlocked account from which the user's warnings are computed.
+ * @internal
+ */
 export interface Findings {
   readonly level: RootHolder;
   readonly hasSecret: boolean;
@@ -132,18 +138,24 @@ export interface Findings {
   readonly foreignAttempts: readonly number[];
   readonly faulty: readonly NodeId[];
   readonly sheets: readonly OwnSheet[];
-  /** The result of repairing the recovery sheets' passes. Undefined unless the vault is open, and a sheet holds the user's key. */
+  /**
+   * The result of repairing the recovery sheets' permissions to read the vault. Undefined unless the vault is open, and a sheet holds the
+   * user's key.
+   */
   readonly tidied?: TidiedSheets | undefined;
   readonly withoutAddress?: readonly NodeId[];
   readonly vault: Pick<VaultClient, "resetTime" | "isPaused" | "isRootChanging" | "hasFormerKeys" | "isFromBeforeNewKey"> | undefined;
   readonly vaultError: Error | undefined;
   /** Why the open vault could not be read just now. */
   readonly refreshError: Error | undefined;
-  /** Whether so many nodes did not answer that somebody could claim and open a recovery sheet at those nodes unnoticed. */
+  /** Whether so many nodes did not answer that somebody could start a recovery sheet's waiting time there, and open it unnoticed. */
   readonly couldHideClaim: boolean;
 }
 
-/** @internal */
+/**
+ * Computes the warnings for the user, the most urgent first.
+ * @internal
+ */
 export function attentionOf(found: Findings): Attention[] {
   const { faulty, custody, vault, refreshError, mayBeginVault, tidied } = found;
   const isVaultSilent = refreshError !== undefined && stepForVault(refreshError, mayBeginVault) === "openVault";
@@ -158,7 +170,7 @@ export function attentionOf(found: Findings): Attention[] {
     found.isRenewalUnchecked && { kind: "renewalUnchecked", next: "confirm" },
     ofBlockedNodes(found),
     ...found.sheets.flatMap(ofSheet),
-    // Missing passes are not reported while the vault does not open. That has its own warning, which the user must resolve first.
+    // While the vault does not open, do not report recovery sheets that lack permission to read it. The user must fix the vault first.
     ...(vaultError || !tidied ? [] : ofMissingPasses(tidied)),
     found.withoutAddress && { kind: "addressesMissing", next: "confirmAddresses", nodes: found.withoutAddress },
     count > 0 && { kind: "unknownAttempts", next: "checkHistory", count },
@@ -250,7 +262,10 @@ function ofMissedNodes({ missed, custodians }: Findings, custody: AccountDescrip
   return { kind: "smallMargin", next, count, nodes, custodians: custodians.filter(({ id }) => nodes.includes(id)) };
 }
 
-/** The warnings about one recovery sheet. A claim is reported also for a sheet of another key, because that key may open a former vault. */
+/**
+ * The warnings about one recovery sheet. A started waiting time is reported also for a sheet of another key, because that key may open a
+ * former vault.
+ */
 function ofSheet(sheet: OwnSheet): (Attention | false | undefined)[] {
   const { state, holdsKey, evaluatedByToken: time, canBeHeld, shouldBeReplaced } = sheet;
   return [

@@ -16,7 +16,10 @@ import type * as VaultCode from "./vault-code.js";
 
 const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
 
-/** @internal */
+/**
+ * Loads the code for the vault and for key replacement on demand.
+ * @internal
+ */
 export async function vaultCode(): Promise<typeof VaultCode> {
   return import("./vault-code.js");
 }
@@ -32,7 +35,10 @@ export class Context {
   readonly inTurn: NonNullable<AccountOptions["inTurn"]>;
   /** The app's progress callback and abort signal. They are passed to the calls that the user waits for. */
   readonly reporting: CallOptions;
-  /** The fresh start number that the user has picked. The device stores it only after an enrolment or a recovery has worked under it. */
+  /**
+   * The number that the user has picked among their enrolments at the custodians. The device stores it only after an enrolment or a
+   * recovery has worked under it.
+   */
   chosenStart: number | undefined;
 
   constructor(
@@ -71,7 +77,7 @@ export class Context {
     return given(this.servers.vault, "vault");
   }
 
-  /** The custodians' client for a fresh start number, or for the user's first key if `start` is 0. */
+  /** The custodians' client for one of the user's enrolments: 0 is the first, and 1 to 9 are later ones under new secrets. */
   custodians(start: number): CustodianClient {
     const client = given(this.servers.custodians, "custodians");
     const first = client.with({
@@ -85,7 +91,7 @@ export class Context {
     return this.chosenStart ?? (await this.notes.read()).restart ?? 0;
   }
 
-  /** Switches to this fresh start number, and stores it on the device. The switch holds also if storing fails. */
+  /** Switches to the user's enrolment with this number, and stores the number on the device. The switch holds also if storing fails. */
   async rememberStart(start: number): Promise<void> {
     this.chosenStart = start;
     return this.note({ restart: start });
@@ -118,8 +124,8 @@ export class Context {
   }
 
   /**
-   * Whether an owner key may be encrypted under this key of the user. The key must be random, because whoever stores the ciphertext can
-   * test guesses of the key against it.
+   * Whether an owner key, which can replace or delete a record, may be encrypted under this key of the user. The user's key must be random,
+   * because whoever stores the ciphertext can test guesses of the key against it.
    */
   maySealUnder(key: Uint8Array): boolean {
     return key.length >= SHORTEST_ROOT && (this.options.isKeyRandom === true || madeFor(key) === "custodians");

@@ -40,7 +40,7 @@ const unlockedCode = async (): Promise<typeof UnlockedAccount> => (await import(
 export class CustodianAccount {
   readonly #context: Context;
   readonly #finder: LevelFinder;
-  /** The recovery that {@link prepare} began while the user typed the secret, and its fresh start number. */
+  /** The recovery that {@link prepare} began while the user typed the secret, and the number of the enrolment that it is for. */
   #prepared: { readonly start: number; readonly recovery: RecoverySession } | undefined;
   #readAhead: ReadAhead | undefined;
 
@@ -72,21 +72,25 @@ export class CustodianAccount {
     const [state, startsToChoose] = await this.#withTokenCache(() =>
       Promise.all([
         this.#finder.find().catch((error: unknown) => ({ status: "unknown" as const, error: error as Error, start: 0 })),
-        // A failure to list the fresh starts is ignored, so that the user can still unlock their first key.
+        // A failure to list the user's later enrolments is ignored, so that the user can still unlock their first key.
         this.#finder.startsToChoose().catch(() => []),
       ]),
     );
     return { ...state, startsToChoose };
   }
 
-  /** Lists the user's first key (number 0) and fresh starts (1 to 9) at the custodians, and the unused numbers. It costs no attempt. */
+  /**
+   * Lists the user's enrolments at the custodians, and the unused numbers. Number 0 is the first enrolment, and 1 to 9 are fresh starts:
+   * later enrolments under new secrets. It costs no attempt.
+   */
   async starts(): Promise<Starts> {
     return this.#withTokenCache(() => this.#context.starts());
   }
 
   /**
-   * Selects the fresh start that later calls use. Pass only a number that the user has picked. A thief of the login could enrol a guessed
-   * secret under another number, and would learn from a try there whether the guess is right.
+   * Selects which of the user's enrolments later calls use: 0 for the first, or the number that the user was told when they enrolled again
+   * under a new secret (a fresh start). Pass only a number that the user has picked. A thief of the login could enrol a guessed secret
+   * under another number, and would learn from a try there whether the guess is right.
    * @param number Undefined clears the choice.
    */
   chooseStart(number: number | undefined): void {
@@ -125,8 +129,8 @@ export class CustodianAccount {
   }
 
   /**
-   * Gives a new key to a user who has lost both secret and key. It is a fresh start under the lowest free number, and deletes nothing: the
-   * former secret still gives the former key. Tell the user the `present` number of {@link starts}.
+   * Gives a new key to a user who has lost both secret and key. It adds an enrolment (a fresh start) under the lowest free number, and
+   * deletes nothing: the former secret still gives the former key. Tell the user the `present` number of {@link starts}.
    * @param key As for {@link create}.
    * @throws {AccountError} `noFreeStart`; `notNew`: the user has a vault, which must be reset first.
    */
@@ -143,8 +147,8 @@ export class CustodianAccount {
       if (!(await this.#finder.requireNew()).mayUseService) {
         throw new AccountError("notAtService");
       }
-      // Note the level before enrolling. The device may remember another level, of a vault that was deleted elsewhere. After a crash it
-      // would then never ask the service, and miss the new record.
+      // Before enrolling, note that the service keeps the key. The device may remember custodians or a key file, from a vault that was
+      // deleted elsewhere. After a crash it would then never ask the service, and miss the new record.
       await this.#context.notes.note({ level: "service" });
       const { service } = this.#context;
       const root = makeRoot("service");
@@ -226,7 +230,8 @@ export class CustodianAccount {
    */
   async unlockWithService(): Promise<UnlockedAccount> {
     return this.#withTokenCache(async () => {
-      // Check the level again: another device may have moved the key away from the service since the app called `look`.
+      // Check again who keeps the key: on another device, the user may have switched to custodians or a key file since the app called
+      // `look`.
       const { level } = await this.#finder.find();
       if (level !== "service" && !(await this.isMoveBrokenOff())) {
         throw new AccountError("notAtService");
@@ -236,8 +241,8 @@ export class CustodianAccount {
   }
 
   /**
-   * Whether a move of the key away from the service was interrupted. Only in that case may a user who has a key with the custodians call
-   * {@link unlockWithService}. They can then only read the vault, and begin the move again.
+   * Whether the user's switch from a key that the service keeps to custodians or a key file was interrupted. Only in that case may a user
+   * who has a key with the custodians call {@link unlockWithService}. They can then only read the vault, and begin the switch again.
    */
   async isMoveBrokenOff(): Promise<boolean> {
     const context = this.#context;
@@ -275,7 +280,8 @@ export class CustodianAccount {
       }
       // Check again that the user is new, because another device may have created a key meanwhile.
       const { status, level, loss, start } = await this.#finder.find(isFreshStart ? await context.freeStart() : undefined);
-      // A record whose custodians have closed is not overwritten, because a closed node may come back. Its user must make a fresh start.
+      // A record whose custodians have closed is not overwritten, because a closed node may come back. Its user must enrol again, beside
+      // that record.
       const hasOwnKey = level === "own" && loss !== "certain";
       // A user with a key file may enrol that key, unless it was made for the service: custodians cannot protect a key that the service
       // knows.

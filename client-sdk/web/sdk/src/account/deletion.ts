@@ -10,7 +10,10 @@ import { type Context, vaultCode } from "./context.js";
 import { AccountError, rethrowForService } from "./errors.js";
 import type { HeldKey } from "./held-key.js";
 
-/** @internal */
+/**
+ * Deletes the user's recovery sheets, vault and key. Returns the sheets that may remain, and the nodes that may have them.
+ * @internal
+ */
 export async function deleteEverything(held: HeldKey): Promise<Pick<SheetsDeletion, "left" | "missing">> {
   const { context } = held;
   const { custodians, vault: options } = context.servers;
@@ -20,7 +23,7 @@ export async function deleteEverything(held: HeldKey): Promise<Pick<SheetsDeleti
   if (!held.isBeingDeleted) {
     await requireDeletableKey(held);
   }
-  // The recovery sheets are deleted first, because only this key can delete them. Deleting the vault removes their passes.
+  // The recovery sheets are deleted first, because only this key can delete them. Deleting the vault removes their permissions to read it.
   const { left = [], missing = [] } = custodians ? await deleteSheets({ custodians, key: held.key }) : {};
 
   held.mayBeginVault = false;
@@ -94,8 +97,8 @@ async function deleteAtService(context: Context): Promise<void> {
 }
 
 function requireComplete({ isComplete, remaining, nodes }: RemovalResult, { minThreshold }: CustodianSet): void {
-  // A node that answered and still keeps a record has one whose owner key this device lacks, so a retry would not help. That is harmless if
-  // such nodes are too few to recover a key.
+  // A node that answered and still keeps a record has one that this device has no key to delete, so a retry would not help. That is
+  // harmless if such nodes are too few to recover a key.
   const outOfReach = remaining.filter((node) => nodes.get(node)?.condition === "answered");
   const isHarmless = outOfReach.length === remaining.length && outOfReach.length < minThreshold;
   if (!isComplete && !isHarmless) {

@@ -25,7 +25,10 @@ export type AccountProblem = keyof typeof PROBLEMS;
 export class AccountError extends Error {
   override readonly name = "AccountError";
 
-  /** @internal */
+  /**
+   * Creates the error with the fixed message for this problem.
+   * @internal
+   */
   constructor(
     readonly problem: AccountProblem,
     cause?: Error,

@@ -47,7 +47,10 @@ export type FilesOptions = TrustOptions &
     readonly storage?: AppStorage;
   };
 
-/** @internal */
+/**
+ * Builds the server clients and the device's stores for the logged-in user, from the operator's configuration files.
+ * @internal
+ */
 export async function partsOf(files: PublishedFiles, login: AccountLogin, options: FilesOptions): Promise<[UserServers, NoteStore?]> {
   const read = <T>(name: keyof PublishedFiles, parse: (file: string | object) => T): T | undefined => within(name, files[name], parse);
   const [set, service] = (["custodians", "service"] as const).map((name) => read(name, (file) => CustodianSet.parse(file, options)));

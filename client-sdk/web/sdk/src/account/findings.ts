@@ -9,7 +9,10 @@ import { canChangeForgottenSecret } from "./secrets.js";
 import type { AccountSheets } from "./sheets.js";
 import { doubtIn } from "./state.js";
 
-/** @internal */
+/**
+ * Asks the servers for the facts from which the user's warnings are computed.
+ * @internal
+ */
 export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: AccountSheets): Promise<Findings> {
   const wasPlanned = renewals.isPlanned;
   const { recovered, beforeRenewal, level, hasSecret, vault } = held;
@@ -25,7 +28,8 @@ export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: Acco
       (thrown: unknown) => thrown as Error,
     ),
   ]);
-  // Repair the sheets' passes again here. The repair in the background ignores failures, and the user must hear of them.
+  // Repair the recovery sheets' permissions to read the vault again here. The repair in the background ignores failures, and the user must
+  // hear of them.
   const tidied = vault && list?.sheets.some(({ holdsKey }) => holdsKey) ? await sheets.list() : undefined;
   // A recovery resets the nodes' attempt counters. So earlier attempts from other devices are known only from that recovery's reports.
   const attempts = hasSecret ? [beforeRenewal, recovered, settled, found] : [];

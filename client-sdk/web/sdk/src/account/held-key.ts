@@ -13,7 +13,10 @@ import { type Context, vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
 import { requireKnownState } from "./state.js";
 
-/** @internal */
+/**
+ * The key that unlocks an account, who keeps it, and how this device got it.
+ * @internal
+ */
 export interface KeySource {
   /** The user's key. `HeldKey` copies it, so the caller still zeroes these bytes. */
   readonly key: Uint8Array;
@@ -22,7 +25,10 @@ export interface KeySource {
   readonly mayBeginVault: boolean;
 }
 
-/** @internal */
+/**
+ * A function that opens the vault with the user's key.
+ * @internal
+ */
 export type Opener = (client: typeof VaultClient, key: Uint8Array, options: VaultOptions) => Promise<VaultClient>;
 
 /**
@@ -35,7 +41,10 @@ export class HeldKey {
   mayBeginVault: boolean;
   /** The last recovery from the custodians, if the user has typed the secret. */
   recovered: RecoverResult | undefined;
-  /** The report of the recovery that preceded an automatic renewal. Its foreign attempts and faulty nodes are still shown to the user. */
+  /**
+   * The report of the recovery that preceded an automatic renewal. The user is still shown the faulty nodes and the attempts from other
+   * devices that it found.
+   */
   beforeRenewal: SettlementReport | undefined;
   /**
    * Whether the last recovery used the record's last attempt, and too few custodians have reset their counters. This device may then have
@@ -47,13 +56,16 @@ export class HeldKey {
   vault: VaultClient | undefined;
   /** Why the vault is not open. */
   vaultError: Error | undefined;
-  /** Resolves when storing the owner key has ended. It never rejects: after a failure, the next recovery tries again. */
+  /**
+   * Resolves when storing the owner key, which can change a forgotten secret, has ended. It never rejects: after a failure, the next
+   * recovery tries again.
+   */
   ownerKeyStored: Promise<unknown> = Promise.resolve();
   #key: Uint8Array | undefined;
 
   constructor(
     readonly context: Context,
-    /** The fresh start number under which the custodians keep the key, or 0 for the user's first key. */
+    /** Which of the user's enrolments at the custodians has this key: 0 for the first, and 1 to 9 for a later one under a new secret. */
     public start: number,
     source: KeySource,
   ) {
@@ -126,7 +138,7 @@ export class HeldKey {
   }
 
   /**
-   * Seals a record's owner key for the app's store, if there is one. It never rejects.
+   * Encrypts a record's owner key, which can change a forgotten secret, and saves it in the app's store, if there is one. It never rejects.
    * @param isAlone The caller has destroyed all other records since the recovery.
    */
   async giveOwnerKeyToApp(recovered: RecoverResult, isAlone = false): Promise<void> {
@@ -172,8 +184,8 @@ export class HeldKey {
         if (key.length < SHORTEST_ROOT) {
           throw new AccountError("shortKey");
         }
-        // `platform` tells businesses that the service keeps the key. It is set only for a key without the service's first line. The
-        // vault's client recognises that line itself, and so stays correct after the user leaves the service.
+        // `platform` tells businesses that the service keeps the key. It is set only for a key whose first line does not name the service.
+        // The vault's client recognises that line itself, and so stays correct after the user leaves the service.
         const holder = this.level === "service" && madeFor(key) !== "service" ? "platform" : "user";
         return opener((await vaultCode()).VaultClient, key, { ...this.context.vault, holder, createAccount: false });
       });
@@ -191,13 +203,13 @@ export class HeldKey {
       return;
     }
     this.#storeOwnerKey();
-    // The device does not note the new level during an unfinished move, because the move may still be undone.
+    // The device notes who keeps the key, except during an unfinished key replacement, which may still be undone.
     await this.context.note(this.vault.hasFormerKeys ? {} : { level: this.level });
   }
 
   /**
-   * Asks the key's holder whether a new vault may still be created under the key, which another device may have deleted since the
-   * unlocking. False if the holder does not answer.
+   * Asks the custodians or the service, whichever keeps the key, whether a new vault may still be created under the key, which another
+   * device may have deleted since the unlocking. False if they do not answer.
    */
   async mayStillBeginVault(): Promise<boolean> {
     if (!this.mayBeginVault || this.level === "own") {
@@ -219,7 +231,7 @@ export class HeldKey {
 
   /**
    * Notes on this device that the present key is stolen, because the servers do not show that. The note names the key by the vault's
-   * invitation, or else by the record's id. Both change when the key is replaced, so the note then stops matching.
+   * invitation link, or else by the record's id. Both change when the key is replaced, so the note then stops matching.
    */
   async noteTheft(): Promise<void> {
     const [stolen] = await this.#idsOfPresentKey();

@@ -14,7 +14,8 @@ export class LevelFinder {
   constructor(private readonly context: Context) {}
 
   /**
-   * Finds the user's status and level. It asks the custodians first, because a user who has a key there must never be sent to the service.
+   * Finds out whether the user is new, and who keeps their key. It asks the custodians first, because a user who has a key there must never
+   * be sent to the service.
    */
   async find(number?: number): Promise<Omit<AccountState, "startsToChoose">> {
     const { context } = this;
@@ -67,8 +68,8 @@ export class LevelFinder {
   }
 
   /**
-   * Rethrows a recovery's error. For a wrong secret or a locked record, it adds the user's other fresh starts, because the typed secret may
-   * belong to one of them.
+   * Rethrows a recovery's error. For a wrong secret or a locked record, it adds the numbers of the other enrolments that the user has made
+   * since their first, because the typed secret may belong to one of them.
    */
   async throwWithFreshStarts(thrown: unknown, start: number): Promise<never> {
     if (thrown instanceof WrongSecretError || thrown instanceof LockedError) {
@@ -85,8 +86,8 @@ export class LevelFinder {
   }
 
   /**
-   * Lists the user's fresh starts if this device does not know which one they use. That happens on a new device, and in a browser that has
-   * cleared its storage, as Safari does.
+   * Lists the user's enrolments after the first, if this device does not know which enrolment they use. That happens on a new device, and
+   * in a browser that has cleared its storage, as Safari does.
    */
   async startsToChoose(): Promise<KeptStart[]> {
     const { restart = this.context.chosenStart, level = "custodians" } = await this.context.notes.read();

@@ -6,14 +6,18 @@ import { type Context, vaultCode } from "./context.js";
 import type { HeldKey } from "./held-key.js";
 import type { ReplaceKeyOptions } from "./options.js";
 
-/** @internal */
+/**
+ * Replaces the user's key at the servers, and switches the unlocked account to the new key.
+ * @internal
+ */
 export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Promise<void> {
   const { context } = held;
   const { goal, newHolder: level = held.level, start = held.start } = options;
   const walk: NewKeyOptions = {
     ...{ ...options, ...context.servers, holder: held.level, leavesVaultOut: false },
     custodians: context.servers.custodians && context.custodians(start).patient(),
-    // To finish a move, reuse the recovery that unlocked the account, so that the user need not type the new secret again.
+    // To finish an interrupted key replacement, reuse the recovery that unlocked the account, so that the user need not type the new secret
+    // again.
     recovered: (goal === "finish" && held.recovered) || options.recovered,
     keepOwnerKey: (recovered, isAlone) => held.giveOwnerKeyToApp(recovered, isAlone),
     onLockOut(result) {
@@ -21,7 +25,8 @@ export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Pro
       options.onLockOut?.(result);
     },
     onStep(at, steps) {
-      // Store the fresh start number and the level as soon as they apply, so that the device finds the key after a crash.
+      // Store who keeps the new key, and under which enrolment number, as soon as each applies, so that the device finds the key after a
+      // crash.
       if (steps[at] === "recover" && options.start !== undefined) {
         void context.rememberStart(start);
       } else if (steps[at] === "destroyFormer" || goal === "undo") {

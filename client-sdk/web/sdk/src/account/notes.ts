@@ -6,11 +6,11 @@ import type { RootHolder } from "../keys/roots.js";
 export interface AccountNotes {
   /** Who kept the key when the vault was last open. Without this note, the service could pretend that the user never left it. */
   readonly level?: RootHolder;
-  /** The number of the fresh start that the user uses, or 0. */
+  /** Which of their enrolments at the custodians the user uses: 0 for the first, and 1 to 9 for a later one (a fresh start). */
   readonly restart?: number;
-  /** Identifies the key that the user has reported as stolen, by the vault's invitation or the record's id at that time. */
+  /** Identifies the key that the user has reported as stolen, by the vault's invitation link or the record's id at that time. */
   readonly stolen?: string;
-  /** The custodians to which the user has declined to give their mail addresses. */
+  /** The custodians to which the user has declined to give their email addresses. */
   readonly declinedNodes?: readonly string[];
   /** The custodians that were down after a theft, and may still accept the thief's login. */
   readonly loginsToEnd?: readonly string[];
@@ -26,7 +26,10 @@ export interface NoteStore {
   forget(): Promise<void>;
 }
 
-/** @internal */
+/**
+ * Keeps what the device remembers of a user in memory only.
+ * @internal
+ */
 export function notesInMemory(): NoteStore {
   let all: AccountNotes = {};
   return {

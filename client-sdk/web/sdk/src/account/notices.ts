@@ -7,14 +7,17 @@ import type { OwnSheet } from "../sheets/results.js";
 import type { HeldKey } from "./held-key.js";
 
 /**
- * The mail addresses to which the servers send warnings. Only servers that keep data of the user are told an address; the others would drop
- * it after 30 days. If a server fails, the methods do not throw: the result names that server.
+ * The email addresses to which the servers send warnings. Only servers that keep data of the user are told an address; the others would
+ * drop it after 30 days. If a server fails, the methods do not throw: the result names that server.
  */
 export class AccountNotices {
   readonly #held: HeldKey;
   #sheets: readonly OwnSheet[] = [];
 
-  /** @internal */
+  /**
+   * Manages the email addresses of this unlocked account.
+   * @internal
+   */
   constructor(held: HeldKey) {
     this.#held = held;
   }
@@ -24,8 +27,8 @@ export class AccountNotices {
   }
 
   /**
-   * Adds or removes mail addresses at the servers.
-   * @param options With `isForSheet`, it also tells custodians who are about to keep the user's first sheet.
+   * Adds or removes email addresses at the servers.
+   * @param options With `isForSheet`, it also tells custodians who are about to keep the user's first recovery sheet.
    * @throws {FieldError} An address or the language is wrong.
    */
   async change(change: AddressChange, { isForSheet = false } = {}): Promise<NoticeOverview> {
@@ -38,14 +41,14 @@ export class AccountNotices {
   }
 
   /**
-   * Returns a question for the user if some custodians, such as new ones, lack the user's mail addresses. If the user agrees, call
+   * Returns a question for the user if some custodians, such as new ones, lack the user's email addresses. If the user agrees, call
    * `change({ add: addresses })`. Otherwise call {@link decline}. Undefined if there is nothing to ask.
    */
   async toConfirm(): Promise<AddressQuestion | undefined> {
     const servers = await this.#servers();
     const { context, level } = this.#held;
     const { declinedNodes = [] } = await context.notes.read();
-    // If a recovery sheet should be replaced, every present node needs the address, because each will keep the new sheet.
+    // If a recovery sheet should be replaced, every present node needs the user's email address, because each will keep the new sheet.
     const willKeep = (node: string): boolean =>
       level === "custodians" || this.#sheets.some(({ nodes, shouldBeReplaced }) => shouldBeReplaced || nodes.includes(node));
     const present = servers.custodians?.custodians.participants.map(({ id }) => id) ?? [];
@@ -54,7 +57,8 @@ export class AccountNotices {
   }
 
   /**
-   * Notes that the user will not give their addresses to the custodians that {@link toConfirm} names now. This device does not ask again.
+   * Notes that the user will not give their email addresses to the custodians that {@link toConfirm} names now. This device does not ask
+   * again.
    */
   async decline(): Promise<void> {
     const { nodes = [] } = (await this.toConfirm()) ?? {};
@@ -67,7 +71,7 @@ export class AccountNotices {
     const { context, level } = this.#held;
     const { custodians, service, vault } = context.servers;
     const keepsSomething = level === "custodians" || isForSheet || (await this.#custodiansKeepSheets());
-    // Use the user's fresh start number, because a retired node is checked for a record under that number.
+    // Use the number of the user's present enrolment, because a node that has left the set is checked for a record under that number.
     const asked = custodians && keepsSomething ? context.custodians(await context.start()) : undefined;
     return { custodians: asked, service: level === "service" ? service : undefined, vault };
   }

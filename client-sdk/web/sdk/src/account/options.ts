@@ -2,7 +2,10 @@ import type { RootHolder } from "../keys/roots.js";
 import type { NewKeyOptions } from "../new-key/options.js";
 import type { NoteStore } from "./notes.js";
 
-/** Keeps one user's encrypted owner key as a text, on the device or at the app's backend. Only the user's key decrypts it. */
+/**
+ * Keeps one user's encrypted owner key as a text, on the device or at the app's backend. The owner key can change a forgotten secret. Only
+ * the user's key decrypts it.
+ */
 export interface OwnerKeyStore {
   /** The text that was saved last, if there is one. */
   load(): string | null | undefined | Promise<string | null | undefined>;
@@ -35,15 +38,17 @@ export interface AccountOptions extends OwnerKeyOptions {
 export interface KeyOptions {
   /** The key comes from the app's own storage, and not from the user's file. Default false. */
   readonly isCopy?: boolean;
-  /** Who keeps the key. Default: the holder that the key's first line names, or in doubt the custodians. */
+  /**
+   * Who keeps the key. Default: the service, the custodians or the user, whichever the key's first line names; in doubt, the custodians.
+   */
   readonly level?: RootHolder;
 }
 
-/** The options of `UnlockedAccount.replaceKey`. The account supplies the servers, the present holder and the present key. */
+/** The options of `UnlockedAccount.replaceKey`. The account supplies the servers, the present key, and who keeps it. */
 export interface ReplaceKeyOptions extends Omit<
   NewKeyOptions,
   "custodians" | "service" | "vault" | "holder" | "root" | "leavesVaultOut" | "progress" | "signal"
 > {
-  /** An unused fresh start number from `starts`. It is needed if the key moves to custodians who already keep another key of the user. */
+  /** An unused enrolment number from `starts`. It is needed if the new key goes to custodians who already keep another key of the user. */
   readonly start?: number;
 }

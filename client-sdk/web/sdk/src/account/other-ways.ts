@@ -8,7 +8,10 @@ import { openRoot } from "../vault/slots/sealing.js";
 import { type Context, vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
 
-/** @internal */
+/**
+ * Gets the key with a recovery sheet's code. It throws if the sheet is another user's, or its key does not open the vault.
+ * @internal
+ */
 export async function keyOfSheet(context: Context, typed: string): Promise<Uint8Array> {
   const login = context.custodians(0);
   const { vault } = context.servers;

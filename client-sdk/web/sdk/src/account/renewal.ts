@@ -23,7 +23,7 @@ export class Renewals {
 
   constructor(private readonly held: HeldKey) {}
 
-  /** Renews the record that this secret has just recovered, if that is due. */
+  /** After a recovery, stores the key in a new record under the same secret if that is due, such as after a change of the nodes. */
   async after(secret: string, isNewRecord = false): Promise<void> {
     const { held } = this;
     const recovered = held.recoveredOrThrow;
@@ -99,7 +99,7 @@ async function shouldRenewForMissedNodes({ context, custodians }: HeldKey, { rec
 
 async function renew(held: HeldKey, recovered: RecoverResult, secret: string, unasked: Reason): Promise<void> {
   const quietly = { signal: held.context.reporting.signal };
-  // Keep the recovery's report, because the new record will not show the foreign attempts and faulty nodes that it found.
+  // Keep the recovery's report, because the new record will not show the attempts from other devices and faulty nodes that it found.
   held.beforeRenewal = await recovered.settlement;
   // Wait until the former owner key is stored, so that it cannot overwrite the new owner key.
   await held.ownerKeyStored;

@@ -1,4 +1,6 @@
-/** The operations of an unlocked account on its secret: confirm it, change it, renew its record, and make a fresh start. */
+/**
+ * The operations of an unlocked account on its secret: confirm it, change it, renew its record, and enrol the key again under a new secret.
+ */
 import { equalBytes } from "../base/bytes.js";
 import { RecordChangedError } from "../custody/errors.js";
 import type { ForgottenSecretOptions } from "../new-key/owner-key.js";
@@ -22,11 +24,14 @@ export async function confirm(held: HeldKey, secret: string, how = held.context.
     throw new RecordChangedError(recovered.nodes);
   }
   await held.keep(recovered);
-  // Store the fresh start number: if the user unlocked with a passkey, no recovery has verified that number before.
+  // Store the number of the enrolment in use: if the user unlocked with a passkey, no recovery has verified that number before.
   await Promise.all([context.rememberStart(start), held.ownerKeyStored]);
 }
 
-/** @internal */
+/**
+ * Stores the key under a new secret, and returns whether the change is known to be finished.
+ * @internal
+ */
 export async function changeSecret(held: HeldKey, secret: string): Promise<boolean> {
   await held.custodians.replace(held.recoveredOrThrow, held.key, secret, held.context.reporting);
   // The new secret is already valid. So a failed test recovery returns false: an error would look as if the secret were unchanged.
@@ -36,7 +41,10 @@ export async function changeSecret(held: HeldKey, secret: string): Promise<boole
   );
 }
 
-/** @internal */
+/**
+ * Stores the key under the same secret in a new record at the present custodians, and tests that record by a recovery.
+ * @internal
+ */
 export async function renew(held: HeldKey, secret: string): Promise<void> {
   if (!held.isEndangered) {
     await confirm(held, secret);
@@ -47,7 +55,10 @@ export async function renew(held: HeldKey, secret: string): Promise<void> {
   await confirm(held, secret);
 }
 
-/** @internal */
+/**
+ * Whether the vault or the app has a usable owner key, which can replace the user's record without its secret.
+ * @internal
+ */
 export async function canChangeForgottenSecret(held: HeldKey): Promise<boolean> {
   if (!held.hasSecret) {
     return false;
@@ -60,7 +71,10 @@ export async function canChangeForgottenSecret(held: HeldKey): Promise<boolean> 
   return withOwnerKey(held, async (options) => (await vaultCode()).canChangeForgottenSecret(options));
 }
 
-/** @internal */
+/**
+ * Sets a new secret without the former one. The record's owner key, which the vault or the app stores, authorises the change.
+ * @internal
+ */
 export async function changeForgottenSecret(held: HeldKey, secret: string): Promise<void> {
   requireSecret(held);
   if (!held.context.servers.vault) {
@@ -78,7 +92,7 @@ export async function changeForgottenSecret(held: HeldKey, secret: string): Prom
 }
 
 /**
- * Enrols the same key under a new secret and an unused fresh start number, and returns the number. A crash before the enrolment leaves
+ * Enrols the same key again, under a new secret and an unused enrolment number, and returns the number. A crash before the enrolment leaves
  * nothing. After it, the new secret unlocks under that number.
  * @internal
  */
@@ -139,8 +153,8 @@ async function changeWithoutVault(held: HeldKey, secret: string): Promise<void> 
 }
 
 /**
- * Loads the owner key from the app's store. Only the key that the record holds decrypts it, so an account that was unlocked with a wrong
- * key cannot overwrite the user's record.
+ * Loads the owner key, which can replace the user's record, from the app's store. Only the key that the record holds decrypts it, so an
+ * account that was unlocked with a wrong key cannot overwrite the user's record.
  */
 async function ownerFromApp(held: HeldKey): Promise<FoundOwner["owner"]> {
   const { options, reporting } = held.context;

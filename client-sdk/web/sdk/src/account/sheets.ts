@@ -9,22 +9,28 @@ import { tidySheets } from "../sheets/tidying.js";
 import type { HeldKey } from "./held-key.js";
 
 /**
- * The user's recovery sheets. The account also updates their passes, which let a sheet read the vault without a login. If a node fails, the
- * result names it.
+ * The user's recovery sheets. The account also updates their permissions to read the vault without a login. If a node fails, the result
+ * names it.
  */
 export class AccountSheets {
   readonly #held: HeldKey;
-  /** The last queued repair of sheets and passes. Repairs run one at a time, so that two of them do not add the same pass. */
+  /**
+   * The last queued repair of the recovery sheets and their permissions to read the vault. Repairs run one at a time, so that two of them
+   * do not add the same permission.
+   */
   #tidying: Promise<unknown> | undefined;
 
-  /** @internal */
+  /**
+   * Manages the recovery sheets of this unlocked account.
+   * @internal
+   */
   constructor(held: HeldKey) {
     this.#held = held;
   }
 
   /**
-   * Lists the recovery sheets. It also repairs their passes, and deletes the remains of sheets that were never finished. Warn the user of
-   * the sheets in `withoutPass`, which cannot open the vault.
+   * Lists the recovery sheets. It also repairs their permissions to read the vault, and deletes the remains of sheets that were never
+   * finished. Warn the user of the sheets in `withoutPass`, which cannot open the vault.
    */
   async list(): Promise<TidiedSheets> {
     const listing = Promise.resolve(this.#tidying).then(() => this.#tidy());
@@ -32,7 +38,7 @@ export class AccountSheets {
     return listing;
   }
 
-  /** What has happened to the sheets, also to deleted ones. */
+  /** What has happened to the recovery sheets, also to deleted ones. */
   async history(): Promise<SheetHistory> {
     return readSheetHistory(this.#owner.custodians);
   }
@@ -46,15 +52,18 @@ export class AccountSheets {
     return beginSheet({ ...options, ...this.#owner, vault: this.#held.vaultOrThrow });
   }
 
-  /** Blocks a recovery sheet: it cancels a running claim, and refuses new claims. If the result is not complete, call this again. */
+  /**
+   * Blocks a recovery sheet: it cancels a running waiting time, and lets nobody start another. If the result is not complete, call this
+   * again.
+   */
   async stop(sheet: SheetName): Promise<SheetChange> {
     const { custodians, vault } = this.#owner;
-    // The user wants the sheet blocked. So remove its pass for the vault in any case, also where the usual repair would keep the pass.
+    // The user wants the recovery sheet blocked. So always remove its permission to read the vault, even if the usual repair would keep it.
     const removePass = (): Promise<void> => removePasses(vault?.passes, custodians.custodians.id, [sheet]).catch(() => undefined);
     return this.#thenTidy(stopSheet(custodians, sheet).finally(removePass));
   }
 
-  /** Lets a stopped sheet be claimed again. */
+  /** Unblocks a stopped recovery sheet, so that whoever has its code can start its waiting time again. */
   async resume(sheet: SheetName): Promise<SheetChange> {
     return this.#thenTidy(resumeSheet(this.#owner.custodians, sheet));
   }
@@ -68,7 +77,8 @@ export class AccountSheets {
   }
 
   /**
-   * Repairs the sheets and their passes, unless a call of {@link list} has already begun that. It never rejects.
+   * Repairs the recovery sheets and their permissions to read the vault, unless a call of {@link list} has already begun that. It never
+   * rejects.
    * @internal
    */
   async tidyOnce(): Promise<unknown> {

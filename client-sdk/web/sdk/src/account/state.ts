@@ -12,28 +12,31 @@ export interface AccountState {
    * `own`.
    */
   readonly level?: RootHolder;
-  /** For the level `custodians`: the attempts that are left, the wait before the next attempt, and attempts from other devices. */
+  /** If custodians keep the key: the attempts that are left, the wait before the next attempt, and attempts from other devices. */
   readonly description?: AccountDescription;
   /**
-   * For the status `new`: whether the service may keep the new key. False under a fresh start, because the custodians keep an earlier key.
-   * Also false if the service has a record with no attempts left.
+   * For the status `new`: whether the service may keep the new key. False for any enrolment after the user's first, because the custodians
+   * keep an earlier key. Also false if the service has a record with no attempts left.
    */
   readonly mayUseService?: boolean;
   /**
-   * Set, with the level `own`, if too few of the user's custodians are left for the secret to work. Offer to unlock with a passkey, a key
+   * Set if too few of the user's custodians are left for the secret to work. `level` is then `own`. Offer to unlock with a passkey, a key
    * file or a recovery sheet. `possible`: no custodian shows a record, but all custodians that had it may have closed.
    */
   readonly loss?: "certain" | "possible";
   /** For the status `unknown`: the error that kept the account from finding the status. */
   readonly error?: Error;
-  /** The number of the fresh start that this state is about, or 0. */
+  /** Which of the user's enrolments this state is about: 0 for the first, and 1 to 9 for a later one (a fresh start). */
   readonly start: number;
-  /** The fresh starts, if this device does not know which key the user uses. Ask the user, call `chooseStart`, and look again. */
+  /**
+   * The user's enrolments after the first (fresh starts), if this device does not know which key the user uses. Ask the user, call
+   * `chooseStart`, and look again.
+   */
   readonly startsToChoose: readonly KeptStart[];
 }
 
 export interface KeptStart {
-  /** 0 for the user's first key, and 1 to 9 for a fresh start. */
+  /** 0 for the user's first key, and 1 to 9 for a fresh start: a later enrolment under a new secret. */
   readonly number: number;
   /** When the key was stored, according to the device that stored it. */
   readonly created: Date | undefined;
@@ -41,15 +44,15 @@ export interface KeptStart {
 
 /** The keys that the custodians keep for a user. */
 export interface Starts {
-  /** The fresh start number that this device uses now, or 0 for the first key. */
+  /** Which of the user's enrolments this device uses now: 0 for the first, and 1 to 9 for a later one (a fresh start). */
   readonly present: number;
   readonly kept: readonly KeptStart[];
-  /** The fresh start numbers under which the custodians certainly keep nothing. */
+  /** The enrolment numbers, of 0 to 9, under which the custodians certainly keep nothing. */
   readonly free: readonly number[];
 }
 
 /**
- * The status and level of a user whose custodians keep no key under the fresh start number `start`.
+ * Decides whether a user is new, or who keeps their key, if the custodians keep none under the enrolment number `start`.
  * @param service Undefined if the service was not asked.
  * @param vault Undefined if the app has no vault.
  * @internal

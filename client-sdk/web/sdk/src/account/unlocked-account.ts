@@ -28,7 +28,10 @@ interface Opening {
    */
   readonly beginsVault?: boolean;
   readonly readAhead?: ReadAhead;
-  /** Whether unlocking needs the vault to verify the key. Set for a key from a file, a sheet or a passkey, which may be the wrong key. */
+  /**
+   * Whether unlocking needs the vault to verify the key. Set for a key from a file, a recovery sheet or a passkey, which may be the wrong
+   * key.
+   */
   readonly checksKey?: boolean;
   /** The recovery that got the key from the service. The account disposes it. */
   readonly atService?: RecoverResult;
@@ -58,7 +61,10 @@ export class UnlockedAccount {
     this.notices = new AccountNotices(held);
   }
 
-  /** @internal */
+  /**
+   * Unlocks the account with a key that the secret has just recovered from the custodians.
+   * @internal
+   */
   static async byRecovery(
     context: Context,
     start: number,
@@ -74,13 +80,17 @@ export class UnlockedAccount {
     // it.
     const beginsVault = opening.beginsVault && (await recovered.settlement).isInEffect;
     await Promise.all([context.rememberStart(start), account.#tryOpenVault({ ...opening, beginsVault })]);
-    // For a new user, wait until the owner key is stored. They may forget the secret before they ever type it again.
+    // For a new user, wait until the owner key, which can change a forgotten secret, is stored. They may forget the secret before they ever
+    // type it again.
     await (opening.beginsVault ? held.ownerKeyStored : undefined);
     account.#inBackground(account.#renewals.after(secret, opening.beginsVault));
     return account;
   }
 
-  /** @internal */
+  /**
+   * Unlocks the account with a key that needed no secret, such as one from a file, a passkey or the service.
+   * @internal
+   */
   static async byKey(context: Context, source: KeySource, opening: Opening): Promise<UnlockedAccount> {
     const account = new UnlockedAccount(new HeldKey(context, await context.start(), source));
     if (opening.atService) {
@@ -102,7 +112,7 @@ export class UnlockedAccount {
     return unshared(this.#held.key);
   }
 
-  /** Who keeps the key. */
+  /** Who keeps the key: the service, custodians or the user. */
   get level(): RootHolder {
     return this.#held.level;
   }
@@ -135,8 +145,8 @@ export class UnlockedAccount {
   }
 
   /**
-   * Whether the key came from its holder. False after unlocking with a passkey, a sheet, a spare key file or the app's copy, because those
-   * do not prove that the holder still has the key.
+   * Whether the key came from where it is kept: the custodians, the service, or the file of a user who alone keeps it. False after
+   * unlocking with a passkey, a recovery sheet, a spare key file or the app's copy, because those do not prove that the key is still there.
    */
   get isFromHolder(): boolean {
     return this.#held.isFromHolder;
@@ -156,8 +166,8 @@ export class UnlockedAccount {
   }
 
   /**
-   * The underlying clients, for calls such as `history`. The custodians' client uses the user's fresh start number. Calls on these clients
-   * bypass the account's safety checks.
+   * The underlying clients, for calls such as `history`. The custodians' client is for the enrolment that the user uses now. Calls on these
+   * clients bypass the account's safety checks.
    */
   get servers(): UserServers {
     const { servers } = this.#held.context;
@@ -172,7 +182,10 @@ export class UnlockedAccount {
     return Promise.resolve(this.#settlement);
   }
 
-  /** Waits for all steps in the background: the settlement, a renewal, the owner key, the sheets' passes, and the service's records. */
+  /**
+   * Waits for all steps in the background: resetting the attempt counters, renewing the record, storing the key that can change a forgotten
+   * secret, repairing the recovery sheets' access to the vault, and cleaning up the service's records.
+   */
   async idle(): Promise<void> {
     await Promise.all([this.#settlement, this.#background, this.#held.ownerKeyStored]);
   }
@@ -206,7 +219,7 @@ export class UnlockedAccount {
         const mayDropOtherRoot = recovered ? !isBeingReplaced(recovered) : isFromHolder;
         return this.#open((client, key, options) => client.undoReset(key, options, mayDropOtherRoot));
       }
-      // The key is not passed as freshly recovered, because it may be hours old. If two roots open the vault, this call then drops neither.
+      // The key is not passed as freshly recovered, because it may be hours old. If two keys open the vault, this call then drops neither.
       const reopened = await this.#held.withKey(async (key) => (await vaultCode()).VaultClient.undoReset(key, context.vault));
       reopened.dispose();
       await vault.refresh();
@@ -257,7 +270,7 @@ export class UnlockedAccount {
 
   /**
    * Sets a new secret without asking for the former secret, which stops working. This also replaces a record that has no attempts left.
-   * @throws {AccountError} `needsFreshStart`: neither the vault nor the `ownerKeyStore` has the owner key of this record.
+   * @throws {AccountError} `needsFreshStart`: neither the vault nor the `ownerKeyStore` has the owner key that can replace this record.
    */
   async changeForgottenSecret(newSecret: string): Promise<void> {
     return this.#change(() => changeForgottenSecret(this.#held, newSecret));
@@ -265,16 +278,16 @@ export class UnlockedAccount {
 
   /**
    * Has the custodians keep the same key a second time, under a new secret. The former record and its secret stay.
-   * @param number An unused fresh start number from `starts`. Default: the lowest.
-   * @returns The fresh start number. Tell it to the user, because a new device asks for it.
+   * @param number An unused enrolment number from `starts`. Default: the lowest.
+   * @returns The new enrolment's number. Tell it to the user, because a new device asks for it.
    */
   async freshStart(newSecret: string, number?: number): Promise<number> {
     return this.#change(() => freshStart(this.#held, newSecret, number));
   }
 
   /**
-   * Replaces the user's key, after a theft or to change its holder. The account then uses the new key. If the call fails, nothing is lost:
-   * call it again.
+   * Replaces the user's key, after a theft or to change who keeps it. The account then uses the new key. If the call fails, nothing is
+   * lost: call it again.
    * @throws {NewKeyError | CustodyError | VaultError}
    */
   async replaceKey(options: ReplaceKeyOptions): Promise<void> {
@@ -298,7 +311,7 @@ export class UnlockedAccount {
   }
 
   /**
-   * Destroys the key that the custodians still keep after a move. It needs that key's secret.
+   * Destroys the key that the custodians still keep after the user has switched to a key file. It needs that key's secret.
    * @returns False if the custodians keep the vault's present key, which is not destroyed.
    */
   async destroyFormerKey(options: Pick<FormerKeyOptions, "ask" | "recovered">): Promise<boolean> {
@@ -306,8 +319,8 @@ export class UnlockedAccount {
   }
 
   /**
-   * Deletes the sheets, the vault and the key, for good. At the custodians, the user must have typed the secret. After a failure, call it
-   * again on this object: the secret may no longer open what is left. Keys under other fresh start numbers stay.
+   * Deletes the recovery sheets, the vault and the key, for good. At the custodians, the user must have typed the secret. After a failure,
+   * call it again on this object: the secret may no longer open what is left. The user's other enrolments (see `starts`) stay.
    * @returns The sheets that the `missing` nodes may still have. Tell the user to destroy those pages.
    * @throws {AccountError | SeveralKeysError} With `needsSecret`, `nodesMissing` and several keys, nothing was deleted.
    */
@@ -351,8 +364,8 @@ export class UnlockedAccount {
   }
 
   /**
-   * Starts the cleanup in the background: the sheets' passes, a former key at the service, and a thief's logins. The passes wait until the
-   * nodes have reset their attempt counters.
+   * Starts the cleanup in the background. It destroys a former key at the service, and ends a thief's logins. Once the nodes have reset
+   * their attempt counters, it also repairs the recovery sheets' permissions to read the vault.
    */
   #startCleanup(): void {
     const held = this.#held;

@@ -1,4 +1,7 @@
-/** The tokens that a sheet's claim key signs for nodes, and its pass for a vault (sheets.md, section 4). */
+/**
+ * The access tokens that a recovery sheet signs in place of a login, with one key for the nodes and another for the vault (sheets.md,
+ * section 4).
+ */
 import { p256 } from "@noble/curves/nist.js";
 import { toBase64Url } from "../base/base64.js";
 import { bytesOf } from "../base/bytes.js";
@@ -10,7 +13,7 @@ const LIFE_S = 300;
 export class KeyTokens {
   /**
    * @param key It is disposed with this object.
-   * @param owner The sheet's owner, whom the token of a pass names. A claim key's token names nobody.
+   * @param owner The recovery sheet's owner, whom a token for the vault names. A token for a node names nobody.
    */
   constructor(
     private readonly key: SigningKey,

@@ -10,12 +10,12 @@ export class OpenedSheet {
   /** The identity provider of the sheet's owner. Together with `subject`, it identifies the owner. */
   readonly issuer: string;
   readonly subject: string;
-  /** Whether the owner is the user who is logged in. */
+  /** Whether the recovery sheet's owner is the user who is logged in. */
   readonly isOwn: boolean;
   #pass: SigningKey | undefined;
 
   /**
-   * Keeps the key and the pass without a copy, and zeroes both on {@link dispose}.
+   * Keeps the user's key and the sheet's signing key for the vault without a copy, and zeroes both on {@link dispose}.
    * @internal
    */
   constructor(found: Pick<OpenedSheet, "key" | "number" | "issuer" | "subject" | "isOwn">, pass: SigningKey) {
@@ -28,7 +28,7 @@ export class OpenedSheet {
   }
 
   /**
-   * Returns a signer of tokens for the vault. It has its own copy of the sheet's pass, so the caller must dispose it.
+   * Returns a signer of tokens for the vault. It has its own copy of the recovery sheet's signing key, so the caller must dispose it.
    * @internal
    */
   passTokens(): KeyTokens {

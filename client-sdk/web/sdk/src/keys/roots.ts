@@ -1,7 +1,7 @@
 /** Generates and recognises the root keys of vaults (keys.md, section 2). They are text, so that a key file survives mail or printing. */
 import { bytesOf, equalBytes, zero } from "../base/bytes.js";
 
-/** Who keeps a root: the service's own nodes, custodians under the user's secret, or the user alone, in a file. */
+/** Who keeps a vault's root key: the service's own nodes, custodians under the user's secret, or the user alone, in a file. */
 export type RootHolder = "service" | "custodians" | "own";
 
 const line = (text: string): Uint8Array => bytesOf(`${text} Show it to nobody, and do not edit it.\n`);
@@ -16,7 +16,7 @@ const NEW_LINE = 10;
 const BLANK = 32;
 const LAST_OF_ASCII = 126;
 
-/** A new root: a first line that names its level, and 32 random bytes in hexadecimal. The caller zeroes it. */
+/** A new root key for a vault: a first line that says who keeps it, and 32 random bytes in hexadecimal. The caller zeroes it. */
 export function makeRoot(level: RootHolder): Uint8Array {
   const first = FIRST_LINES[level];
   const root = new Uint8Array(first.length + 65).fill(NEW_LINE);
@@ -27,8 +27,8 @@ export function makeRoot(level: RootHolder): Uint8Array {
 }
 
 /**
- * Reads from a key's first line for which holder {@link makeRoot} or the command `custody` generated it. Undefined for any other key, which
- * may have uses outside the vault.
+ * Reads from a key's first line who was meant to keep it, if {@link makeRoot} or the command `custody` generated it. Undefined for any
+ * other key, which may have uses outside the vault.
  */
 export function madeFor(key: Uint8Array): RootHolder | undefined {
   const beginsWith = (first: Uint8Array): boolean => equalBytes(key.subarray(0, first.length), first);

@@ -19,7 +19,10 @@ const MESSAGES: Record<NewKeyObstacle, string> = {
 export class NewKeyError extends Error {
   override readonly name = "NewKeyError";
 
-  /** @internal */
+  /**
+   * Creates the error with a message that names the obstacle and the missing nodes.
+   * @internal
+   */
   constructor(
     readonly obstacle: NewKeyObstacle,
     /** For the obstacle `nodesMissing`: the nodes that failed. It also names the vault if the vault has not ended the older logins. */

@@ -8,10 +8,10 @@ import { SavedKeys } from "./saved-keys.js";
 import { fitsVault } from "./survey.js";
 
 /**
- * Destroys the keys at `options.holder` that do not open the user's present vault. It first offers each key as a file. The user must save a
- * key that opens another of their vaults, or that neither an SDK nor `custody` generated. A record with no attempts left stays, because
- * nobody can open or destroy it.
- * @returns False if the holder keeps the vault's present key, which is not destroyed.
+ * Destroys the keys at the custodians or the service (`options.holder`) that do not open the user's present vault. It first offers each key
+ * as a file. The user must save a key that opens another of their vaults, or that neither an SDK nor `custody` generated. A record with no
+ * attempts left stays, because nobody can open or destroy it.
+ * @returns False if those nodes keep the vault's present key, which is not destroyed.
  * @throws {NewKeyError | CustodyError | VaultError}
  */
 export async function destroyFormerKey(options: FormerKeyOptions): Promise<boolean> {

@@ -20,8 +20,8 @@ import type { LockOut, LoginsEnded } from "./options.js";
 const NEW_TOKENS = { tokenCache: undefined };
 
 /**
- * Has every server refuse the user's logins that are older than this device's. With a root, it also ends all sharing. It needs no secret
- * and no quorum, and it removes no way into the vault.
+ * Has every server refuse the user's logins that are older than this device's. Given the vault's root key, it also ends all sharing. It
+ * needs no secret and no quorum, and it removes no way into the vault.
  *
  * First the user must change their password, end their sessions at the provider, and sign in again with `reauthenticate`. Otherwise the
  * thief just signs in too. A server that fails does not keep the others from doing their part: the result names it.
@@ -42,7 +42,10 @@ export async function lockOut({
   return { ...atVault, nodes: new Map([...all, ...all.filter(([, result]) => result === "failed")]) };
 }
 
-/** @internal */
+/**
+ * Asks each node, or those in `only`, to refuse the user's logins that are older than this device's. Returns each node's result.
+ * @internal
+ */
 export async function endAtNodes(
   client: CustodianClient,
   options: CallOptions,
@@ -63,7 +66,7 @@ async function lockOutOfVault(options: VaultOptions, root?: Uint8Array, signal?:
   return { vault, isSharingEnded: typeof isEnded === "boolean" ? isEnded : paused };
 }
 
-/** Withdraws the user's grants, and returns whether sharing has ended. Returns undefined if the root does not open the vault. */
+/** Withdraws all that the user has shared, and returns whether sharing has ended. Returns undefined if the key does not open the vault. */
 async function endSharingWith(root: Uint8Array, options: VaultOptions): Promise<boolean | undefined> {
   const session = await openIfFitting(root, options);
   return session && endSharing(session).finally(() => session.dispose());

@@ -46,7 +46,9 @@ export interface NewKeyQuestions {
   readonly secret?: (which: "present" | "former" | "new") => string | Promise<string>;
   /** Offers a key as a file. Returns whether the user has that file now. */
   readonly saveKey: (key: KeyToSave) => boolean | Promise<boolean>;
-  /** For the level `own`: has the user save the new key, and pick that file again. Returns the file's content, which the SDK zeroes. */
+  /**
+   * If only the user will keep the new key: has them save it, and pick that file again. Returns the file's content, which the SDK zeroes.
+   */
   readonly newFile?: (key: Uint8Array) => Uint8Array | Promise<Uint8Array>;
   /**
    * Called if the recovered key seems to be the new key of an interrupted replacement, which a thief who knows a secret can fake. Return
@@ -78,8 +80,8 @@ export interface NewKeyOptions extends FormerKeyOptions {
   /** Who keeps the new key: `custodians` or `own`. Default: whoever keeps the present key. */
   readonly newHolder?: RootHolder;
   /**
-   * The present root key, if this device has it. After a theft, it lets the SDK end all sharing without waiting for a recovery. For the
-   * holder `own` it is required, and must come from the user's key file.
+   * The present root key, if this device has it. After a theft, it lets the SDK end all sharing without waiting for a recovery. If only the
+   * user keeps the key, it is required, and must come from their key file.
    */
   readonly root?: Uint8Array;
   /** The new key, if the app makes its own. Default: one from `makeRoot`. */
@@ -107,7 +109,8 @@ export interface NewKeyOptions extends FormerKeyOptions {
    */
   readonly onSheetsLeft?: (left: readonly OwnSheet[], missing: readonly NodeId[]) => void;
   /**
-   * Called at the end of a key replacement without a vault, so that the account can store the new record's owner key with the app.
+   * Called at the end of a key replacement without a vault, so that the account can store the new record's owner key with the app. That key
+   * can change a forgotten secret.
    * @internal
    */
   readonly keepOwnerKey?: (recovered: RecoverResult, isAlone: boolean) => Promise<void>;

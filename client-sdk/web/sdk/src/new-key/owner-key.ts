@@ -31,7 +31,7 @@ export interface ForgottenSecretOptions extends CallOptions {
 
 /**
  * Keeps the owner key of a recovered record in the vault, so that {@link changeForgottenSecret} works later. Call it after each recovery.
- * Whoever has the root and the login can then replace or delete that record.
+ * Whoever has the vault's root key and the login can then replace or delete that record.
  * @returns Whether the vault has the owner key now. It is stored only if an SDK or `custody` generated the root for custodians, and no
  * change of the key or the secret is unfinished.
  */
@@ -40,7 +40,7 @@ export async function keepOwnerKey(vault: VaultClient, recovered: RecoverResult)
 }
 
 /**
- * Whether {@link changeForgottenSecret} works now. If not, the user can make a fresh start with `forRestart`.
+ * Whether {@link changeForgottenSecret} works now. If not, the user can enrol again under a new secret, with `forRestart`.
  * @throws {TooFewNodesError} This check needs as many nodes as the change itself.
  */
 export async function canChangeForgottenSecret(options: ForgottenSecretOptions): Promise<boolean> {
@@ -67,7 +67,7 @@ export async function changeForgottenSecret(options: ForgottenSecretOptions, new
 }
 
 /**
- * Recovers a new record, and puts its owner key into the vault. Undefined if the recovery fails.
+ * Recovers a new record, and puts its owner key, which can change a forgotten secret, into the vault. Undefined if the recovery fails.
  * @internal
  */
 export async function recoverForOwnerKey(
@@ -112,8 +112,8 @@ async function findOwnerInVault({ custodians, vault, root, progress, signal }: F
 }
 
 /**
- * Decrypts the owner key in the vault's slot, if the slot is for this record. The slot's signature needs no check: only the root decrypts
- * the slot, and the key is compared with the public key in the record's header.
+ * Decrypts the owner key that the vault stores, if it is for this record. The stored entry's signature needs no check: only the vault's
+ * root key decrypts it, and the result is compared with the public key in the record's header.
  */
 async function ownerIn(slot: OwnerSlot | undefined, header: Header, root: Uint8Array): Promise<SigningKey | undefined> {
   const isOfRecord = slot?.set === header.setId && slot.record === toBase64Url(header.recordId);

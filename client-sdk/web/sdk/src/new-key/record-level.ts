@@ -23,7 +23,7 @@ interface Shown {
   readonly outcomes: NodeOutcomes;
 }
 
-/** Nodes that keep a root in a record: custodians under the user's secret, or the service under the public one. */
+/** Nodes that keep a vault's root key in a record: custodians under the user's secret, or the service under a public secret. */
 export class RecordLevel implements KeyLevel {
   readonly #options: CallOptions;
   /** The recoveries that this object has made, and so must dispose. */
@@ -64,7 +64,7 @@ export class RecordLevel implements KeyLevel {
       : new RecordLevel(client, ask.secret ?? missing, saved, options, recovered);
   }
 
-  /** The recovery of the root that {@link giveBack} or {@link recover} returned last. */
+  /** The recovery of the root key that {@link giveBack} or {@link recover} returned last. */
   get recovered(): RecoverResult {
     if (!this.#present) {
       throw new Error("the level has given no root back");
@@ -100,8 +100,8 @@ export class RecordLevel implements KeyLevel {
     const others = beside.filter(({ isHeld, record }) => isHeld && !sameKey.includes(record.id));
     const kept = { root: present.privateKey, stored: present.record.created };
     if (!this.askSecret) {
-      // The service's secret is public, so the other records are opened, too: each root can then be checked before it is destroyed. A
-      // record that does not open, for example because a thief has used up its attempts, is reported as unopened.
+      // The service's secret is public, so the other records are opened, too: each key can then be checked before it is destroyed. A record
+      // that does not open, for example because a thief has used up its attempts, is reported as unopened.
       const reads = await Promise.allSettled(others.map(({ record }) => this.#read(record.id, PUBLIC_SECRET)));
       return { ...kept, unopened: others.filter((_, at) => reads[at]?.status === "rejected") };
     }
@@ -205,7 +205,7 @@ export class RecordLevel implements KeyLevel {
     return this.askSecret ? this.askSecret(which) : PUBLIC_SECRET;
   }
 
-  /** Recovers the present root. It first checks that a record exists, so that the user is not asked for a secret in vain. */
+  /** Recovers the present root key. It first checks that a record exists, so that the user is not asked for a secret in vain. */
   async #recoverPresent(accept: (root: Uint8Array) => Promise<boolean>): Promise<RecoverResult> {
     const { view, outcomes } = await this.#describe();
     if (!chosenRecord(view)) {
@@ -235,8 +235,8 @@ export class RecordLevel implements KeyLevel {
   }
 
   /**
-   * Stores the present root in a new record, and destroys the records that were given up. Unlike a Retire call, this also removes newer
-   * records, and records at nodes that are retired or lack the present record.
+   * Stores the present root key in a new record, and destroys the records that the user has agreed to lose. Unlike a Retire call, this also
+   * removes newer records, and records at nodes that are retired or lack the present record.
    */
   async #renew(): Promise<void> {
     const secret = this.#presentSecret ?? (await this.#secret("present"));
@@ -246,9 +246,7 @@ export class RecordLevel implements KeyLevel {
     await this.recover();
   }
 
-  /**
-   * Call this before destroying these records. For each record whose root is known, it has the user save a root that may still be needed.
-   */
+  /** Call this before destroying these records. For each record whose key is known, it has the user save a key that may still be needed. */
   async #requireSavedIfNeeded(records: readonly RecordId[]): Promise<void> {
     for (const recovered of this.#opened) {
       if (records.includes(recovered.record.id)) {

@@ -11,7 +11,10 @@ import { AccountQuery } from "../custody/flows/account-query.js";
 import { requireNodes } from "../custody/flows/usual-state.js";
 import type { CallOptions } from "../custody/options.js";
 
-/** @internal */
+/**
+ * The result of looking for the stored owner key, which can replace the user's present record.
+ * @internal
+ */
 export interface FoundOwner {
   /** The present record and its owner key, if that key may be used. The caller disposes the key. */
   readonly owner?: { header: Header; key: SigningKey };
@@ -20,8 +23,8 @@ export interface FoundOwner {
 }
 
 /**
- * Finds the present record and its stored owner key. It returns no owner while a second record could hold another key, because a change
- * would destroy that record.
+ * Finds the present record and its stored owner key, which can replace it. It returns no owner while a second record could hold another
+ * key, because a change would destroy that record.
  * @param read Decrypts the stored owner key, if it belongs to the record with this header.
  * @throws {TooFewNodesError}
  * @internal

@@ -5,7 +5,10 @@
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { LeftoverRecord, RecordId } from "../custody/results.js";
 
-/** @internal */
+/**
+ * What a new key's record says about the stolen key that it replaces.
+ * @internal
+ */
 export interface ReplacementTag {
   /** The record of the stolen key. */
   readonly former: RecordId;
@@ -20,20 +23,26 @@ export type RecoveredRecord = Pick<RecoverResult, "contentType" | "leftovers">;
 
 const TAG = /^application\/octet-stream; replaces=([0-9a-f]{32})(; vault=1)?(; made=1)?$/;
 
-/** @internal */
+/**
+ * Encodes the facts about a replaced key as the content type of the new key's record.
+ * @internal
+ */
 export function contentTypeOf({ former, hasVault, wasMade }: ReplacementTag): string {
   return `application/octet-stream; replaces=${former}${hasVault ? "; vault=1" : ""}${wasMade ? "; made=1" : ""}`;
 }
 
-/** @internal */
+/**
+ * Reads from a record's content type which key it replaces. Undefined if it names none.
+ * @internal
+ */
 export function parseTag(contentType: string): ReplacementTag | undefined {
   const [, former, vault, made] = TAG.exec(contentType) ?? [];
   return former ? { former, hasVault: vault !== undefined, wasMade: made !== undefined } : undefined;
 }
 
 /**
- * Returns the record's replacement tag if the replacement is unfinished: a threshold of nodes still show the replaced record. Fewer nodes
- * are not believed, because after a second theft they could make the device keep the newly stolen key.
+ * Returns what a record says about the key that it replaces, if the replacement is unfinished: a threshold of nodes still show the replaced
+ * record. Fewer nodes are not believed, because after a second theft they could make the device keep the newly stolen key.
  * @internal
  */
 export function unfinishedTag({ contentType, leftovers }: RecoveredRecord): ReplacementTag | undefined {
@@ -49,7 +58,7 @@ export function isWalkUnfinished(recovered: RecoveredRecord): boolean {
 
 /**
  * Whether the custodians keep a newer record than the recovered one. The recovered key may then be stolen, so only `replaceKey` may make it
- * a vault's only root.
+ * a vault's only root key.
  */
 export function isBeingReplaced({ leftovers }: Pick<RecoveredRecord, "leftovers">): boolean {
   return leftovers.some(({ isNewer }) => isNewer);

@@ -1,18 +1,18 @@
 /**
- * Decides which questions and steps remain of a walk, the procedure that replaces a user's key (new-key.md, section 3). It does no I/O. In
- * doubt, it treats the present key as stolen, because a needless replacement does no harm. The former key is destroyed last, so at every
- * step the user can get a key that opens the vault.
+ * Decides which questions and steps remain of a key replacement (new-key.md, section 3). It does no I/O. In doubt, it treats the present
+ * key as stolen, because a needless replacement does no harm. The former key is destroyed last, so at every step the user can get a key
+ * that opens the vault.
  */
 import type { RootHolder } from "../keys/roots.js";
 
 export type NewKeyGoal =
   /** Locks a thief out, and replaces the key. Call it again after a failure. */
   | "theft"
-  /** Replaces the key, and gives the new key to another holder: the custodians, or the user's key file. */
+  /** Replaces the key, and changes who keeps it: the new key goes to the custodians, or into the user's key file. */
   | "move"
   /** Finishes a key replacement that was interrupted, or that a restored backup has reverted. Use it while the vault `hasFormerKeys`. */
   | "finish"
-  /** Cancels an unfinished key replacement: of the two roots that open the vault, only the former root stays. */
+  /** Cancels an unfinished key replacement: of the two keys that open the vault, only the former key stays. */
   | "undo";
 
 export type NewKeyStep = "prepare" | "addRoot" | "deposit" | "recover" | "useNewKey" | "settle" | "replaceKeys" | "destroyFormer";
@@ -21,27 +21,34 @@ export type NewKeyStep = "prepare" | "addRoot" | "deposit" | "recover" | "useNew
 export type NewKeyObstacle =
   /** A server that the key replacement needs has failed. Try again later. */
   | "nodesMissing"
-  /** The custodians already keep another key of this user. Move the key to the custodians, under an unused number of `forRestart`. */
+  /**
+   * The custodians already keep another key of this user. Have them keep the new key too, under an unused enrolment number: see
+   * `forRestart`.
+   */
   | "custodiansKeepKey"
-  /** The service's record does not open. Pass the user's key file as `root`, and name another holder in `newHolder`. */
+  /** The service's record does not open. Pass the user's key file as `root`, and set `newHolder` to `custodians` or `own`. */
   | "serviceLocked"
   /** The key does not open the vault, or the key file that the user picked after saving does not contain the new key. */
   | "wrongKey"
   /** The step needs the user's vault, and no vault was found. */
   | "vaultMissing"
   /**
-   * The replacement cannot be undone with this root: it is the new root, or did not come from its holder, or has a second record beside it.
+   * The key replacement cannot be undone with this key: it is the new key, or is a copy that did not come from whoever keeps the key, or
+   * has a second record beside it.
    */
   | "cannotUndo"
   /**
-   * The key file is newer than the vault's keys, and the custodians or the service still keep a key. So the file may be left from an
-   * abandoned move. Unlock with the kept key instead.
+   * The key file is newer than the vault's keys, and the custodians or the service still keep a key. So the file may be left from a switch
+   * to a key file that the user abandoned. Unlock with the kept key instead.
    */
   | "abandonedKeyFile"
   /** The user has not saved a key that may still be needed, or has not agreed to destroy other records or recovery sheets. */
   | "declined";
 
-/** @internal */
+/**
+ * What a key replacement may need from the user before its first step.
+ * @internal
+ */
 export type WalkQuestion = "presentKey" | "ownWalk" | "giveUpOthers" | "requireFormerKey";
 
 /**
@@ -51,13 +58,13 @@ export type WalkQuestion = "presentKey" | "ownWalk" | "giveUpOthers" | "requireF
 export interface NodeFindings {
   /** Whether the nodes that the key replacement needs have answered, and after a theft have ended the older logins. */
   readonly isEveryNodeReady: boolean;
-  /** Whether the device can get the present key: from its holder, or at the service also from a copy that the caller passed. */
+  /** Whether the device can get the present key: from whoever keeps it, or at the service also from a copy that the caller passed. */
   readonly canGetKey: boolean;
-  /** Whether the present holder has more than one record, as it has in the middle of a key replacement. */
+  /** Whether the nodes that keep the present key have more than one record, as they have in the middle of a key replacement. */
   readonly hasSeveralRecords: boolean;
   /**
-   * Whether the custodians keep another key that is in the way. For a move to the custodians, only the new key's fresh start number is
-   * checked. If the key stays with the service, every number is.
+   * Whether the custodians keep another key that is in the way. If the user switches to the custodians, only the enrolment number for the
+   * new key is checked. If the key stays with the service, all of the user's enrolments are.
    */
   readonly custodiansKeepKey: boolean;
   readonly isServiceLocked: boolean;
@@ -70,28 +77,33 @@ export interface NodeFindings {
 export interface KeyFindings {
   /** The vault's state. `closed`: the present key does not open it. `leftOut`: the caller has chosen to continue without the vault. */
   readonly vault: "none" | "leftOut" | "closed" | "oneRoot" | "twoRoots";
-  /** Whether the vault's keyring still has the keys from before this root, which a thief or a former holder may know. */
+  /**
+   * Whether the vault's keyring still has the keys from before this root key. A thief, or whoever kept the former root key, may know them.
+   */
   readonly hasFormerKeys: boolean;
   /**
-   * Whether the key may be a file from an abandoned move: it opens the vault only through a former key embedded in it, while the custodians
-   * or the service still keep a record.
+   * Whether the user may have saved this key file to leave the custodians or the service, and then abandoned that switch. The signs are
+   * that those nodes still keep a key, and that the vault opens only with an older key, which the file includes for old backups.
    */
   readonly mayBeAbandoned: boolean;
-  /** Whether the key has just come from its holder. False for a copy that stands in for the service's record. */
+  /** Whether the key has just come from whoever keeps it. False for a copy that stands in for the service's record. */
   readonly isFromHolder: boolean;
   /** Whether an SDK or `custody` generated the key. Any other key may have uses outside the vault. */
   readonly isMade: boolean;
   /** Whether a reset has set a vault of this user aside, and whether the present key opens that vault (`opened`) or not (`closed`). */
   readonly olderVault: "none" | "closed" | "opened";
-  /** The replacement tag in this key's record, if the key is the new key of an unfinished replacement. */
+  /** What this key's record says about the key that it replaces, if that replacement is unfinished. */
   readonly mark: { readonly hasVault: boolean; readonly wasMade: boolean } | null;
   /** Whether the user says that they, and no thief, began the unfinished replacement. Null until they are asked `ownWalk`. */
   readonly isOwnWalk: boolean | null;
-  /** Whether the holder has further records that were not decrypted. The record that the replacement tag names is not counted. */
+  /** Whether the nodes have further records of the user that were not decrypted, apart from the record that this key replaces. */
   readonly hasOthers: boolean;
 }
 
-/** @internal */
+/**
+ * All facts from which a key replacement is planned.
+ * @internal
+ */
 export interface WalkFindings extends NodeFindings {
   readonly goal: NewKeyGoal;
   readonly holder: RootHolder;
@@ -115,7 +127,10 @@ export interface WalkPlan {
 
 const NEW_KEYS: readonly NewKeyStep[] = ["settle", "replaceKeys"];
 
-/** @internal */
+/**
+ * Decides which questions and steps remain of a key replacement, or which obstacle stops it.
+ * @internal
+ */
 export function planOf(found: WalkFindings): WalkPlan {
   const { goal, key } = found;
   const obstacle = goal === "finish" ? null : obstacleAtNodes(found);
@@ -127,11 +142,11 @@ export function planOf(found: WalkFindings): WalkPlan {
   if (key.vault === "closed") {
     return stop("wrongKey");
   }
-  // Continuing would make the abandoned key file the vault's only root. The key that the nodes keep would then open nothing.
+  // The user may have abandoned the switch to this key file. If it became the vault's only key, the key at the nodes would open nothing.
   if (key.mayBeAbandoned) {
     return stop("abandonedKeyFile");
   }
-  // A thief can write a replacement tag too. So the tagged replacement is resumed only if the user confirms that they began it.
+  // A thief too can label a record as replacing a stolen key. So that replacement is resumed only if the user confirms that they began it.
   const tag = goal === "theft" && found.newHolder === "custodians" ? key.mark : null;
   if (tag && key.isOwnWalk === null) {
     return plan(["ownWalk"], []);
@@ -149,7 +164,8 @@ export function planOf(found: WalkFindings): WalkPlan {
 }
 
 /**
- * Whether a root may be destroyed (new-key.md, section 6).
+ * Whether a root key may be destroyed: the user has saved it, or an SDK or `custody` generated it and it opens no vault (new-key.md,
+ * section 6).
  * @internal
  */
 export function mayDestroy(root: { isSaved: boolean; isMade: boolean; opensVault: boolean }): boolean {
@@ -170,7 +186,7 @@ function planForWholeWalk(key: KeyFindings): WalkPlan {
   const aboutFormerKey = questionsAboutFormerKey(key.isMade && hasVault(key), key.olderVault === "opened");
   return plan(
     [...(hasUnopened(key) ? (["giveUpOthers"] as const) : []), ...aboutFormerKey],
-    // An unfinished earlier replacement is completed first. A new root would not name the vault keys that still have to be replaced.
+    // An unfinished earlier replacement is completed first. A new root key would not name the vault keys that still have to be replaced.
     [
       ...(key.hasFormerKeys ? NEW_KEYS : []),
       "prepare",

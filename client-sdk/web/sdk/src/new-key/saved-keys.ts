@@ -12,7 +12,7 @@ export async function opensVault(key: Uint8Array, vault: VaultOptions): Promise<
 }
 
 /**
- * Like {@link opensVault}, but ignores the former keys that are embedded in `key`. The new root of an abandoned replacement embeds the
+ * Like {@link opensVault}, but ignores the former keys that are embedded in `key`. The new key of an abandoned key replacement embeds the
  * present key, and would otherwise seem to be needed.
  */
 async function isRootOfVault(key: Uint8Array, vault: VaultOptions): Promise<boolean> {
@@ -20,13 +20,13 @@ async function isRootOfVault(key: Uint8Array, vault: VaultOptions): Promise<bool
 }
 
 /**
- * Tracks which keys the user has saved as files during one key replacement. Call {@link release} for a root before destroying it.
+ * Tracks which keys the user has saved as files during one key replacement. Call {@link release} for a key before destroying it.
  * @internal
  */
 export class SavedKeys {
   readonly #hashes = new Set<string>();
 
-  /** @param offersEach Makes {@link release} offer every root as a file, also a root that may be destroyed unsaved. */
+  /** @param offersEach Makes {@link release} offer every key as a file, also a key that may be destroyed unsaved. */
   constructor(
     private readonly ask: NewKeyQuestions,
     private readonly vault: VaultOptions | undefined,
@@ -52,7 +52,7 @@ export class SavedKeys {
     }
   }
 
-  /** Returns if the root may be destroyed. If the root may still be needed, the user must first save it, or this throws. */
+  /** Returns if the root key may be destroyed. If it may still be needed, the user must first save it, or this throws. */
   async release(root: Uint8Array): Promise<void> {
     if (this.#hashes.has(hashOf(root))) {
       return;

@@ -1,4 +1,7 @@
-/** Encrypts a record's owner key under the user's key, as a text that an app without a vault stores (new-key.md, section 7). */
+/**
+ * Encrypts a record's owner key, which can change a forgotten secret, under the user's key, as a text that an app without a vault stores
+ * (new-key.md, section 7).
+ */
 import { create } from "@bufbuild/protobuf";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { fromBase64Url, isBase64Url, toBase64Url } from "../base/base64.js";
@@ -13,7 +16,10 @@ export async function sealForApp(ownerKey: Uint8Array, userKey: Uint8Array, reco
   return toBase64Url(await sealEnvelope(key, record, create(SecretPayloadSchema, { secret: ownerKey })).finally(() => zero(key)));
 }
 
-/** The owner key, for the caller to zero. Undefined if the text is damaged, or is for another key, user, set or record. */
+/**
+ * Decrypts the owner key that the app has stored. The caller zeroes it. Undefined if the text is damaged, or is for another key, user, set
+ * or record.
+ */
 export async function openFromApp(sealed: string, userKey: Uint8Array, record: EnvelopePlace): Promise<Uint8Array | undefined> {
   const text = sealed.trim();
   if (text.length !== LENGTH || !isBase64Url(text)) {

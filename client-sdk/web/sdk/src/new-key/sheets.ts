@@ -10,15 +10,18 @@ import { NewKeyError } from "./errors.js";
 import type { NewKeyOptions } from "./options.js";
 
 /**
- * Whether a sheet's key may become the root of this login: the sheet is this login's, and its key opens this login's present vault. Anybody
- * can make a sheet with a key of their choice. So if this is false, store nothing under the key: only read and export.
+ * Whether a recovery sheet's key may serve as the logged-in user's root key: the sheet is theirs, and its key opens their present vault.
+ * Anybody can make a sheet with a key of their choice. So if this is false, store nothing under the key: only read and export.
  * @throws {VaultError}
  */
 export async function mayBecomeRoot(sheet: OpenedSheet, vault: VaultOptions): Promise<boolean> {
   return sheet.isOwn && (await accountsOpenedBy(sheet.key, vault)).present === "opened";
 }
 
-/** @internal */
+/**
+ * Asks the user whether this key's recovery sheets may be deleted, if the app has a callback for that. It throws if they decline.
+ * @internal
+ */
 export async function askAboutSheets({ custodians, ask, signal }: NewKeyOptions, key: Uint8Array): Promise<void> {
   if (custodians && ask.deleteSheets) {
     const sheets = (await listSheets(custodians, { key, signal })).sheets.filter(({ holdsKey, state }) => holdsKey && state !== "deleted");
@@ -28,14 +31,18 @@ export async function askAboutSheets({ custodians, ask, signal }: NewKeyOptions,
   }
 }
 
-/** @internal */
+/**
+ * Deletes the recovery sheets of the key that is being replaced, and tells the app if nodes may still have some.
+ * @internal
+ */
 export async function deleteFormerSheets(options: NewKeyOptions, key: Uint8Array, session: Session | undefined): Promise<void> {
   const { custodians, signal, onSheetsLeft } = options;
   if (!custodians) {
     return;
   }
   const { deletion, sheets } = await deleteAtNodes({ custodians, key, signal });
-  // A failure to remove the sheets' passes is ignored: the later step `settle` deletes them together with the former root.
+  // A failure to remove the recovery sheets' permissions to read the vault is ignored: the later step `settle` deletes them together with
+  // the former root key.
   await removePasses(session && new Passes(session), custodians.custodians.id, sheets).catch(() => undefined);
   if (!deletion.isComplete) {
     onSheetsLeft?.(deletion.left, deletion.missing);

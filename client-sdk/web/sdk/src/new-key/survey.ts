@@ -13,7 +13,7 @@ import type { KeyLevel, KeptRoot } from "./key-level.js";
 import type { LockOut, NewKeyOptions } from "./options.js";
 import type { KeyFindings, NodeFindings } from "./rule.js";
 
-/** The keepers of the present key and of the new key. Both are the same object if the holder does not change. */
+/** Where the present key and the new key are kept: custodians, service or key file. Both are one object if the place does not change. */
 export interface Levels {
   readonly from: KeyLevel;
   readonly to: KeyLevel;
@@ -33,17 +33,17 @@ export async function lookAtNodes(
 ): Promise<NodeFindings & { missing: NodeId[] }> {
   const looking = from.look();
   const [present, next] = await Promise.all([looking, from === to ? looking : to.look()]);
-  // The present holder's nodes are required only if they are custodians. A user must be able to leave a service that is down.
+  // The nodes that keep the present key are required only if they are custodians. A user must be able to leave a service that is down.
   const needed = holder === "custodians" ? [present, next] : [next];
   const missing = new Set(
     needed.flatMap((state) => {
       const absent = new Set([...state.missing, ...state.nodes.filter((id) => lockOut?.nodes.get(id) === "failed")]);
-      // The new holder may do without some nodes. A holder that the user leaves needs all nodes, because each must delete the key.
+      // Some of the nodes for the new key may be missing. The nodes that the user leaves must all answer, because each must delete the key.
       const allowedMissing = state === next ? state.spare : 0;
       return absent.size > allowedMissing ? [...absent] : [];
     }),
   );
-  // The vault must have ended the older logins. Otherwise the thief could still replace the new root with a root of their own.
+  // The vault must have ended the older logins. Otherwise the thief could still replace the new root key with a key of their own.
   if (vault && lockOut?.vault === "failed") {
     missing.add(vault.vault.id);
   }
@@ -86,7 +86,7 @@ export async function lookAtKey(options: NewKeyOptions, level: KeyLevel): Promis
 }
 
 /**
- * Whether the custodians or the service keep a record that has attempts left. A finished move to a key file leaves no such record.
+ * Whether the custodians or the service keep a record that has attempts left. A finished switch to a key file leaves no such record.
  * @throws {NewKeyError} If nodes that did not answer could have such a record.
  */
 export async function isAnyKeyKept({ custodians, service }: NewKeyOptions): Promise<boolean> {
@@ -106,8 +106,8 @@ export async function fitsVault(key: Uint8Array, vault: VaultOptions | undefined
 }
 
 /**
- * Gets the present key from its holder. At the service, it falls back on the caller's copy of the key, because anybody with the user's
- * login can lock or replace the service's record.
+ * Gets the present key from whoever keeps it. At the service, it falls back on the caller's copy of the key, because anybody with the
+ * user's login can lock or replace the service's record.
  */
 async function presentKey(
   { holder: kind, newHolder = kind, root, vault }: NewKeyOptions,
@@ -132,8 +132,8 @@ async function presentKey(
 }
 
 /**
- * Describes the custodians' first record and all fresh starts. If any of them holds a key, devices would use that key and ignore a new key
- * at the service.
+ * Describes all of the user's enrolments at the custodians. If any of them holds a key, devices would use that key and ignore a new key at
+ * the service.
  */
 async function describeAllNumbers(custodians: CustodianClient): Promise<AccountDescription[]> {
   const [first, freshStarts] = await Promise.all([custodians.describe(), custodians.describeRestarts()]);

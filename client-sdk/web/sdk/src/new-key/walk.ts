@@ -42,17 +42,17 @@ export async function replaceKey(options: NewKeyOptions): Promise<Uint8Array> {
 }
 
 /**
- * One run of the walk, the procedure that replaces a user's key. It asks the user its questions first, and then takes the steps that
- * `planOf` returns (new-key.md, section 4).
+ * One run of the procedure that replaces a user's key. It asks the user its questions first, and then takes the steps that `planOf` returns
+ * (new-key.md, section 4).
  */
 class Walk {
   readonly #saved: SavedKeys;
   readonly #levels: Levels;
   #lockOut: LockOut | undefined;
   #session: Session | undefined;
-  /** The present root at first, and the new root after the step `recover`. */
+  /** The vault's present root key at first, and its new root key after the step `recover`. */
   #root: Uint8Array = new Uint8Array();
-  /** The new root. It is empty before the step `prepare`. */
+  /** The vault's new root key. It is empty before the step `prepare`. */
   #newRoot: Uint8Array = new Uint8Array();
 
   constructor(
@@ -132,7 +132,7 @@ class Walk {
       await giveUp(others, options.ask);
     }
     const isRequired = plan.questions.includes("requireFormerKey");
-    // If the app brings its own new key, the former key is always offered as a file. A root that the SDK generates embeds the former keys,
+    // If the app brings its own new key, the former key is always offered as a file. A key that the SDK generates embeds the former keys,
     // which open old backups of the vault. The app's key may lack them.
     const bringsOwnKey = options.newKey && ["theft", "move"].includes(options.goal);
     if (isRequired || bringsOwnKey) {
@@ -186,7 +186,7 @@ class Walk {
     return this.#session;
   }
 
-  /** Whether the replacement tag goes on the new record. Otherwise it goes into the new root, if there is a vault. */
+  /** Whether the new record says which key it replaces. Otherwise the new root key itself says so, if there is a vault. */
   get #tagsRecord(): boolean {
     return this.options.holder === "custodians" && this.newHolder === "custodians";
   }
@@ -206,7 +206,7 @@ class Walk {
     await this.#levels.to.prepare(this.#newRoot);
   }
 
-  /** Hands the app a copy of the new root. If the app zeroed the original, the remaining steps would use zeros as the key. */
+  /** Hands the app a copy of the new key. If the app zeroed the original, the remaining steps would use zeros as the key. */
   async #useNewKey(): Promise<void> {
     const copy = this.#root.slice();
     try {
@@ -223,7 +223,7 @@ class Walk {
       const staysAtLevel = from === to;
       return staysAtLevel ? to.destroyOthers() : from.destroyAll();
     }
-    // The new root does not say who kept the former key. The service needs no secret, so it is cleaned up now. A former key at the
+    // The new key does not say who kept the former key. The service needs no secret, so it is cleaned up now. A former key at the
     // custodians needs its secret, so the app asks the user about that key later.
     if (options.service) {
       await destroyFormerKey({ ...options, holder: "service", recovered: undefined });
@@ -243,7 +243,10 @@ class Walk {
     }
   }
 
-  /** Stores the new record's owner key, for a forgotten secret. A failure does not fail the replacement: the next recovery tries again. */
+  /**
+   * Stores the new record's owner key, which can change a forgotten secret. A failure does not fail the replacement: the next recovery
+   * tries again.
+   */
   async #storeOwnerKey(): Promise<void> {
     const { to } = this.#levels;
     if (this.newHolder === "custodians" && to instanceof RecordLevel) {

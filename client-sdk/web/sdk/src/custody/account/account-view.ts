@@ -5,7 +5,10 @@ import type { RecordAttempts } from "../results.js";
 import type { CustodianSet, NodeId } from "../set.js";
 import type { NodeView, Report } from "./node-view.js";
 
-/** A node's highest generation is ignored as a lie if it exceeds the t-th highest by more than this (protocol.md, section 3). */
+/**
+ * A node's highest generation (a record's version number) is ignored as a lie if it exceeds the t-th highest by more than this
+ * (protocol.md, section 3).
+ */
 const FARTHEST_CLAIM = 2n ** 16n;
 
 /** One call that destroys a record at one node. Deleting the ACTIVE record also destroys the user's other records at that node. */
@@ -51,8 +54,8 @@ export class ShownRecord {
   }
 
   /**
-   * Whether the record would reach its threshold if its silent nodes and its closed nodes all have it. The client checks this before it
-   * destroys a record unasked, because the set file may list a node as closed by mistake.
+   * Whether the record would reach its threshold if all its nodes that did not answer or have closed have it. The client checks this before
+   * it destroys a record unasked, because the set file may list a node as closed by mistake.
    */
   get couldBeHeldWithGone(): boolean {
     return this.reports.length + this.silent + this.gone.length >= this.header.threshold;
@@ -138,7 +141,10 @@ export class AccountView {
     return this.set.nodes.map(({ id }) => id).filter((node) => this.isSilent(node));
   }
 
-  /** Whether the silent nodes and the `strays` are so many that they alone could hold a recoverable record that this view lacks. */
+  /**
+   * Whether the nodes that did not answer or show a doubtful record are so many that they alone could hold a recoverable record that this
+   * view lacks.
+   */
   get couldHideWholeRecord(): boolean {
     return this.silent.length + this.strays.length >= this.set.minThreshold;
   }
@@ -151,7 +157,10 @@ export class AccountView {
     return this.couldHideWholeRecord || this.records.some((record) => !record.isHeld && record.couldBeHeld);
   }
 
-  /** The generation for a new record: one above the highest plausible generation. So a lying node cannot push the counter to its limit. */
+  /**
+   * The generation (version number) for a new record: one above the highest plausible generation. So a lying node cannot push the counter
+   * to its limit.
+   */
   get nextGeneration(): bigint {
     const claims = this.nodes.map(({ highestGeneration }) => highestGeneration).sort((a, b) => Number(b - a));
     const limit = (claims[this.set.threshold - 1] ?? 0n) + FARTHEST_CLAIM;

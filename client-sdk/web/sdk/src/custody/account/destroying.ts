@@ -25,7 +25,7 @@ export function quorumOf({ participants, threshold }: { participants: readonly u
 
 /**
  * Whether too few nodes have answered for a change or a deletion. Retired nodes need not answer, because they may have closed, unless the
- * silent nodes could hide a whole record.
+ * nodes without an answer could hide a whole record.
  * @param needed How many present nodes must answer. Default: all, as for a deletion.
  */
 export function lacksAnswers(view: AccountView, needed = view.set.participants.length): boolean {
@@ -92,8 +92,8 @@ export function afterRecovery(situation: RetirementFacts & { present: Header }, 
 }
 
 /**
- * The former records of the same key that may be retired although some nodes have not confirmed the present record. Without this rule, one
- * lying node could block all retirement, until the honest nodes reach their limit of records and refuse every change.
+ * The former records of the same key that may be destroyed although some nodes have not confirmed the present record. Without this rule,
+ * one lying node could block all cleanup, until the honest nodes reach their limit of records and refuse every change.
  */
 function redundantRecords({ view, present, dispensable }: RetirementFacts & { present: Header }, active: readonly NodeId[]): ShownRecord[] {
   // The present record must be ACTIVE at a threshold of nodes. Where it is only PENDING, its enrolment can still delete it.
@@ -107,7 +107,7 @@ function redundantRecords({ view, present, dispensable }: RetirementFacts & { pr
     return !mayBeElsewhere && header.threshold >= present.threshold;
   };
   const former = view.beside(present).filter(({ header }) => dispensable.includes(header.id));
-  // Retire all former records or none, unless a node has reached its limit of records. If a lying node could choose which records stay, it
+  // Destroy all former records or none, unless a node has reached its limit of records. If a lying node could choose which records stay, it
   // could cause a renewal at every unlock.
   const isFull = active.some((node) => view.liveAt(node).length >= MOST_LIVE_RECORDS);
   const mayRetire = former.every(isRedundant) || isFull;
@@ -115,7 +115,7 @@ function redundantRecords({ view, present, dispensable }: RetirementFacts & { pr
 }
 
 /**
- * The Retire calls for the records that the caller has explicitly given up.
+ * The Retire calls that destroy the records that the caller has explicitly given up.
  * @param needed At how many nodes the present record must be ACTIVE.
  */
 export function onRequest(

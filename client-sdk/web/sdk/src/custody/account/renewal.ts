@@ -1,4 +1,6 @@
-/** When a record needs a renewal, and whether a client makes it unasked (protocol.md, section 14, "Renew"). */
+/**
+ * When a key should be stored again in a new record, and whether a client makes that renewal unasked (protocol.md, section 14, "Renew").
+ */
 import { type Header, nodesOf } from "../../cryptography/header.js";
 import type { RecordId } from "../results.js";
 import type { NodeId } from "../set.js";
@@ -13,7 +15,7 @@ const AGE_FOR_SINGLE_REPORT_MS = 30 * 24 * 3600 * 1000;
 
 /**
  * Once the user has this many records, the nodes' reports alone cause no automatic renewal. A lying node can keep each renewal from
- * retiring the former record, and each further record gives a thief more guesses.
+ * destroying the former record, and each further record gives a thief more guesses.
  */
 export const RECORD_LIMIT_FOR_RENEWAL = 3;
 

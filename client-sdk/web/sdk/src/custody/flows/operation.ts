@@ -17,7 +17,7 @@ export interface Settings extends CustodianClientOptions {
   readonly attemptStore: AttemptStore;
   readonly slowNodeGraceMs: number;
   readonly patienceMs: number;
-  /** Set if the tokens are signed by a recovery sheet's claim key instead of a login. Such tokens name no user, and are not checked. */
+  /** Set if the tokens are signed by a recovery sheet's own key, and come from no login. Such tokens name no user, and are not checked. */
   readonly isBySheet?: true;
   /** Set for an automatic renewal. The client then changes the record only if `renewalOf` says `now`, and every present node stores it. */
   readonly unasked?: { readonly sawDepositFail: boolean };
@@ -79,7 +79,7 @@ export class Operation {
     return this.#user;
   }
 
-  /** A new operation of the same user under another set_id, such as that of a fresh start or a recovery sheet. */
+  /** A new operation of the same user under another set_id, such as that of a later enrolment or a recovery sheet. */
   in(setId: string, settings: Partial<Settings> = {}): Operation {
     const other = new Operation(this.set.named(setId), { ...this.settings, ...settings }, this.options);
     other.#user = this.#user;

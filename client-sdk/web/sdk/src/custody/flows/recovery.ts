@@ -92,8 +92,8 @@ export class Recovery {
     try {
       stretched = await this.secret.stretchedFor(header, operation.signal, operation.settings.argon2id);
     } catch (thrown) {
-      // Too little memory skips only this record, because the secret may open another. A larger device or a lying node may have set its
-      // cost.
+      // Too little memory skips only this record, because the secret may open another. A larger device or a lying node may have set how
+      // much memory this record's password hashing needs.
       if (thrown instanceof TooLittleMemoryError) {
         return { record, end: "notTried", error: thrown };
       }

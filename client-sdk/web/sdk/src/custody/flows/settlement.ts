@@ -1,4 +1,7 @@
-/** The settlement: the background work after a recovery has returned the key (protocol.md, section 14, "Recover", steps 5 to 7). */
+/**
+ * The background work after a recovery has returned the key: it resets the attempt counters, and destroys replaced records (protocol.md,
+ * section 14, "Recover", steps 5 to 7).
+ */
 import type { Header } from "../../cryptography/header.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import { faulty } from "../../transport/outcome.js";
@@ -13,9 +16,9 @@ import { destroy, nodesIn } from "./destruction.js";
 import type { Operation } from "./operation.js";
 
 /**
- * Tells the nodes that the secret was right, and retires the records that `afterRecovery` selects. It zeroes the keys of `match`, and never
- * throws.
- * @param sameKey The records that hold the same key. Undefined if the app cannot use the key: nothing is then activated or retired.
+ * Tells the nodes that the secret was right, and destroys the records that `afterRecovery` selects. It zeroes the keys of `match`, and
+ * never throws.
+ * @param sameKey The records that hold the same key. Undefined if the app cannot use the key: nothing is then activated or destroyed.
  */
 export async function settle(
   operation: Operation,
