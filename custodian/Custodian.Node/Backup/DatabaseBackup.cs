@@ -15,7 +15,12 @@ internal static class DatabaseBackup
     /// <param name="path">The new file's path.</param>
     /// <exception cref="IOException">The file exists or cannot be written.</exception>
     /// <exception cref="StorageException">The database cannot be read.</exception>
-    internal static void Write(DatabaseOptions options, string path, TimeProvider time)
+    internal static void Write(DatabaseOptions options, string path, TimeProvider time) =>
+        DataHistory.NoteBackup(options.Path, WriteUnrecorded(options, path, time));
+
+    /// <summary>As <see cref="Write"/>, but it does not reset the metric of the last backup's age.</summary>
+    /// <returns>The moment that the copy shows.</returns>
+    internal static DateTimeOffset WriteUnrecorded(DatabaseOptions options, string path, TimeProvider time)
     {
         // The backup's time is taken before the copying begins, so the backup has every change from before that time.
         DateTimeOffset started = time.GetUtcNow();
@@ -24,5 +29,6 @@ internal static class DatabaseBackup
         DurableFile.WriteNew(path, ".partial", unfinished =>
             source.CopyTo(unfinished, copy => NodeRestore.MarkCopy(copy, started.ToUnixTimeMilliseconds()))
         );
+        return started;
     }
 }

@@ -53,7 +53,6 @@ internal static class BackupCommand
         }
 
         await using KeyLock keyLock = await KeyLock.TakeAsync(configuration, cancellation, shared: true);
-        DateTimeOffset started = TimeProvider.System.GetUtcNow();
         if (keep is { } count)
         {
             to = await ScheduledBackup.AddAsync(configuration, to, count, cancellation);
@@ -63,7 +62,6 @@ internal static class BackupCommand
             DatabaseBackup.Write(configuration.Database, to, TimeProvider.System);
         }
 
-        DataHistory.NoteBackup(configuration.DatabaseFile, started);
         long bytes = new FileInfo(to).Length;
         Terminal.Print(json, new { File = to, Bytes = bytes }, text => text.WriteLine($"{to}  {bytes} bytes"));
         return ExitCode.Done;

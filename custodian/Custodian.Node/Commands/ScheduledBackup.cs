@@ -19,14 +19,20 @@ internal static class ScheduledBackup
 
         // A former unchecked backup may be the newest copy of a failing disk. So it stays until its successor is complete.
         string staged = $"{series.Unchecked}.new";
-        DateTimeOffset started = TimeProvider.System.GetUtcNow();
         File.Delete(staged);
-        DatabaseBackup.Write(configuration.Database, staged, TimeProvider.System);
+        DateTimeOffset started = DatabaseBackup.WriteUnrecorded(configuration.Database, staged, TimeProvider.System);
         File.Move(staged, series.Unchecked, overwrite: true);
 
         VerificationReport report = await VerifyAsync(configuration, configuration.Database with { Path = series.Unchecked }, cancellation);
         VerificationText.Write(report, Console.Error);
-        return report.IsSound ? series.Accept(started) : throw series.Rejection();
+        if (!report.IsSound)
+        {
+            throw series.Rejection();
+        }
+
+        string path = series.Accept(started);
+        DataHistory.NoteBackup(configuration.DatabaseFile, started);
+        return path;
     }
 
     private static async Task<VerificationReport> VerifyAsync(
