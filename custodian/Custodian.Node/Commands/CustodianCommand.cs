@@ -18,7 +18,7 @@ internal static class CustodianCommand
           custodian log     keys|checkpoint --config node.json   prints what others need to check that log
           custodian account show|destroy --config node.json   shows or destroys one user's records
           custodian backup  --config node.json --to FILE      copies the database, also while the node serves
-          custodian restore --config node.json --from FILE    puts a backup in place
+          custodian restore --config node.json --from FILE    restores a backup
           custodian keys    list|rotate|reseal|adopt|retire|import --config node.json    manages the HSM's keys
           custodian verify  --config node.json                checks the whole database
           custodian move    --config node.json --to postgres|sqlite   moves a stopped node to the other database

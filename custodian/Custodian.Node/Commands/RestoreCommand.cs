@@ -42,11 +42,11 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         return common.Build(
             "restore",
             """
-            Puts a backup in place, after checks that it is of this node, that this HSM opens it, and that 'custodian verify' finds nothing in it.
+            Restores a backup, after checks that it is of this node, that this HSM opens it, and that 'custodian verify' finds nothing in it.
             Stop the node first. A crash leaves either the old database or the new one.
             The restored node has forgotten the attempts made since the backup. So every record has at most one attempt until its owner has recovered
             once. You must accept that in words that the command shows. Until then a node on a restored copy is not ready and refuses Evaluate.
-            A backup of PostgreSQL is put back with PostgreSQL's own tools. Then run this command with --mark, before a replica starts.
+            A backup of PostgreSQL is restored with PostgreSQL's own tools. Then run this command with --mark, before a replica starts.
             Exit status 5: the backup has findings.
             """,
             [from, accept, replace, findings, mark],

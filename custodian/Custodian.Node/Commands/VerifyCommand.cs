@@ -19,7 +19,7 @@ internal static class VerifyCommand
             """
             Checks every account and record, the audit log, and the file itself. Names everything that others than the node changed. Changes nothing.
             The node may be serving or stopped. While SQLite checks the file of a serving node, calls that destroy a record wait.
-            It cannot detect a whole older database, or older accounts with an older end of the audit log, put back while the node was stopped.
+            It cannot detect a whole older database, or older accounts with an older end of the audit log, restored while the node was stopped.
             Exit status 5: there are findings. 1: the database could not be checked.
             """,
             [file, deep],

@@ -91,7 +91,7 @@ internal sealed record NodeConfiguration : ServerSettings
     /// <summary>Reads and checks every setting. Returns null, and all mistakes, when there is any.</summary>
     /// <setting name="database:max_pages">SQLite's <c>max_page_count</c>. 0 means no limit.</setting>
     /// <setting name="database:postgres:accept_unnoticed_rollback">Lets a node on PostgreSQL serve without witnesses. Then nobody notices
-    /// if a backup is put back, which gives spent attempts back.</setting>
+    /// if a backup is restored, which gives spent attempts back.</setting>
     internal static NodeConfiguration? Read(SettingsReader settings)
     {
         NodeId node = ReadNodeId(settings);

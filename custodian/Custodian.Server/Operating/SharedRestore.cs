@@ -18,7 +18,7 @@ internal static class SharedRestore
         var mark = new Option<bool>("--mark")
         {
             Description =
-                "mark the database in place as a restored copy, after you have put a backup of PostgreSQL back; this cannot be undone",
+                "mark the database in place as a restored copy, after you have restored a backup of PostgreSQL; this cannot be undone",
         };
         mark.Validators.Add(given =>
         {

@@ -39,13 +39,13 @@ internal static class RestoreCommand
         return options.Build(
             "restore",
             """
-            Puts a backup into a data folder that has no database. Do this only if the vault's own database is lost.
+            Restores a backup into a data folder that has no database. Do this only if the vault's own database is lost.
             People's devices notice that the vault lacks their changes since the backup, and show a warning. Nobody can read the items
             that a person shared until that person changes something: the person may have stopped sharing them after the backup.
             A backup undoes each later 'account suspend', 'resume' and 'destroy'. Repeat those before the vault serves again.
             Without --from, accepts that the database in place is older than it was. The vault refuses Change and Read until you type
             the sentence that the command shows.
-            A backup of PostgreSQL is put back with PostgreSQL's own tools. Then run this command with --mark, before a replica starts.
+            A backup of PostgreSQL is restored with PostgreSQL's own tools. Then run this command with --mark, before a replica starts.
             Exit status 5: the backup is damaged, or contents are missing.
             """,
             [from, accept, findings, mark],

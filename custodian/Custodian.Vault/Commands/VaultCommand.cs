@@ -18,7 +18,7 @@ internal static class VaultCommand
           custodian-vault status  --config vault.json             shows what the vault holds, and whether it is ready
           custodian-vault card    --config vault.json             prints the vault's card for 'custody deployment make'
           custodian-vault backup  --config vault.json --to FOLDER    copies everything, also while the vault serves
-          custodian-vault restore --config vault.json --from FOLDER  puts a backup in place
+          custodian-vault restore --config vault.json --from FOLDER  restores a backup
           custodian-vault verify  --config vault.json             checks the database, the contents and the log
           custodian-vault account show|suspend|resume|destroy --config vault.json   shows, locks out or erases one user
           custodian-vault log keys --config vault.json            prints the keys that verify the log

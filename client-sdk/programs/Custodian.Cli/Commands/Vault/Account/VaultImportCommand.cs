@@ -9,7 +9,7 @@ internal static class VaultImportCommand
 {
     private const string Details = """
         Stores the files and facts of an export, with their versions, folders and names. It checks the whole export first. It replaces nothing,
-        and leaves out what your vault has already. So if it breaks off, run it again. Contacts and permissions are not imported.
+        and leaves out what your vault has already. So if it is interrupted, run it again. Contacts and permissions are not imported.
 
         It skips a file that was added to the export, or whose size has changed, and still exits with 0. With --json, the result has the
         numbers stored and known, and skipped, with name and why for each. A damaged or unsafe export fails with export_refused, and nothing

@@ -11,7 +11,7 @@ namespace Custodian.Cli.Commands.Vault.Items;
 internal static class VaultListCommand
 {
     private const string Details = """
-        On a screen, it shows the text of each fact. It also shows uploads that broke off.
+        On a screen, it shows the text of each fact. It also shows interrupted uploads.
 
         With --json, it also shows ids and what has ended. The result has items, folders, trash, shares, shared_with_me, old_versions,
         waiting, and the quota in bytes. An item in a folder has folder, and one in the trash has trashed.

@@ -17,7 +17,7 @@ internal static class VaultPutCommand
 
         Your shell may keep what you type. Pass a password on standard input instead, with - for FILE.
 
-        A fact has up to 1000 characters. It is stored as text/plain in UTF-8 and NFC, without blanks at its ends.
+        A fact has up to 1000 characters. It is stored as text/plain in UTF-8 and NFC, without spaces at its ends.
         """;
 
     private const string StandardInput = "-";

@@ -7,7 +7,7 @@ namespace Custodian.Cli.Commands.Vault.Items;
 internal static class VaultResumeCommand
 {
     private const string Details = """
-        If custody vault put breaks off while it uploads, this device keeps the encrypted file. custody vault list shows such uploads, and this
+        If custody vault put is interrupted in its upload, this device keeps the encrypted file. custody vault list shows such uploads, and this
         command sends the rest. If the vault refuses one file, it still stores the others, and then says so.
         If you have stored the item again since, or removed it, its upload is held back. Name the upload to store it anyway, or to drop it.
 
@@ -19,7 +19,7 @@ internal static class VaultResumeCommand
         Argument<string?> upload = FileArgument.Argument<string?>("UPLOAD", "only this one, by its name or id", ArgumentArity.ZeroOrOne);
         Option<bool> drop = new("--drop") { Description = "delete the upload from this device, for good" };
         Option<string> name = new("--name") { Description = "store the upload under this name", HelpName = "NAME" };
-        DocumentedCommand command = new("resume", "go on with an upload that broke off, or drop it", Details) { upload, drop, name };
+        DocumentedCommand command = new("resume", "continue an interrupted upload, or drop it", Details) { upload, drop, name };
         command.RefuseIf(
             result => result.GetValue(upload) is null && (result.GetValue(drop) || result.GetValue(name) is not null),
             "say which upload; custody vault list shows them"
