@@ -134,7 +134,7 @@ test("Move_FromTheServiceToCustodians_PointsToTheAddressThatTheyLack", async () 
   await tab.sees("Servers that send warnings: 6 of 6");
   expect(all.map(({ present }) => present)).toEqual(Array(6).fill([ANNA]));
   await tab.visit("#/protection");
-  await tab.control("Email alerts Ready").waitFor();
+  await tab.control(`Email alerts ${ANNA}`).waitFor();
 });
 
 test("TestMail_ServersOfEveryKind_NamesThoseThatWriteAndWhyTheOthersDoNot", async () => {

@@ -219,7 +219,8 @@ export class UnlockedAccount {
         const mayDropOtherRoot = recovered ? !isBeingReplaced(recovered) : isFromHolder;
         return this.#open((client, key, options) => client.undoReset(key, options, mayDropOtherRoot));
       }
-      // The key is not passed as freshly recovered, because it may be hours old. If two keys open the vault, this call then drops neither.
+      // During a key replacement, two keys open the vault, and a freshly recovered key would remove the other one. This key may be
+      // hours old, and so the outdated one. Therefore it is not passed as fresh, and both keys stay.
       const reopened = await this.#held.withKey(async (key) => (await vaultCode()).VaultClient.undoReset(key, context.vault));
       reopened.dispose();
       await vault.refresh();
