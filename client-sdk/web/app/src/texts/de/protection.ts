@@ -4,7 +4,7 @@ export const protection: typeof english.protection = {
   title: "Schutz",
   ready: "Eingerichtet",
   needsCare: "Bitte prüfen",
-  toDo: "Noch offen",
+  toDo: "Noch nicht eingerichtet",
   browser: "Dieser Browser",
   emergency: "Im Notfall",
   data: "Ihre Daten",

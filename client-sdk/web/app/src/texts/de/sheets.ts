@@ -27,7 +27,7 @@ export const sheets: typeof english.sheets = {
   passesUnknown: "Bis das gelingt, öffnen Ihre Blätter den Tresor vielleicht nicht.",
   wait: (time) => `Wartezeit: ${time}`,
   opens: (time) => `Jemand hat seine Wartezeit gestartet. Es öffnet sich am ${time}.`,
-  closes: (time) => `Wer es hat, kann es bis zum ${time} öffnen.`,
+  closes: (time) => `Wer es hat, kann es bis zum ${time} öffnen. Um das zu beenden: stoppen, dann wieder freigeben.`,
   opened: (time) => `Am ${time} ohne Ihre Anmeldung geöffnet.`,
   openedByLogin: (time) => `Am ${time} mit Ihrer Anmeldung geöffnet.`,
   otherKey:
