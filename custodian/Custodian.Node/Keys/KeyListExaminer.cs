@@ -22,6 +22,14 @@ internal static class KeyListExaminer
         {
             DatabaseOptions database = configuration.Database;
             await using LocalHsm hsm = await LocalHsm.OpenAsync(options, cancellation);
+
+            // This check comes first, because the node's own secrets may be under a lacking key too.
+            KeyUse use = database.Read(KeyTables.ReadUse);
+            if (LackingKey.FindAll(use, await hsm.RefreshKeysAsync()) is { Length: > 0 } lacking)
+            {
+                return [.. lacking.Select(key => new ExaminedPart("the key of every record", key.Text, Fitness.Unfit, LackingKey.Remedy))];
+            }
+
             using NodeSecrets secrets = await NodeRuntime.OpenSecretsAsync(configuration, database, hsm);
             if (NodeDatabase.SchemaOf(database) < NodeSchema.WithKeyList)
             {
@@ -37,12 +45,7 @@ internal static class KeyListExaminer
             }
 
             ReadOnlyMemory<byte> sealedSecrets = NodeDatabase.ReadIdentity(database).SealedSecrets;
-            KeyUse use = database.Read(KeyTables.ReadUse);
-            return Compare(await KeyStatus.CompareAsync(database.Read(sql => KeyListRow.Read(sql, secrets)), sealedSecrets, hsm), use);
-        }
-        catch (StorageException failure) when (failure.InnerException is HsmException { IsOfMissingKey: true })
-        {
-            return [new(Needed, failure.Message, Fitness.Unfit, "serve refuses to start")];
+            return Compare(await KeyStatus.CompareAsync(database.Read(sql => KeyListRow.Read(sql, secrets)), sealedSecrets, hsm));
         }
         catch (Exception failure) when (failure is HsmException or StorageException or OperatorException)
         {
@@ -58,14 +61,11 @@ internal static class KeyListExaminer
         }
     }
 
-    private static IReadOnlyList<ExaminedPart> Compare(KeyStatus status, KeyUse use) =>
+    private static IReadOnlyList<ExaminedPart> Compare(KeyStatus status) =>
         [
             status.Refusal is { } refusal
                 ? new(Needed, refusal, Fitness.Unfit, "serve refuses to start")
                 : new(Needed, string.Join(", ", status.Keys.InUse.Select(TokenKeys.LabelOf)) + " are in use", Fitness.Good, ""),
-            .. LackingKey
-                .FindAll(use, status.Keys)
-                .Select(key => new ExaminedPart("the key of every record", key.Text, Fitness.Unfit, LackingKey.Remedy)),
             .. status
                 .Warnings.Except(status.Keys.Unused)
                 .Select(key => new ExaminedPart("no other keys with the node's labels", $"{key.Label}: {key.Why}", Fitness.Weaker, "")),
