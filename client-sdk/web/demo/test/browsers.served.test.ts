@@ -57,7 +57,7 @@ test.each(["Firefox", "WebKit"] as const)(
     await first.press("Create my vault");
     await first.press("Not now");
     await first.sees("Your vault is ready");
-    await first.chooseFile(join(first.folder, "passport.png"));
+    await first.addFile(join(first.folder, "passport.png"));
     await first.sees("The file is stored");
 
     await first.visit(demo.bank);
@@ -94,7 +94,7 @@ test.each(["Firefox", "WebKit"] as const)(
 
     await fresh.press("My items");
     await writeFile(join(fresh.folder, "lease.pdf"), pdfOf(3, demo.app));
-    await fresh.chooseFile(join(fresh.folder, "lease.pdf"));
+    await fresh.addFile(join(fresh.folder, "lease.pdf"));
     await fresh.press("lease.pdf");
     await expect.poll(() => fresh.evaluate(inkOf(1)), PATIENT).toEqual(ALL_INK);
 

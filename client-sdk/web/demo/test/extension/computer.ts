@@ -145,7 +145,7 @@ export class Computer {
 
   async store(name: string, content: Buffer | string): Promise<void> {
     await writeFile(join(this.folder, name), content);
-    await this.browser.chooseFile(join(this.folder, name));
+    await this.browser.addFile(join(this.folder, name));
     await this.browser.sees("The file is stored");
     await this.browser.sees(name);
   }

@@ -94,6 +94,14 @@ export class Browser {
     await this.type("//input[@type='file']", file);
   }
 
+  /** Goes through the menu "Add". A driver cannot answer the system's dialog for files, so that must not open. */
+  async addFile(file: string): Promise<void> {
+    await this.press("Add");
+    await this.evaluate(`addEventListener("click", (event) => event.target.type === "file" && event.preventDefault(), true)`);
+    await this.#strike("//*[@role='menuitem'][normalize-space()='Add files']", ENTER);
+    await this.chooseFile(file);
+  }
+
   async sees(text: string): Promise<void> {
     await this.#with(`//body[contains(., "${text}")]`, () => undefined);
   }
