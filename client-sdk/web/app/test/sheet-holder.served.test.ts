@@ -108,7 +108,7 @@ test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async 
     .getByRole("main")
     .getByRole("button")
     .evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
-  expect(offered).toEqual(["Download", "Copy", "Show version 1", "Download version 1"]);
+  expect(offered).toEqual(["Copy", "Download", "Show version 1", "Download version 1"]);
   expect(String((await downloaded(tab, "Download version 1")).content)).toBe(ADDRESS);
   await tab.press("Download everything");
   await tab.inspect("holder-export");
