@@ -20,6 +20,9 @@ internal sealed record HealthPace
     /// <summary>For an HSM that comes back by itself: asked often while it is away, and never given up.</summary>
     internal static HealthPace OfHealingHsm { get; } =
         new() { IntervalWhenFailing = TimeSpan.FromMilliseconds(500), FatalProbesToStop = null };
+
+    /// <summary>A probe is one operation of the HSM. So it gets at least the time that <c>hsm:deadline_ms</c> allows.</summary>
+    internal HealthPace Allowing(TimeSpan deadline) => deadline > ProbeLimit ? this with { ProbeLimit = deadline } : this;
 }
 
 /// <summary>

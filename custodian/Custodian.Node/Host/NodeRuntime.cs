@@ -186,7 +186,9 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
             Readiness,
             provider.GetRequiredService<IHostApplicationLifetime>(),
             provider.GetRequiredService<ILogger<HealthLoop>>(),
-            Hsm is IsolatedHsm ? HealthPace.OfHealingHsm : new HealthPace()
+            Hsm is IsolatedHsm
+                ? HealthPace.OfHealingHsm.Allowing(TimeSpan.FromMilliseconds(Configuration.Hsm.Isolation.DeadlineMs))
+                : new HealthPace()
         ));
     }
 
