@@ -6,7 +6,7 @@ namespace Custodian.EndToEnd.Tests.Harness;
 /// <summary>
 /// A PKCS#11 module that passes all calls to SoftHSM, but delays each C_DeriveKey, as an HSM behind a network does. Every Prepare and
 /// Evaluate needs one such call. So the module limits the node's speed in the same way on every machine. Files beside the module cause
-/// faults. With <c>silence</c>, one C_DeriveKey removes the file and never returns. With <c>greed</c>, one call removes the file and takes
+/// faults. With <c>silence</c>, one C_DeriveKey removes the file and never returns. With <c>greed</c>, it also takes
 /// 256 MiB of memory. With <c>broken</c>, all calls fail. A file that is named after a point holds the call with that point back.
 /// </summary>
 internal sealed class SlowHsm : IDisposable
@@ -50,6 +50,7 @@ internal sealed class SlowHsm : IDisposable
                 kept = aligned_alloc(2 << 20, 256 << 20);
                 madvise(kept, 256 << 20, MADV_HUGEPAGE);
                 memset(kept, 1, 256 << 20);
+                for (;;) pause();
             }
             if (access(BROKEN, F_OK) == 0)
                 return 0x30;
@@ -125,7 +126,7 @@ internal sealed class SlowHsm : IDisposable
     /// <summary>Makes the next C_DeriveKey hang.</summary>
     internal void FallSilent() => File.WriteAllText(Silence, "");
 
-    /// <summary>Makes the next C_DeriveKey take much memory and keep it.</summary>
+    /// <summary>Makes the next C_DeriveKey take much memory and hang. So a charged call is under way when the process ends.</summary>
     internal void TakeMemory() => File.WriteAllText(Greed, "");
 
     /// <summary>Makes every C_DeriveKey fail with CKR_DEVICE_ERROR until <see cref="Repair"/>.</summary>

@@ -31,6 +31,12 @@ public sealed class HealthLoopTests : IDisposable
 
     public HealthLoopTests() => _readiness.Holds(ReadinessPart.Start);
 
+    [Theory]
+    [InlineData(2, 10)]
+    [InlineData(60, 60)]
+    public void Pace_WithTheHsmsDeadline_GivesAProbeTheLongerTime(int deadline, int limit) =>
+        Assert.Equal(TimeSpan.FromSeconds(limit), HealthPace.OfHealingHsm.Allowing(TimeSpan.FromSeconds(deadline)).ProbeLimit);
+
     [Fact]
     public async Task Probe_Hangs_MakesTheNodeUnreadyAndIsNotAskedAgainUntilItAnswers()
     {
