@@ -125,8 +125,10 @@ export async function openState(saved: string, key: Uint8Array): Promise<DeviceS
   for (const line of saved.split("\n")) {
     const json = await orNothing(open(SAVED, line, key));
     if (json) {
+      const text = new TextDecoder().decode(json);
+      zero(json);
       // The JSON needs no validation, because only somebody with the root can have encrypted it.
-      return JSON.parse(new TextDecoder().decode(json)) as DeviceState;
+      return JSON.parse(text) as DeviceState;
     }
   }
   return undefined;
