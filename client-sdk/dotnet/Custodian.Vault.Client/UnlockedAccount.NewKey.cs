@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Custodian.Client;
 using Custodian.Vault.NewKeys;
 
@@ -7,10 +8,16 @@ namespace Custodian.Vault;
 public sealed partial class UnlockedAccount
 {
     /// <summary>
-    /// Public values that identify the present keys: the vault's invitation and the record's id. Both change when the key is replaced, so
-    /// they show whether a key that was reported stolen is still in use.
+    /// Public values that change when the key is replaced, the most reliable first. They show whether a key that was reported stolen is
+    /// still in use. The record's id is last, because a new secret changes it too.
     /// </summary>
-    private IEnumerable<string> NamesOfKeys => new[] { _vault?.Invitation, Record?.Id.ToString() }.OfType<string>();
+    private IEnumerable<string> NamesOfKeys => new[] { _vault?.Invitation, Fingerprint, Record?.Id.ToString() }.OfType<string>();
+
+    /// <summary>Only a random key gets a fingerprint, because a fingerprint lets anybody test guesses of the key.</summary>
+    private string? Fingerprint =>
+        VaultRoots.IsRandom(Key.Span, Device.IsKeyRandom)
+            ? Convert.ToHexStringLower(HMACSHA256.HashData("custodian/v1 stolen key"u8, Key.Span))
+            : null;
 
     /// <summary>
     /// Gives the user a new key, after a theft or to change who keeps it, and uses that key from then on. If it fails, call it again.
@@ -61,6 +68,12 @@ public sealed partial class UnlockedAccount
                 _isFromLevel = true;
                 MayBeginVault = false;
                 IsEndangered = false;
+                if (options.Goal == NewKeyGoal.Theft)
+                {
+                    // After an interruption, the account already had the new key, so the note of the theft may name that key.
+                    Device.Notes.Change(notes => notes with { Stolen = null });
+                }
+
                 await TryOpenAsync(beginsVault: false, cancellation).ConfigureAwait(false);
             },
             cancellation

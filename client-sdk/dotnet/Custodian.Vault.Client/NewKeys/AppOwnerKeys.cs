@@ -9,8 +9,7 @@ internal sealed class AppOwnerKeys(OwnerKeyStore store, bool isKeyRandom)
     /// Whether the user's key is random enough to encrypt the owner key. Whoever stores the encrypted text can test guesses of the user's
     /// key against it.
     /// </summary>
-    internal bool MaySealUnder(SecretBytes key) =>
-        key.Length >= Keyring.MinRootSize && (isKeyRandom || VaultRoots.MadeFor(key.Span) == RootHolder.Custodians);
+    internal bool MaySealUnder(SecretBytes key) => VaultRoots.IsRandom(key.Span, isKeyRandom);
 
     /// <param name="recovered">The recovery of the user's key.</param>
     /// <param name="isAlone">Whether the caller has destroyed all other records since the recovery.</param>

@@ -112,6 +112,10 @@ public static class VaultRoots
         return new SecretBytes(MadeFor(text) is null ? file.Span : text);
     }
 
+    /// <summary>Whether a key is known to be random: an SDK has generated it for custodians, or the app declares it random.</summary>
+    internal static bool IsRandom(ReadOnlySpan<byte> key, bool isDeclared) =>
+        key.Length >= Keyring.MinRootSize && (isDeclared || MadeFor(key) == RootHolder.Custodians);
+
     /// <summary>
     /// Copies a new root, and appends the keyring keys of the roots before it. With them, the new root also opens older backups of the
     /// vault.

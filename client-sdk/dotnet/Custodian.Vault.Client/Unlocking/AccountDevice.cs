@@ -27,6 +27,7 @@ internal sealed class AccountDevice : IAsyncDisposable
             servers is { Custodians: { } own, Service: { } service } && own.Custodians.OwnId == service.Client.Custodians.OwnId;
         UserServers.Require(!isSameSet, "the set_id of the service should differ from that of the custodians");
         UserServers.Require(servers.Vault is null || options.OwnerKeyStore is null, "OwnerKeyStore is for an account without a vault");
+        IsKeyRandom = options.IsKeyRandom;
         OwnerKeys = options.OwnerKeyStore is { } store ? new(store, options.IsKeyRandom) : null;
         (Notes, _allowsWeakSecret) = (new(options.Store("notes.json")), options.AllowWeakSecret);
 
@@ -46,6 +47,9 @@ internal sealed class AccountDevice : IAsyncDisposable
     internal NoteStore Notes { get; }
 
     internal AppOwnerKeys? OwnerKeys { get; }
+
+    /// <inheritdoc cref="AccountOptions.IsKeyRandom"/>
+    internal bool IsKeyRandom { get; }
 
     /// <summary>
     /// The number of the enrolment that the user has picked, if starting over has left several. It is saved on the device only after a

@@ -9,7 +9,7 @@ namespace Custodian.Vault.Unlocking;
 /// care.
 /// </param>
 /// <param name="Start">The number of the enrolment in use; 0 unless the user has started over.</param>
-/// <param name="Stolen">Names the keys that the user has reported as stolen: the vault's invitation, or the record's id.</param>
+/// <param name="Stolen">Names the key that was reported stolen: the vault's invitation, its fingerprint or its record's id.</param>
 /// <param name="DeclinedNodes">The custodians to which the user has declined to give their email addresses.</param>
 /// <param name="LoginsToEnd">The nodes that failed to end the logins after a theft, and may still accept the thief's login.</param>
 /// <param name="Missed">The nodes that failed to store the last record that this device made; null if all stored it.</param>

@@ -269,11 +269,20 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
                 NewHolder = step["newHolder"] is { } level ? Enum.Parse<RootHolder>((string)level!, ignoreCase: true) : null,
                 Ask = new()
                 {
-                    Secret = (which, _) => Task.FromResult(((string?)step[which == WhichSecret.New ? "newSecret" : "secret"]).AsMemory()),
+                    Secret = (which, _) => Task.FromResult(((string?)step[MemberOf(which)]).AsMemory()),
+                    IsOwnWalk = (_, _) => Task.FromResult(step["formerSecret"] is not null),
                     SaveKey = (_, _) => Task.FromResult(true),
                 },
             }
         );
+
+    private static string MemberOf(WhichSecret which) =>
+        which switch
+        {
+            WhichSecret.New => "newSecret",
+            WhichSecret.Former => "formerSecret",
+            _ => "secret",
+        };
 
     private async Task MakeSheetAsync(SheetKind kind)
     {

@@ -124,10 +124,10 @@ export class Context {
   }
 
   /**
-   * Whether an owner key, which can replace or delete a record, may be encrypted under this key of the user. The user's key must be random,
-   * because whoever stores the ciphertext can test guesses of the key against it.
+   * Whether this key of the user is known to be random. Only such a key may encrypt an owner key or get a fingerprint, because whoever
+   * stores either can test guesses of the key against it.
    */
-  maySealUnder(key: Uint8Array): boolean {
+  isRandom(key: Uint8Array): boolean {
     return key.length >= SHORTEST_ROOT && (this.options.isKeyRandom === true || madeFor(key) === "custodians");
   }
 

@@ -275,7 +275,7 @@ export class CustodianAccount {
       if (this.servers.vault && root.length < SHORTEST_ROOT) {
         throw new AccountError("shortKey");
       }
-      if (context.options.ownerKeyStore && !context.maySealUnder(root)) {
+      if (context.options.ownerKeyStore && !context.isRandom(root)) {
         throw new RangeError("with ownerKeyStore, key should have 32 random bytes or more, and isKeyRandom should be set");
       }
       // Check again that the user is new, because another device may have created a key meanwhile.

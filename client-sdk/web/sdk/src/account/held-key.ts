@@ -1,4 +1,5 @@
-import { equalBytes, zero } from "../base/bytes.js";
+import { hmac } from "@noble/hashes/hmac.js";
+import { bytesOf, equalBytes, sha256, toHex, zero } from "../base/bytes.js";
 import type { CustodianClient } from "../custody/client.js";
 import { RecordNotFoundError } from "../custody/errors.js";
 import type { RecoverResult } from "../custody/recover-result.js";
@@ -151,7 +152,7 @@ export class HeldKey {
       // Wait for the previous save, so that an older owner key cannot overwrite this one.
       const [{ leftovers }] = await Promise.all([recovered.settlement, former]);
       const isOnlyRecord = isAlone || !leftovers.some(({ isHeld }) => isHeld);
-      if (context.maySealUnder(key) && isOnlyRecord) {
+      if (context.isRandom(key) && isOnlyRecord) {
         await store.save(await sealForApp(owner.privateKey, key, header));
       }
     });
@@ -229,10 +230,7 @@ export class HeldKey {
     }
   }
 
-  /**
-   * Notes on this device that the present key is stolen, because the servers do not show that. The note names the key by the vault's
-   * invitation link, or else by the record's id. Both change when the key is replaced, so the note then stops matching.
-   */
+  /** Notes on this device that the present key is stolen, because the servers do not show that. */
   async noteTheft(): Promise<void> {
     const [stolen] = await this.#idsOfPresentKey();
     return this.context.note(stolen ? { stolen } : {});
@@ -268,8 +266,14 @@ export class HeldKey {
     return { isKept: record !== undefined && record.id === this.recovered?.record.id && !isExhausted, isInEffect };
   }
 
+  /**
+   * Public values that change when the key is replaced, the most reliable first. The record's id is last, because a new secret changes it
+   * too. Only a random key gets a fingerprint, because a fingerprint lets anybody test guesses of the key.
+   */
   async #idsOfPresentKey(): Promise<string[]> {
-    return [await this.vault?.contacts.invitation(), this.recovered?.record.id].filter((name) => name !== undefined);
+    const key = this.#key;
+    const fingerprint = key && this.context.isRandom(key) ? toHex(hmac(sha256, bytesOf("custodian/v1 stolen key"), key)) : undefined;
+    return [await this.vault?.contacts.invitation(), fingerprint, this.recovered?.record.id].filter((name) => name !== undefined);
   }
 
   #storeOwnerKey(): void {

@@ -41,6 +41,10 @@ export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Pro
   const newKey = await held.withKey(async (root) => (await vaultCode()).replaceKey({ ...walk, root }));
   held.replaceBy(newKey, level);
   held.start = start;
+  if (goal === "theft") {
+    // After an interruption, the account already had the new key, so the note of the theft may name that key.
+    await context.note({ stolen: undefined });
+  }
 }
 
 /**

@@ -8,7 +8,7 @@ export interface AccountNotes {
   readonly level?: RootHolder;
   /** Which of their enrolments at the custodians the user uses: 0 for the first, and 1 to 9 for a later one (a fresh start). */
   readonly restart?: number;
-  /** Identifies the key that the user has reported as stolen, by the vault's invitation link or the record's id at that time. */
+  /** Identifies the key that the user reported as stolen: the vault's invitation link, the key's fingerprint or its record's id. */
   readonly stolen?: string;
   /** The custodians to which the user has declined to give their email addresses. */
   readonly declinedNodes?: readonly string[];

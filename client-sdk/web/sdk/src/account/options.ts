@@ -19,7 +19,10 @@ export interface OwnerKeyOptions {
    * this text, the key and the login can replace or delete what the custodians keep.
    */
   readonly ownerKeyStore?: OwnerKeyStore;
-  /** Declares that the app's own keys have 32 random bytes or more, and come from no password. {@link ownerKeyStore} needs that. */
+  /**
+   * Declares that the app's own keys have 32 random bytes or more, and come from no password. {@link ownerKeyStore} needs that. Without a
+   * vault, it also keeps the warning of a theft when the user only changes the secret.
+   */
   readonly isKeyRandom?: boolean;
 }
 

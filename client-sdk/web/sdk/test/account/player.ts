@@ -177,7 +177,8 @@ export class Player {
       case "stopSheet":
         return void (await unlocked.sheets.stop((await unlocked.sheets.list()).sheets[0]!));
       case "replaceKey": {
-        const ask = { secret: (which: string) => (which === "new" ? step.newSecret : step.secret), saveKey: () => true };
+        const secret = (which: string) => step[`${which}Secret`] ?? step.secret;
+        const ask = { secret, saveKey: () => true, isOwnWalk: () => "formerSecret" in step };
         return unlocked.replaceKey({ goal: step.goal, newHolder: step.newHolder, ask });
       }
       case "deleteEverything":
