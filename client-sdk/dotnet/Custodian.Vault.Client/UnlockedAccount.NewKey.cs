@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Custodian.Client;
 using Custodian.Vault.NewKeys;
 
