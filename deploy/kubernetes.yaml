@@ -74,7 +74,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: custodian
-          image: REGISTRY/custodian:1.5.0
+          image: REGISTRY/custodian:1.6.0
           env:
             - { name: CREDENTIALS_DIRECTORY, value: /run/custodian/pin }
             - { name: SOFTHSM2_CONF, value: /etc/custodian/softhsm2.conf }
