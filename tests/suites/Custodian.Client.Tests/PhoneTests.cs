@@ -56,14 +56,30 @@ public sealed class PhoneTests
         }
     }
 
+    [Fact]
+    public void TryNormalise_OnIosWhichDoesNotComposeAfterItMaps_GivesTheSameAsElsewhere()
+    {
+        Assert.True(UserSecret.TryNormalise("\uFF76\uFF9E \u3131\u314F", new Nfkc(NormaliseAsOnIos), out SecretBytes? utf8, out _));
+
+        using (utf8)
+        {
+            Assert.Equal("\u30AC \uAC00", Encoding.UTF8.GetString(utf8.Span));
+        }
+    }
+
     // EccSecurityTransforms.iOS.cs, and pal_ecc_import_export.c for Android.
     private static ECDsa ImportAsOnAPhone(ECParameters key) =>
         key.Q.X is null ? throw new PlatformNotSupportedException() : ECDsa.Create(key);
 
     // pal_normalization.m gives the length 0 if the destination is too short, and Normalization.Icu.cs takes that for success.
-    private static bool NormaliseAsOnIos(ReadOnlySpan<char> source, Span<char> destination, out int written)
+    // Foundation's NFKC does not compose the characters that it has mapped.
+    private static bool NormaliseAsOnIos(ReadOnlySpan<char> source, Span<char> destination, out int written, NormalizationForm form)
     {
-        written = source.TryNormalize(destination, out int length, NormalizationForm.FormKC) ? length : 0;
+        string normalised =
+            form == NormalizationForm.FormKC
+                ? string.Concat(source.ToString().Normalize().EnumerateRunes().Select(one => one.ToString().Normalize(form)))
+                : source.ToString().Normalize(form);
+        written = normalised.TryCopyTo(destination) ? normalised.Length : 0;
         return true;
     }
 

@@ -8,14 +8,14 @@ public sealed class UserSecretTests
 {
     /// <summary>Behaves like .NET's invariant globalization mode: it reports success but changes no text.</summary>
     private static readonly Nfkc s_invariant = new(
-        static (source, destination, out written) =>
+        static (source, destination, out written, _) =>
         {
             written = source.Length;
             return source.TryCopyTo(destination);
         }
     );
 
-    private static readonly Nfkc s_unsupported = new(static (_, _, out _) => throw new PlatformNotSupportedException());
+    private static readonly Nfkc s_unsupported = new(static (_, _, out _, _) => throw new PlatformNotSupportedException());
 
     public static TheoryData<string> Cases => Vectors.Names;
 

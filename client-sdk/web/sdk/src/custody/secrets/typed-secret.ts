@@ -21,7 +21,8 @@ export function normalise(typed: string): string {
   if (problem) {
     throw new UnsupportedSecretError(problem);
   }
-  return text.normalize("NFKC");
+  // These two steps are the definition of NFKC. On iOS, the single step does not compose the characters that it has mapped.
+  return text.normalize("NFKD").normalize("NFC");
 }
 
 /** A secret that a person typed. It is stretched once for each record. */
