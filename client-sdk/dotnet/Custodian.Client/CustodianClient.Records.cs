@@ -17,7 +17,7 @@ public sealed partial class CustodianClient
     /// Cancels, and deletes the record at the nodes that can be reached. Has no effect once a node was asked to put the record into effect.
     /// </param>
     /// <returns>The record, for the caller to dispose.</returns>
-    /// <exception cref="ArgumentException">The key is empty; thrown at once.</exception>
+    /// <exception cref="ArgumentException">The key is empty, or has only zeros; thrown at once.</exception>
     /// <exception cref="KeyTooLargeException">The key is too large; thrown at once.</exception>
     /// <exception cref="UnsupportedSecretException">
     /// The secret cannot be used, or is weak and <see cref="CustodianClientOptions.AllowWeakSecret"/> is false; thrown at once.
@@ -38,7 +38,7 @@ public sealed partial class CustodianClient
         CancellationToken cancellation = default
     )
     {
-        KeyMaterial material = KeyMaterial.Copy(key, options);
+        KeyMaterial material = KeyMaterial.CopyNew(key, options);
         SecretBytes utf8 = NormaliseNewOr(material, secret);
         return CallAsync(progress, told => _flows.EnrolAsync(material, utf8, told, cancellation));
     }
@@ -75,7 +75,7 @@ public sealed partial class CustodianClient
     {
         ArgumentNullException.ThrowIfNull(ownerKey);
         ThrowIfOwnerKey(ownerKey, key);
-        KeyMaterial material = KeyMaterial.Copy(key, options);
+        KeyMaterial material = KeyMaterial.CopyNew(key, options);
         SecretBytes utf8 = NormaliseNewOr(material, secret);
         SecretBytes owner = CopyOr(() => new SecretBytes(ownerKey.Span), material, utf8);
         return CallAsync(progress, told => _flows.ReplaceAsync(owner, material, utf8, told, cancellation));
@@ -125,10 +125,9 @@ public sealed partial class CustodianClient
             throw new SeveralKeysException(1 + recovered.OtherKeys.Length, recovered.Leftovers, recovered.Nodes);
         }
 
-        KeyMaterial material = KeyMaterial.Copy(
-            key,
-            chosen is null ? options : (options ?? new EnrollOptions()).CompletedFrom(chosen.Label, chosen.ContentType)
-        );
+        KeyMaterial material = chosen is null
+            ? KeyMaterial.CopyNew(key, options)
+            : KeyMaterial.Copy(key, (options ?? new EnrollOptions()).CompletedFrom(chosen.Label, chosen.ContentType));
         material.GivenUp = recovered.Opened;
         SecretBytes utf8 = NormaliseNewOr(material, secret);
         OwnerKeyRing owners = CopyOr(recovered.Owners, material, utf8);

@@ -34,7 +34,7 @@ public sealed partial class CustodianClient
     /// <param name="options">The kind and the wait. <see cref="SheetOptions.KeyIsRandom"/> must be true.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <returns>The draft, for the caller to finish and to dispose.</returns>
-    /// <exception cref="ArgumentException">The key is too short or not declared random, or wait or label do not fit.</exception>
+    /// <exception cref="ArgumentException">The key is too short, all zeros or not declared random, or wait or label do not fit.</exception>
     /// <exception cref="KeyTooLargeException">The key is too large.</exception>
     /// <exception cref="TooFewNodesException">A present node does not answer. A new sheet needs all of them.</exception>
     /// <exception cref="TokenRejectedException">A node does not take the login.</exception>
@@ -45,7 +45,7 @@ public sealed partial class CustodianClient
         ArgumentNullException.ThrowIfNull(options);
         options.ThrowIfUnfit(key.Length);
         Operation login = Custodians.OwnId.Sheet(1) is null ? throw Custodians.HasNoSheets() : NewSheetOperation();
-        return BeginAsync(KeyMaterial.Copy(key, new EnrollOptions { Label = options.Label, ContentType = options.ContentType }));
+        return BeginAsync(KeyMaterial.CopyNew(key, new EnrollOptions { Label = options.Label, ContentType = options.ContentType }));
 
         async Task<SheetDraft> BeginAsync(KeyMaterial copy)
         {

@@ -32,7 +32,7 @@ public sealed partial class CustodianAccount
     /// <summary>
     /// Gives a new key to a user who has lost both secret and key. The key is enrolled beside the former key, under the lowest free number.
     /// Nothing is deleted: the former secret still recovers the former key. Tell the user the number, <see cref="AccountStarts.Present"/>,
-    /// because a new device asks for it.
+    /// because a new device asks for it. An app without a vault that sets <see cref="AccountOptions.IsKeyRandom"/> must pass the key.
     /// </summary>
     /// <inheritdoc cref="CreateAsync" path="/param"/>
     /// <exception cref="AccountException">
@@ -157,7 +157,12 @@ public sealed partial class CustodianAccount
         CallToken.BeginCall();
         using SecretBytes root = key is null ? VaultRoots.Make(RootHolder.Custodians) : new(key.Span);
         AccountException.ThrowIf(_device.HasVault && root.Length < Keyring.MinRootSize, AccountProblem.ShortKey);
-        if (_device.OwnerKeys?.MaySealUnder(root) == false)
+        if (isFreshStart && key is null && !_device.HasVault && _device.IsKeyRandom)
+        {
+            throw new ArgumentException("it should be given, because IsKeyRandom says that the app makes its own keys", nameof(key));
+        }
+
+        if (_device.OwnerKeys is { HasStore: true } ownerKeys && !ownerKeys.MaySealUnder(root))
         {
             throw new ArgumentException("with OwnerKeyStore, it needs 32 random bytes or more, and IsKeyRandom must be set", nameof(key));
         }

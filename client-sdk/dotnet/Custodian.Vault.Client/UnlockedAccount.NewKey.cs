@@ -12,14 +12,11 @@ public sealed partial class UnlockedAccount
     /// </summary>
     private IEnumerable<string> NamesOfKeys => new[] { _vault?.Invitation, Fingerprint, Record?.Id.ToString() }.OfType<string>();
 
-    /// <summary>Only a random key gets a fingerprint, because a fingerprint lets anybody test guesses of the key.</summary>
-    private string? Fingerprint =>
-        VaultRoots.IsRandom(Key.Span, Device.IsKeyRandom)
-            ? Convert.ToHexStringLower(HMACSHA256.HashData("custodian/v1 stolen key"u8, Key.Span))
-            : null;
+    private string? Fingerprint => VaultRoots.IsRandom(Key.Span, Device.IsKeyRandom) ? VaultRoots.Fingerprint(Key.Span) : null;
 
     /// <summary>
     /// Gives the user a new key, after a theft or to change who keeps it, and uses that key from then on. If it fails, call it again.
+    /// An app that has its own keys and no vault must pass <see cref="NewKeyOptions.NewKey"/>.
     /// </summary>
     /// <param name="options">
     /// The settings. The account sets <see cref="NewKeyOptions.Holder"/> and <see cref="NewKeyOptions.Root"/> itself, and ignores

@@ -1,4 +1,5 @@
 using Custodian.Client;
+using Custodian.Client.Enrolment;
 using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;
@@ -95,13 +96,17 @@ public sealed partial class UnlockedAccount
         StepQueue.TakeAsync(() => HasOwnerKeyAsync(cancellation), cancellation);
 
     /// <summary>Sets a new secret without asking for the former one, which stops working. It also works if no attempts are left.</summary>
-    /// <exception cref="AccountException"><see cref="AccountProblem.NeedsFreshStart"/>: the record's owner key is not stored.</exception>
+    /// <exception cref="AccountException">
+    /// <see cref="AccountProblem.NeedsFreshStart"/>: the record's owner key is not stored. <see cref="AccountProblem.OtherKey"/>: the record
+    /// is known to hold another key.
+    /// </exception>
     public Task ChangeForgottenSecretAsync(ReadOnlySpan<char> newSecret, CancellationToken cancellation = default) =>
         WithSecretAsync(
             newSecret,
             async typed =>
             {
                 AccountException.ThrowIf(!HasSecret, AccountProblem.NoSecret);
+                KeyMaterial.ThrowIfZeros(Key.Span, nameof(Key));
                 try
                 {
                     if (!Device.HasVault)
@@ -131,6 +136,9 @@ public sealed partial class UnlockedAccount
     /// secret stay. A crash before the enrolment leaves nothing. After a later crash, the new secret unlocks under that number.
     /// </summary>
     /// <returns>The number of the new enrolment. Tell it to the user, because a new device asks for it.</returns>
+    /// <exception cref="AccountException">
+    /// <see cref="AccountProblem.OtherKey"/>: the key does not open the vault, or the present record is known to hold another key.
+    /// </exception>
     public Task<int> FreshStartAsync(ReadOnlySpan<char> newSecret, int? number = null, CancellationToken cancellation = default) =>
         WithSecretAsync(
             newSecret,
@@ -139,8 +147,10 @@ public sealed partial class UnlockedAccount
                 // Only a key that is meant for custodians may be enrolled a second time. They cannot protect a key that the service knows,
                 // and a key that only the user keeps must not be given to anybody.
                 AccountException.ThrowIf(!HasSecret, AccountProblem.NoSecret);
+                KeyMaterial.ThrowIfZeros(Key.Span, nameof(Key));
 
-                // The key must still open the vault, because another device may have replaced it since the unlocking.
+                // The app may have passed a wrong key, or another device may have replaced this one since the unlocking.
+                AccountException.ThrowIf(await IsOtherKeyAsync(cancellation).ConfigureAwait(false), AccountProblem.OtherKey);
                 AccountException.ThrowIf(!await Device.FitsVaultAsync(Key, cancellation).ConfigureAwait(false), AccountProblem.OtherKey);
                 int start = number ?? await Device.FreeStartAsync(cancellation).ConfigureAwait(false);
                 await Device.EnrolAsync(start, Key, typed, cancellation).ConfigureAwait(false);
@@ -160,8 +170,13 @@ public sealed partial class UnlockedAccount
 
     private async Task ChangeWithoutVaultAsync(TypedSecret secret, CancellationToken cancellation)
     {
-        using SecretBytes ownerKey = await FindOwnerKeyAsync(cancellation).ConfigureAwait(false)
-            ?? throw new AccountException(AccountProblem.NeedsFreshStart);
+        using SecretBytes? ownerKey = await FindOwnerKeyAsync(cancellation).ConfigureAwait(false);
+        if (ownerKey is null)
+        {
+            bool isOtherKey = await IsOtherKeyAsync(cancellation).ConfigureAwait(false);
+            throw new AccountException(isOtherKey ? AccountProblem.OtherKey : AccountProblem.NeedsFreshStart);
+        }
+
         EnrollResult changed = await Custodians
             .ReplaceAsync(ownerKey, Key.Span, secret.Span, null, Device.Progress, cancellation)
             .ConfigureAwait(false);
@@ -173,9 +188,13 @@ public sealed partial class UnlockedAccount
     }
 
     private Task<SecretBytes?> FindOwnerKeyAsync(CancellationToken cancellation) =>
-        Device.HasVault
-            ? Servers.FindOwnerKeyAsync(Key, cancellation)
-            : Device.OwnerKeys?.FindAsync(Servers, Key, cancellation) ?? Task.FromResult<SecretBytes?>(null);
+        Device.OwnerKeys?.FindAsync(Servers, Key, cancellation) ?? Servers.FindOwnerKeyAsync(Key, cancellation);
+
+    /// <summary>For an account without a vault: whether the custodians' record is known to hold another key than the account's.</summary>
+    private async Task<bool> IsOtherKeyAsync(CancellationToken cancellation) =>
+        Device.OwnerKeys is { } ownerKeys
+        && (await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false)).Header is { } header
+        && await ownerKeys.HoldsOtherKeyAsync(header, Key, cancellation).ConfigureAwait(false);
 
     private async Task<bool> HasOwnerKeyAsync(CancellationToken cancellation)
     {
@@ -196,6 +215,11 @@ public sealed partial class UnlockedAccount
             if (kept.Record is not null && await HasOwnerKeyAsync(cancellation).ConfigureAwait(false))
             {
                 return NextStep.ChangeForgottenSecret;
+            }
+
+            if (kept.Record is not null && await IsOtherKeyAsync(cancellation).ConfigureAwait(false))
+            {
+                return NextStep.UnlockAgain;
             }
 
             return (await Device.StartsAsync(cancellation).ConfigureAwait(false)).Free.IsEmpty

@@ -143,6 +143,7 @@ public sealed class SavedOwnerKeysTests : IAsyncLifetime, IDisposable
     /// <summary>No word is asked for in vain.</summary>
     [Theory]
     [InlineData("", "the key is empty")]
+    [InlineData("\0\0\0\0", "the key has only zeros")]
     [InlineData("ssh-ed25519 AAAA somebody@home\n", "holds a public key")]
     public async Task Forgotten_FileIsNoPrivateKey_IsRefusedBeforeTheQuestion(string content, string why)
     {

@@ -38,7 +38,7 @@ internal static class RecoveryBenchmark
         string subject = realm.NewSubject();
         await using (CustodianClient device = Device(realm, subject))
         {
-            using EnrollResult enrolled = await device.EnrollAsync(new byte[64], Secret);
+            using EnrollResult enrolled = await device.EnrollAsync(RandomNumberGenerator.GetBytes(64), Secret);
         }
 
         foreach ((FaultProxy proxy, int milliseconds) in realm.Proxies.Zip(RoundTrips))

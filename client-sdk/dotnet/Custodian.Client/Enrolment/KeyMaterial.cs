@@ -72,6 +72,34 @@ internal sealed class KeyMaterial : IDisposable
         }
     }
 
+    /// <summary>Like <see cref="Copy"/>, for a key that is not known to be stored already.</summary>
+    /// <inheritdoc cref="Copy" path="/exception"/>
+    internal static KeyMaterial CopyNew(ReadOnlySpan<byte> key, EnrollOptions? options)
+    {
+        KeyMaterial material = Copy(key, options);
+        try
+        {
+            ThrowIfZeros(key, nameof(key));
+            return material;
+        }
+        catch
+        {
+            material.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// Refuses a new key of only zeros. It is a buffer that was wiped or never filled, so the user's real key would not be kept.
+    /// </summary>
+    internal static void ThrowIfZeros(ReadOnlySpan<byte> key, string name)
+    {
+        if (!key.ContainsAnyExcept((byte)0))
+        {
+            throw new ArgumentException("the key has only zeros; it may have been wiped, or never filled", name);
+        }
+    }
+
     /// <summary>The payload of an envelope, serialised and pinned, which the caller zeroes.</summary>
     internal byte[] Serialise(ImmutableArray<FormerOwnerKey> formerOwners)
     {

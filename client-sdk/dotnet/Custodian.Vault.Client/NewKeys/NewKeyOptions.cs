@@ -74,7 +74,10 @@ public sealed class NewKeyOptions
     /// </summary>
     public SecretBytes? Root { get; init; }
 
-    /// <summary>The new key, if the app makes its own. Default null: one from <see cref="VaultRoots.Make"/>.</summary>
+    /// <summary>
+    /// The new key, if the app makes its own. Without a vault, it is required if the app made the present key. Default null: one from
+    /// <see cref="VaultRoots.Make"/>.
+    /// </summary>
     public SecretBytes? NewKey { get; init; }
 
     /// <summary>

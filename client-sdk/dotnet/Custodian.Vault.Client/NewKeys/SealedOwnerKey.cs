@@ -10,13 +10,17 @@ internal sealed class SealedOwnerKey(AccountId account, RecordId record, ulong g
 {
     private const int Length = 380;
 
+    /// <summary>A text's nonce begins with this many bytes of its record's id. The rest is random.</summary>
+    private const int IdInNonce = 8;
+
     internal static SealedOwnerKey Of(Header header) => new(header.AccountId, header.RecordId, header.Generation);
 
     internal string Seal(SecretBytes ownerKey, SecretBytes userKey)
     {
         using SecretBytes key = DeriveKey(userKey);
         using EnvelopePayload payload = new(ownerKey.Span, contentType: "", label: "", formerOwners: []);
-        (byte[] nonce, byte[] plain) = (RandomNumberGenerator.GetBytes(Limits.EnvelopeNonceSize), payload.Serialize());
+        byte[] nonce = [.. record.ToArray()[..IdInNonce], .. RandomNumberGenerator.GetBytes(Limits.EnvelopeNonceSize - IdInNonce)];
+        byte[] plain = payload.Serialize();
         byte[] envelope = Envelope.Seal(key.Span, nonce, plain, account, record, generation);
         CryptographicOperations.ZeroMemory(plain);
         return Base64Text.Encode(envelope);
@@ -28,11 +32,7 @@ internal sealed class SealedOwnerKey(AccountId account, RecordId record, ulong g
     internal SecretBytes? Open(string text, SecretBytes userKey)
     {
         using SecretBytes key = DeriveKey(userKey);
-        if (
-            text.Trim() is not { Length: Length } trimmed
-            || !Base64Text.TryDecode(trimmed, out byte[]? envelope)
-            || !Envelope.TryOpen(key.Span, envelope, account, record, generation, out byte[]? plain)
-        )
+        if (EnvelopeIn(text) is not { } envelope || !Envelope.TryOpen(key.Span, envelope, account, record, generation, out byte[]? plain))
         {
             return null;
         }
@@ -41,6 +41,19 @@ internal sealed class SealedOwnerKey(AccountId account, RecordId record, ulong g
         CryptographicOperations.ZeroMemory(plain);
         return payload is null ? null : new(payload.Secret);
     }
+
+    /// <summary>Whether a text claims to be for this record. A text of version 1.5 names no record.</summary>
+    internal bool IsNamedIn(string text) =>
+        EnvelopeIn(text) is { } envelope && envelope.AsSpan(1).StartsWith(record.ToArray().AsSpan(..IdInNonce));
+
+    /// <summary>
+    /// The name under which the app stores the text. A thief of the login lacks the key, and so cannot find the text to overwrite it.
+    /// </summary>
+    internal string NameFor(SecretBytes userKey) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData(userKey.Span, [.. "custodian/v1 owner key name"u8, .. account.ToArray()]));
+
+    private static byte[]? EnvelopeIn(string text) =>
+        text.Trim() is { Length: Length } trimmed && Base64Text.TryDecode(trimmed, out byte[]? envelope) ? envelope : null;
 
     private SecretBytes DeriveKey(SecretBytes userKey)
     {

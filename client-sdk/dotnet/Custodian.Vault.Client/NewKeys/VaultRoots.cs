@@ -117,6 +117,12 @@ public static class VaultRoots
         key.Length >= Keyring.MinRootSize && (isDeclared || MadeFor(key) == RootHolder.Custodians);
 
     /// <summary>
+    /// Identifies a key in the device's notes. Store it only for a random key, because it lets anybody test guesses of the key.
+    /// </summary>
+    internal static string Fingerprint(ReadOnlySpan<byte> key) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData("custodian/v1 stolen key"u8, key));
+
+    /// <summary>
     /// Copies a new root, and appends the keyring keys of the roots before it. With them, the new root also opens older backups of the
     /// vault.
     /// </summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Custodian.Client;
+using Custodian.Client.Enrolment;
 using Custodian.Vault.Flows;
 using Custodian.Vault.Sheets;
 
@@ -146,6 +147,7 @@ internal sealed class Walk : IDisposable
         _wasMade = tag?.WasMade ?? found.Key.IsMade;
         if (plan.Steps.Contains(NewKeyStep.Prepare))
         {
+            RequireNewKeyOfApp();
             await AskAboutSheetsAsync(cancellation).ConfigureAwait(false);
         }
 
@@ -162,6 +164,17 @@ internal sealed class Walk : IDisposable
         }
 
         return plan.Steps;
+    }
+
+    /// <summary>
+    /// Without a vault, only the app uses the key. If the app made that key, it would misread the text that the SDK generates as a key.
+    /// </summary>
+    private void RequireNewKeyOfApp()
+    {
+        if (_options.NewKey is null && _servers.Vault is null && VaultRoots.MadeFor(_kept.Root.Span) is null)
+        {
+            throw new ArgumentException("NewKey should be given, because the present key is the app's own");
+        }
     }
 
     private async Task AskAboutSheetsAsync(CancellationToken cancellation)
@@ -256,6 +269,7 @@ internal sealed class Walk : IDisposable
             throw new ArgumentException($"NewKey should have {Keyring.MinRootSize} bytes or more");
         }
 
+        KeyMaterial.ThrowIfZeros(plain.Span, nameof(NewKeyOptions.NewKey));
         if (plain.FixedTimeEquals(_kept.Root) || spellings.Contains(_kept.Root.Span))
         {
             throw new ArgumentException("NewKey should differ from the present key");

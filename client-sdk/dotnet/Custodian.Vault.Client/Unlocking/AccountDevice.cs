@@ -28,8 +28,8 @@ internal sealed class AccountDevice : IAsyncDisposable
         UserServers.Require(!isSameSet, "the set_id of the service should differ from that of the custodians");
         UserServers.Require(servers.Vault is null || options.OwnerKeyStore is null, "OwnerKeyStore is for an account without a vault");
         IsKeyRandom = options.IsKeyRandom;
-        OwnerKeys = options.OwnerKeyStore is { } store ? new(store, options.IsKeyRandom) : null;
         (Notes, _allowsWeakSecret) = (new(options.Store("notes.json")), options.AllowWeakSecret);
+        OwnerKeys = servers.Vault is null ? new(options.OwnerKeyStore, options.IsKeyRandom, Notes) : null;
 
         // Each client checks separately that its tokens stay those of one user, because custodians, service and vault may each know the
         // user under another name.
@@ -46,6 +46,7 @@ internal sealed class AccountDevice : IAsyncDisposable
 
     internal NoteStore Notes { get; }
 
+    /// <summary>Null if the app has a vault.</summary>
     internal AppOwnerKeys? OwnerKeys { get; }
 
     /// <inheritdoc cref="AccountOptions.IsKeyRandom"/>

@@ -80,7 +80,8 @@ public sealed class AccountException : Exception
             AccountProblem.ServiceFails => "the service's nodes failed; the inner exception says how",
             AccountProblem.NoSecret => "this key has no secret; to give the user one, call ReplaceKeyAsync with the goal Move",
             AccountProblem.NeedsSecret => "this needs the user's secret; call ConfirmAsync first",
-            AccountProblem.NeedsFreshStart => "no stored owner key can change this secret; offer the user FreshStartAsync",
+            AccountProblem.NeedsFreshStart =>
+                "no stored owner key can change this secret; if this is the user's present key, offer FreshStartAsync",
             AccountProblem.NoFreeStart => "the custodians keep a key under every number",
             AccountProblem.NodesMissing => "a deletion needs every custodian; nothing was deleted",
             _ => "the key stays, because it opens a vault that a reset has set aside",

@@ -23,7 +23,8 @@ public sealed class AccountOptions
 
     /// <summary>
     /// Declares that the app's own keys have 32 random bytes or more, and come from no password. <see cref="OwnerKeyStore"/> needs that.
-    /// Without a vault, it also keeps the warning of a theft when the user only changes the secret.
+    /// Without a vault, it also lets the device recognise the key, for example to keep the warning of a theft when the user only changes
+    /// the secret.
     /// </summary>
     public bool IsKeyRandom { get; init; }
 

@@ -10,6 +10,7 @@ namespace Custodian.Vault.Unlocking;
 /// </param>
 /// <param name="Start">The number of the enrolment in use; 0 unless the user has started over.</param>
 /// <param name="Stolen">Names the key that was reported stolen: the vault's invitation, its fingerprint or its record's id.</param>
+/// <param name="Kept">Without a vault: the record that this device recovered last, if its key is random.</param>
 /// <param name="DeclinedNodes">The custodians to which the user has declined to give their email addresses.</param>
 /// <param name="LoginsToEnd">The nodes that failed to end the logins after a theft, and may still accept the thief's login.</param>
 /// <param name="Missed">The nodes that failed to store the last record that this device made; null if all stored it.</param>
@@ -17,10 +18,14 @@ internal sealed record DeviceNotes(
     RootHolder? Level = null,
     int? Start = null,
     string? Stolen = null,
+    KeptKey? Kept = null,
     string[]? DeclinedNodes = null,
     string[]? LoginsToEnd = null,
     MissedDeposit? Missed = null
 );
+
+/// <summary>A record, and the fingerprint of the key that it holds.</summary>
+internal sealed record KeptKey(string? Record, string? Fingerprint);
 
 /// <summary>A record, the nodes that have not stored it, and whether this device has tried a renewal for them.</summary>
 internal sealed record MissedDeposit(string? Record, string[]? Nodes, bool IsTried = false);

@@ -19,14 +19,36 @@ public sealed class SealedOwnerKeyTests
             Assert.Null(Open($"{Sealed[..at]}{(char)(Sealed[at] + 1)}{Sealed[(at + 1)..]}"));
         });
 
-    private static byte[]? Open(string text)
+    [Fact]
+    public void NameFor_TheVector_IsItsName()
+    {
+        using SecretBytes key = new(Bytes("key"));
+
+        Assert.Equal((string)Vector["name"]!, OfRecord().NameFor(key));
+    }
+
+    [Fact]
+    public void IsNamedIn_NewTextAndOneOfVersion15_OnlyTheNewOneNamesItsRecord()
+    {
+        using SecretBytes key = new(Bytes("key"));
+        using SecretBytes ownerKey = new(Bytes("owner_key"));
+
+        string text = OfRecord().Seal(ownerKey, key);
+
+        Assert.Equal(Bytes("record_id")[..8], System.Buffers.Text.Base64Url.DecodeFromChars(text)[1..9]);
+        Assert.Equal((true, false), (OfRecord().IsNamedIn(text), OfRecord().IsNamedIn(Sealed)));
+    }
+
+    private static SealedOwnerKey OfRecord()
     {
         Assert.True(AccountId.TryRead(Bytes("account_id"), out AccountId account));
+        return new(account, RecordId.Read(Bytes("record_id")), (ulong)Vector["generation"]!);
+    }
+
+    private static byte[]? Open(string text)
+    {
         using SecretBytes key = new(Bytes("key"));
-        using SecretBytes? opened = new SealedOwnerKey(account, RecordId.Read(Bytes("record_id")), (ulong)Vector["generation"]!).Open(
-            text,
-            key
-        );
+        using SecretBytes? opened = OfRecord().Open(text, key);
         return opened?.Span.ToArray();
     }
 

@@ -14,6 +14,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
 
     private readonly Stack<IAsyncDisposable> _made = [];
     private readonly ScenarioServers _servers = new(custodians, vault);
+    private readonly ConcurrentDictionary<string, string> _texts = [];
     private StrongBox<string> _login = null!;
     private CustodianClient _client = null!;
     private CustodianAccount _account = null!;
@@ -22,8 +23,8 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
     private string _user = "user";
     private byte[] _saved = [];
     private string _code = "";
-    private string? _sealed;
     private bool _isStoreBroken;
+    private bool _wasLockedOut;
 
     /// <summary>The servers whose tokens the last step has asked for.</summary>
     private ConcurrentBag<string> _asked = [];
@@ -53,10 +54,8 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
         options.Token = (node, cancellation) => TestCustodians.OptionsFor(UserFor(node.Value)).Token!(node, cancellation);
         options.MaxAttempts = (int?)scenario["maxAttempts"] ?? options.MaxAttempts;
         string? ownerKeys = (string?)(step?["ownerKeys"] ?? scenario["ownerKeys"]);
-        OwnerKeyStore store = new(
-            () => Task.FromResult(_sealed),
-            text => _isStoreBroken ? throw new IOException() : Task.FromResult(_sealed = text)
-        );
+        OwnerKeyStore store =
+            ownerKeys == "named" ? OwnerKeyStore.WithNames(Load, Save) : new(() => Load("default"), text => Save(text, "default"));
         _account = Own(
             new CustodianAccount(
                 new UserServers
@@ -72,9 +71,13 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
                         }
                         : null,
                 },
-                new() { OwnerKeyStore = ownerKeys is null ? null : store, IsKeyRandom = ownerKeys == "random" }
+                new() { OwnerKeyStore = ownerKeys is null ? null : store, IsKeyRandom = ownerKeys is "random" or "named" }
             )
         );
+
+        Task<string?> Load(string name) => Task.FromResult(_texts.GetValueOrDefault(name));
+
+        Task Save(string text, string name) => _isStoreBroken ? throw new IOException() : Task.FromResult(_texts[name] = text);
 
         string UserFor(string server)
         {
@@ -141,6 +144,8 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             "unlockWithSheet" => await EnterAsync(_account.UnlockWithSheetAsync(_code)),
             "unlockWithService" => await EnterAsync(_account.UnlockWithServiceAsync()),
             "isSavedKey" => _unlocked.Key.FixedTimeEquals(_saved),
+            "keyLength" => _unlocked.Key.Length,
+            "wasLockedOut" => _wasLockedOut,
             "put" => await NothingAsync(
                 _unlocked.Vault.PutAsync(new MemoryStream(s_content), new VaultCard("Date of birth", "text/plain"))
             ),
@@ -159,7 +164,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             "openVault" => await NothingAsync(_unlocked.OpenVaultAsync()),
             "believeVault" => await NothingAsync(_unlocked.BelieveVaultAsync()),
             "undoReset" => await NothingAsync(_unlocked.UndoResetAsync()),
-            "replaceKey" => await NothingAsync(ReplaceKeyAsync(step)),
+            "replaceKey" => await NothingAsync(ReplaceKeyAsync(step, key)),
             "deleteEverything" => (await _unlocked.DeleteEverythingAsync()).Left,
             "makeSheet" => await NothingAsync(MakeSheetAsync(Enum.Parse<SheetKind>((string)step["kind"]!, ignoreCase: true))),
             "claimSheet" => await NothingAsync(ClaimSheetAsync()),
@@ -245,6 +250,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
         {
             "app" => RandomNumberGenerator.GetBytes(32),
             "short" => RandomNumberGenerator.GetBytes(16),
+            "zeros" => new byte[32],
             "saved" => _saved,
             "saved with CRLF" => Encoding.ASCII.GetBytes(Encoding.ASCII.GetString(_saved).ReplaceLineEndings("\r\n")),
             _ => throw new NotSupportedException(name),
@@ -261,12 +267,14 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
         return content.ToArray().SequenceEqual(s_content);
     }
 
-    private Task ReplaceKeyAsync(JsonNode step) =>
+    private Task ReplaceKeyAsync(JsonNode step, SecretBytes? newKey) =>
         _unlocked.ReplaceKeyAsync(
             new NewKeyOptions
             {
                 Goal = Enum.Parse<NewKeyGoal>((string)step["goal"]!, ignoreCase: true),
                 NewHolder = step["newHolder"] is { } level ? Enum.Parse<RootHolder>((string)level!, ignoreCase: true) : null,
+                NewKey = newKey,
+                OnLockOut = _ => _wasLockedOut = true,
                 Ask = new()
                 {
                     Secret = (which, _) => Task.FromResult(((string?)step[MemberOf(which)]).AsMemory()),

@@ -214,10 +214,12 @@ public sealed class OddInputTests(FiveNodes five)
 
         using RecoverResult recovered = await device.RecoverAsync(Secret);
         Assert.Equal((2UL, odd.ContentType), (recovered.Record.Generation, recovered.ContentType));
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(new byte[3]));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals([1, 1, 1]));
 
         Task<Exception?> EnrolAsync(int keyLength, EnrollOptions? options = null) =>
-            OnlyAsync("CustodianClient.EnrollAsync", () => device.EnrollAsync(new byte[keyLength], Secret, options));
+            OnlyAsync("CustodianClient.EnrollAsync", () =>
+                device.EnrollAsync(Enumerable.Repeat((byte)1, keyLength).ToArray(), Secret, options)
+            );
     }
 
     [Fact]

@@ -151,17 +151,18 @@ internal sealed class KeyOptions
             name == StandardInput
                 ? SecretFile.Read("the key on standard input", InputFor(call), content => Copy(call, name, content))
                 : SecretFile.Read(name, content => Copy(call, name, content));
-        if (key.Length is > 0 and <= Limits.MaxPayloadSize)
+        if (key.Length is > 0 and <= Limits.MaxPayloadSize && !key.FixedTimeEquals(new byte[key.Length]))
         {
             Warn(call, kind, key);
             return key;
         }
 
         int excess = key.Length - Limits.MaxPayloadSize;
+        string problem = key.Length == 0 ? "is empty" : "has only zeros";
         key.Dispose();
         throw excess > 0
             ? Failures.KeyTooLarge(excess)
-            : CommandFailedException.Usage($"the key is empty: {name}", "name the private key to be kept");
+            : CommandFailedException.Usage($"the key {problem}: {name}", "name the private key to be kept");
     }
 
     /// <summary>

@@ -131,10 +131,13 @@ export class CustodianAccount {
   /**
    * Gives a new key to a user who has lost both secret and key. It adds an enrolment (a fresh start) under the lowest free number, and
    * deletes nothing: the former secret still gives the former key. Tell the user the `present` number of {@link starts}.
-   * @param key As for {@link create}.
+   * @param key As for {@link create}. It is required if the app has no vault and sets `isKeyRandom`, because such an app has its own keys.
    * @throws {AccountError} `noFreeStart`; `notNew`: the user has a vault, which must be reset first.
    */
   async beginAgain(secret: string, key?: Uint8Array): Promise<UnlockedAccount> {
+    if (!key && !this.servers.vault && this.#context.options.isKeyRandom) {
+      throw new RangeError("key should be given, because isKeyRandom says that the app makes its own keys");
+    }
     return this.#withTokenCache(() => this.#create(secret, key, true));
   }
 

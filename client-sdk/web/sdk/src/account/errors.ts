@@ -2,7 +2,7 @@ import { CustodyError, TokenRejectedError } from "../custody/errors.js";
 
 const PROBLEMS = {
   notNew: "the user has a key or a vault already; unlock it",
-  otherKey: "this key does not open the user's vault",
+  otherKey: "this is another key than that of the user's vault or account",
   shortKey: "a key of fewer than 32 bytes opens no vault",
   otherSheet: "this sheet is not the user's own, or its key does not open their vault",
   passkeyRemoved: "the vault no longer knows this passkey",
@@ -11,7 +11,7 @@ const PROBLEMS = {
   serviceFails: "the service's nodes failed; the cause says how",
   noSecret: "this key has no secret; to give the user one, call replaceKey with the goal move",
   needsSecret: "this needs the user's secret; call confirm first",
-  needsFreshStart: "no stored owner key can change this secret; offer the user a freshStart",
+  needsFreshStart: "no stored owner key can change this secret; if this is the user's present key, offer a freshStart",
   noFreeStart: "the custodians keep a key under every number",
   nodesMissing: "a deletion needs every custodian; nothing was deleted",
   keyStillNeeded: "the key stays, because it opens a vault that a reset has set aside",

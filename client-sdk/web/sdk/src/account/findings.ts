@@ -5,7 +5,7 @@ import type { Findings, NextStep } from "./attention.js";
 import type { HeldKey } from "./held-key.js";
 import { AccountNotices } from "./notices.js";
 import type { Renewals } from "./renewal.js";
-import { canChangeForgottenSecret } from "./secrets.js";
+import { canChangeForgottenSecret, isOtherKey } from "./secrets.js";
 import type { AccountSheets } from "./sheets.js";
 import { doubtIn } from "./state.js";
 
@@ -70,6 +70,9 @@ async function stepToNewSecret(held: HeldKey, found: AccountDescription): Promis
   }
   if (found.record && (await canChangeForgottenSecret(held))) {
     return "changeForgottenSecret";
+  }
+  if (found.record && (await isOtherKey(held))) {
+    return "unlockAgain";
   }
   return (await held.context.starts()).free.length > 0 ? "freshStart" : "tellOperator";
 }

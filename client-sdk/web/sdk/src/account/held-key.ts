@@ -1,15 +1,15 @@
-import { hmac } from "@noble/hashes/hmac.js";
-import { bytesOf, equalBytes, sha256, toHex, zero } from "../base/bytes.js";
+import { equalBytes, zero } from "../base/bytes.js";
 import type { CustodianClient } from "../custody/client.js";
 import { RecordNotFoundError } from "../custody/errors.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { SettlementReport } from "../custody/results.js";
 import { madeFor, type RootHolder } from "../keys/roots.js";
 import { isWalkUnfinished, mayBeginVault } from "../new-key/replacement-tag.js";
-import { sealForApp } from "../new-key/sealed-owner-key.js";
+import { fingerprintOf } from "../new-key/sealed-owner-key.js";
 import type { VaultClient } from "../vault/client.js";
 import { SHORTEST_ROOT } from "../vault/formats/root.js";
 import type { VaultOptions } from "../vault/options.js";
+import { saveForApp } from "./app-owner-keys.js";
 import { type Context, vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
 import { requireKnownState } from "./state.js";
@@ -139,24 +139,14 @@ export class HeldKey {
   }
 
   /**
-   * Encrypts a record's owner key, which can change a forgotten secret, and saves it in the app's store, if there is one. It never rejects.
+   * Without a vault, gives the app a record's owner key, which can change a forgotten secret. It never rejects.
    * @param isAlone The caller has destroyed all other records since the recovery.
    */
   async giveOwnerKeyToApp(recovered: RecoverResult, isAlone = false): Promise<void> {
-    const { context, ownerKeyStored: former } = this;
-    const store = context.options.ownerKeyStore;
-    if (!store) {
+    if (this.context.servers.vault) {
       return;
     }
-    const saving = recovered.use(async ({ header, owner, payload: { secret: key } }) => {
-      // Wait for the previous save, so that an older owner key cannot overwrite this one.
-      const [{ leftovers }] = await Promise.all([recovered.settlement, former]);
-      const isOnlyRecord = isAlone || !leftovers.some(({ isHeld }) => isHeld);
-      if (context.isRandom(key) && isOnlyRecord) {
-        await store.save(await sealForApp(owner.privateKey, key, header));
-      }
-    });
-    this.ownerKeyStored = saving.catch(() => undefined);
+    this.ownerKeyStored = saveForApp(this.context, recovered, isAlone, this.ownerKeyStored).catch(() => undefined);
     await this.ownerKeyStored;
   }
 
@@ -272,7 +262,7 @@ export class HeldKey {
    */
   async #idsOfPresentKey(): Promise<string[]> {
     const key = this.#key;
-    const fingerprint = key && this.context.isRandom(key) ? toHex(hmac(sha256, bytesOf("custodian/v1 stolen key"), key)) : undefined;
+    const fingerprint = key && this.context.isRandom(key) ? fingerprintOf(key) : undefined;
     return [await this.vault?.contacts.invitation(), fingerprint, this.recovered?.record.id].filter((name) => name !== undefined);
   }
 

@@ -10,6 +10,8 @@ export interface AccountNotes {
   readonly restart?: number;
   /** Identifies the key that the user reported as stolen: the vault's invitation link, the key's fingerprint or its record's id. */
   readonly stolen?: string;
+  /** Without a vault: the record that this device recovered last, and the fingerprint of its key, if that key is random. */
+  readonly kept?: { readonly record: string; readonly fingerprint: string };
   /** The custodians to which the user has declined to give their email addresses. */
   readonly declinedNodes?: readonly string[];
   /** The custodians that were down after a theft, and may still accept the thief's login. */

@@ -7,10 +7,15 @@ import type { NoteStore } from "./notes.js";
  * the user's key decrypts it.
  */
 export interface OwnerKeyStore {
-  /** The text that was saved last, if there is one. */
-  load(): string | null | undefined | Promise<string | null | undefined>;
+  /**
+   * Whether the store keeps one text for each name. Set it for a backend: with only one text, a thief of the login can overwrite it. Never
+   * list or evict the names, and limit the new ones by the day. Without this option, `load` and `save` get no name.
+   */
+  readonly hasNames?: boolean;
+  /** The text that was saved last under this name, if there is one. A name is `default`, or has 64 hexadecimal digits. */
+  load(name?: string): string | null | undefined | Promise<string | null | undefined>;
   /** Stores the encrypted owner key. The account calls it after each use of the secret, and ignores a failure. */
-  save(sealed: string): unknown;
+  save(sealed: string, name?: string): unknown;
 }
 
 export interface OwnerKeyOptions {
@@ -21,7 +26,7 @@ export interface OwnerKeyOptions {
   readonly ownerKeyStore?: OwnerKeyStore;
   /**
    * Declares that the app's own keys have 32 random bytes or more, and come from no password. {@link ownerKeyStore} needs that. Without a
-   * vault, it also keeps the warning of a theft when the user only changes the secret.
+   * vault, it also lets the device recognise the key, for example to keep the warning of a theft when the user only changes the secret.
    */
   readonly isKeyRandom?: boolean;
 }

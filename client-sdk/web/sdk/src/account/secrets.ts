@@ -2,10 +2,13 @@
  * The operations of an unlocked account on its secret: confirm it, change it, renew its record, and enrol the key again under a new secret.
  */
 import { equalBytes } from "../base/bytes.js";
+import { chosenRecord } from "../custody/account/choice.js";
 import { RecordChangedError } from "../custody/errors.js";
+import { AccountQuery } from "../custody/flows/account-query.js";
+import { throwIfZeros } from "../custody/flows/new-record.js";
 import type { ForgottenSecretOptions } from "../new-key/owner-key.js";
-import { findOwner, type FoundOwner, ownerOf } from "../new-key/record-owner.js";
-import { openFromApp } from "../new-key/sealed-owner-key.js";
+import { findOwner, type FoundOwner } from "../new-key/record-owner.js";
+import { holdsOtherKey, loadOwnerKey } from "./app-owner-keys.js";
 import { vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
 import type { HeldKey } from "./held-key.js";
@@ -77,6 +80,7 @@ export async function canChangeForgottenSecret(held: HeldKey): Promise<boolean> 
  */
 export async function changeForgottenSecret(held: HeldKey, secret: string): Promise<void> {
   requireSecret(held);
+  throwIfZeros(held.key, "key");
   if (!held.context.servers.vault) {
     return changeWithoutVault(held, secret);
   }
@@ -98,9 +102,10 @@ export async function changeForgottenSecret(held: HeldKey, secret: string): Prom
  */
 export async function freshStart(held: HeldKey, secret: string, number: number | undefined): Promise<number> {
   requireSecret(held);
+  throwIfZeros(held.key, "key");
   const { context } = held;
-  // Check that the key still opens the vault, because another device may have replaced it.
-  if (!(await held.withKey((key) => context.fitsVault(key)))) {
+  // The app may have passed a wrong key, or another device may have replaced this one.
+  if ((await isOtherKey(held)) || !(await held.withKey((key) => context.fitsVault(key)))) {
     throw new AccountError("otherKey");
   }
   const start = number ?? (await context.freeStart());
@@ -114,6 +119,21 @@ export async function freshStart(held: HeldKey, secret: string, number: number |
   // A failed test recovery is ignored: the record exists, so the user must be told its number.
   await confirm(held, secret).catch(() => undefined);
   return start;
+}
+
+/**
+ * For an account without a vault: whether the custodians' record is known to hold another key than the account's.
+ * @internal
+ */
+export async function isOtherKey(held: HeldKey): Promise<boolean> {
+  const { context } = held;
+  if (context.servers.vault) {
+    return false;
+  }
+  await held.ownerKeyStored;
+  const view = await new AccountQuery(held.custodians.begin({ signal: context.reporting.signal })).whole();
+  const header = chosenRecord(view)?.header;
+  return header !== undefined && held.withKey((key) => holdsOtherKey(context, key, header));
 }
 
 /**
@@ -143,7 +163,7 @@ async function withOwnerKey<T>(held: HeldKey, work: (options: ForgottenSecretOpt
 async function changeWithoutVault(held: HeldKey, secret: string): Promise<void> {
   const owner = await ownerFromApp(held);
   if (!owner) {
-    throw new AccountError("needsFreshStart");
+    throw new AccountError((await isOtherKey(held)) ? "otherKey" : "needsFreshStart");
   }
   await held
     .withKey((key) => held.custodians.replaceAsOwner(owner, key, secret, held.context.reporting))
@@ -152,20 +172,15 @@ async function changeWithoutVault(held: HeldKey, secret: string): Promise<void> 
   await confirm(held, secret).catch(() => undefined);
 }
 
-/**
- * Loads the owner key, which can replace the user's record, from the app's store. Only the key that the record holds decrypts it, so an
- * account that was unlocked with a wrong key cannot overwrite the user's record.
- */
+/** Loads the owner key, which can replace the user's record, from the app's store. */
 async function ownerFromApp(held: HeldKey): Promise<FoundOwner["owner"]> {
-  const { options, reporting } = held.context;
-  await held.ownerKeyStored;
-  const sealed = await options.ownerKeyStore?.load();
-  if (!sealed) {
+  const { context } = held;
+  if (!context.options.ownerKeyStore) {
     return undefined;
   }
-  const { owner } = await findOwner(held.custodians, reporting, async (header) => {
-    const ownerKey = await openFromApp(sealed, held.key, header);
-    return ownerOf(header, ownerKey);
-  });
+  await held.ownerKeyStored;
+  const { owner } = await held.withKey((key) =>
+    findOwner(held.custodians, context.reporting, (header) => loadOwnerKey(context, key, header)),
+  );
   return owner;
 }

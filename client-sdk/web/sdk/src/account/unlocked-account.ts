@@ -107,7 +107,7 @@ export class UnlockedAccount {
     return account;
   }
 
-  /** The user's key. Do not change these bytes. {@link replaceKey} and {@link dispose} zero them. */
+  /** The user's key. Do not change these bytes. {@link replaceKey} and {@link dispose} zero them, so keep only a copy from `slice()`. */
   get key(): Uint8Array<ArrayBuffer> {
     return unshared(this.#held.key);
   }
@@ -272,6 +272,7 @@ export class UnlockedAccount {
   /**
    * Sets a new secret without asking for the former secret, which stops working. This also replaces a record that has no attempts left.
    * @throws {AccountError} `needsFreshStart`: neither the vault nor the `ownerKeyStore` has the owner key that can replace this record.
+   * `otherKey`: the record is known to hold another key.
    */
   async changeForgottenSecret(newSecret: string): Promise<void> {
     return this.#change(() => changeForgottenSecret(this.#held, newSecret));
@@ -281,6 +282,7 @@ export class UnlockedAccount {
    * Has the custodians keep the same key a second time, under a new secret. The former record and its secret stay.
    * @param number An unused enrolment number from `starts`. Default: the lowest.
    * @returns The new enrolment's number. Tell it to the user, because a new device asks for it.
+   * @throws {AccountError} `otherKey`: the key does not open the vault, or the present record is known to hold another key.
    */
   async freshStart(newSecret: string, number?: number): Promise<number> {
     return this.#change(() => freshStart(this.#held, newSecret, number));
@@ -288,7 +290,7 @@ export class UnlockedAccount {
 
   /**
    * Replaces the user's key, after a theft or to change who keeps it. The account then uses the new key. If the call fails, nothing is
-   * lost: call it again.
+   * lost: call it again. An app that has its own keys and no vault must pass `newKey`.
    * @throws {NewKeyError | CustodyError | VaultError}
    */
   async replaceKey(options: ReplaceKeyOptions): Promise<void> {

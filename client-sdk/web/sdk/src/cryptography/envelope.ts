@@ -21,7 +21,7 @@ export async function sealEnvelope(
   key: Uint8Array,
   place: EnvelopePlace,
   payload: SecretPayload,
-  nonce = randomBytes(NONCE_SIZE),
+  nonce: Uint8Array = randomBytes(NONCE_SIZE),
 ): Promise<Uint8Array> {
   const serialised = toBinary(SecretPayloadSchema, payload);
   const padded = pad(serialised, BLOCK);

@@ -84,7 +84,7 @@ export interface NewKeyOptions extends FormerKeyOptions {
    * user keeps the key, it is required, and must come from their key file.
    */
   readonly root?: Uint8Array;
-  /** The new key, if the app makes its own. Default: one from `makeRoot`. */
+  /** The new key, if the app makes its own. Without a vault, it is required if the app made the present key. Default: one from `makeRoot`. */
   readonly newKey?: Uint8Array;
   /**
    * Whether the SDK may append the vault's former keys to {@link newKey}, also if the key stays with the custodians. The new key then opens

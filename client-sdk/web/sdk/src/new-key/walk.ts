@@ -1,5 +1,6 @@
 import { throwIfAborted } from "../base/aborting.js";
 import { equalBytes, zero } from "../base/bytes.js";
+import { throwIfZeros } from "../custody/flows/new-record.js";
 import type { NodeId } from "../custody/set.js";
 import { madeFor, makeRoot, type RootHolder } from "../keys/roots.js";
 import type { Session } from "../vault/account/session.js";
@@ -124,6 +125,7 @@ class Walk {
     const plan = planOrStop({ ...found, key: { ...found.key, isOwnWalk } }, missing);
 
     if (plan.steps.includes("prepare")) {
+      requireNewKeyOfApp(options, present.root);
       await askAboutSheets(options, present.root);
     }
     const resumed = isOwnWalk ? present.unfinished : undefined;
@@ -193,6 +195,9 @@ class Walk {
 
   async #prepare(): Promise<void> {
     const { newKey, mayExtendNewKey } = this.options;
+    if (newKey) {
+      throwIfZeros(newKey, "newKey");
+    }
     if (newKey && equalBytes(newKey, this.#root)) {
       throw new RangeError("newKey should differ from the present key");
     }
@@ -257,6 +262,13 @@ class Walk {
         await this.options.keepOwnerKey?.(to.recovered, isAlone);
       }
     }
+  }
+}
+
+/** Without a vault, only the app uses the key. If the app made that key, it would misread the text that the SDK generates as a key. */
+function requireNewKeyOfApp({ newKey, vault }: NewKeyOptions, present: Uint8Array): void {
+  if (!newKey && !vault && !madeFor(present)) {
+    throw new RangeError("newKey should be given, because the present key is the app's own");
   }
 }
 

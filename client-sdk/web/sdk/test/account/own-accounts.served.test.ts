@@ -22,6 +22,6 @@ test.each(["js", "csharp"])("OwnAccountsProgram_WithItsBackend_HasAtMost40Lines:
 });
 
 test("Key_OfTheLargestSizeOnThePage_JustFits", () => {
-  expect(payloadFor(new Uint8Array(64_843), {}).secret).toHaveLength(64_843);
+  expect(payloadFor(new Uint8Array(64_843).fill(1), {}).secret).toHaveLength(64_843);
   expect(() => payloadFor(new Uint8Array(64_844), {})).toThrow("1 bytes too large");
 });

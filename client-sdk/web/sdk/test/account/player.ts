@@ -10,8 +10,8 @@ export interface Scenario {
   readonly name: string;
   readonly servers?: ("custodians" | "service" | "vault")[];
   readonly maxAttempts?: number;
-  /** The app has a store for owner keys. With `random`, it also declares its own keys random. */
-  readonly ownerKeys?: "made" | "random";
+  /** The app has a store for owner keys. With `random`, it also declares its own keys random. With `named`, the store has names too. */
+  readonly ownerKeys?: "made" | "random" | "named";
   readonly steps: Step[];
 }
 
@@ -29,8 +29,9 @@ export class Player {
   #code = "";
   /** The servers whose tokens the last step has asked for. */
   #asked: string[] = [];
-  #sealed: string | undefined;
-  readonly #store = { load: () => this.#sealed, save: async (sealed: string) => (this.#sealed = sealed) };
+  readonly #texts = new Map<string, string>();
+  #isStoreBroken = false;
+  #wasLockedOut = false;
   #login = { user: this.user };
 
   constructor(private readonly scenario: Omit<Scenario, "name" | "steps"> = {}) {}
@@ -66,8 +67,12 @@ export class Player {
     };
     this.account = await CustodianAccount.fromFiles(files, token, {
       ...options,
-      ownerKeyStore: ownerKeys && this.#store,
-      isKeyRandom: ownerKeys === "random",
+      ownerKeyStore: ownerKeys && {
+        hasNames: ownerKeys === "named",
+        load: (name = "default") => this.#texts.get(name),
+        save: async (text, name = "default") => (this.#isStoreBroken ? cut() : this.#texts.set(name, text)),
+      },
+      isKeyRandom: ownerKeys === "random" || ownerKeys === "named",
     });
   }
 
@@ -79,7 +84,7 @@ export class Player {
       case "mostTokens":
         return Math.max(...asked.map((server) => asked.filter((other) => other === server).length));
       case "breakOwnerKeyStore":
-        return void (this.#store.save = cut);
+        return void (this.#isStoreBroken = true);
       case "newUser":
         this.user = new User();
         return this.newDevice();
@@ -157,6 +162,10 @@ export class Player {
         return void (this.#saved = unlocked.key.slice());
       case "isSavedKey":
         return equalBytes(unlocked.key, this.#saved);
+      case "keyLength":
+        return unlocked.key.length;
+      case "wasLockedOut":
+        return this.#wasLockedOut;
       case "put":
         return void (await unlocked.vault.put(CONTENT, { name: "Date of birth" }));
       case "read": {
@@ -179,7 +188,8 @@ export class Player {
       case "replaceKey": {
         const secret = (which: string) => step[`${which}Secret`] ?? step.secret;
         const ask = { secret, saveKey: () => true, isOwnWalk: () => "formerSecret" in step };
-        return unlocked.replaceKey({ goal: step.goal, newHolder: step.newHolder, ask });
+        const onLockOut = () => (this.#wasLockedOut = true);
+        return unlocked.replaceKey({ goal: step.goal, newHolder: step.newHolder, newKey: step.key && this.#key(step.key), ask, onLockOut });
       }
       case "deleteEverything":
         return (await unlocked.deleteEverything()).left.map(({ number }) => number);
@@ -203,7 +213,8 @@ export class Player {
 
   #key(name: string): Uint8Array {
     const saved = new TextDecoder().decode(this.#saved);
-    return { app: randomBytes(32), short: randomBytes(16), saved: this.#saved }[name] ?? bytesOf(saved.replaceAll("\n", "\r\n"));
+    const keys = { app: randomBytes(32), short: randomBytes(16), zeros: new Uint8Array(32), saved: this.#saved };
+    return keys[name] ?? bytesOf(saved.replaceAll("\n", "\r\n"));
   }
 }
 

@@ -8,7 +8,7 @@ test("Enroll_TheAppsArgon2idSilentlyCapsItsMemory_StoresNothing", async () => {
     (await stretchHere({ ...cost, memoryKib: Math.min(cost.memoryKib, 1024), secret: secret.slice(), salt }))!;
   const device = new User().device({ argon2id, stretching: undefined });
 
-  await expect(device.enroll(new Uint8Array(32), "four words make sense")).rejects.toThrow("wrong at the default cost");
+  await expect(device.enroll(new Uint8Array(32).fill(1), "four words make sense")).rejects.toThrow("wrong at the default cost");
 
   expect((await device.describe()).record).toBeUndefined();
 });

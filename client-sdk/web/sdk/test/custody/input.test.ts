@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import {
   CustodianClient,
   CustodianSet,
@@ -75,6 +75,16 @@ test("Normalise_OtherFormsOfTheSameText_AreEqual", () => {
   expect(normalise("\uFEFFcafe\u0301 \uFF11")).toBe("caf\u00e9 1");
 });
 
+test("Normalise_OnIosWhichDoesNotComposeAfterItMaps_GivesTheSameAsElsewhere", () => {
+  const { normalize } = String.prototype;
+  const asFoundation = vi.spyOn(String.prototype, "normalize").mockImplementation(function (this: string, form) {
+    return form === "NFKC" ? Array.from(normalize.call(this), (one) => normalize.call(one, form)).join("") : normalize.call(this, form);
+  });
+  onTestFinished(() => asFoundation.mockRestore());
+
+  expect(normalise("\uFF76\uFF9E \u3131\u314F")).toBe("\u30AC \uAC00");
+});
+
 test("HintsAfterWrong_LikelyCauses_AreNamed", () => {
   expect([hintsAfterWrong("fOUR WORDS "), hintsAfterWrong("Four Words")]).toEqual([["blankAtEnd", "capsLock"], []]);
 });
@@ -97,6 +107,7 @@ test("Enroll_BadArguments_AreRefusedBeforeAnyCall", async () => {
   const secret = "four words make sense";
 
   await expect(client.enroll(new Uint8Array(), secret)).rejects.toThrow(TypeError);
+  await expect(client.enroll(new Uint8Array(32), secret)).rejects.toThrow("only zeros");
   await expect(client.enroll(new Uint8Array(65_000), secret)).rejects.toMatchObject({ name: "KeyTooLargeError" });
   await expect(client.enroll(new Uint8Array(1), secret, { label: "\ud800" })).rejects.toThrow("label");
   await expect(client.changeSecret(secret, "123456")).rejects.toMatchObject({ problem: "sequence" });

@@ -1,8 +1,12 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { create } from "@bufbuild/protobuf";
 import { expect, test } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
+import { Enrolment } from "../../src/custody/flows/enrolment.js";
+import { usualState } from "../../src/custody/flows/usual-state.js";
 import type { CustodyProgress } from "../../src/entries/custody.js";
+import { SecretPayloadSchema } from "../../src/generated/custodian/v1/messages_pb.js";
 import { Line } from "../harness/line.js";
 import { custody, realm, User } from "../harness/user.js";
 import { ALL, enrolled, OTHER_SECRET, SECRET, settled } from "./enrolled.js";
@@ -21,6 +25,16 @@ test("Recover_OnANewDevice_GivesTheKeyAndTheAttemptBack", async () => {
   expect((await device.describe()).attemptsLeft).toBe(10);
   recovered.dispose();
   expect(recovered.privateKey).toEqual(new Uint8Array(64));
+});
+
+test("Recover_StoredKeyOfOnlyZeros_OpensAndGetsANewSecret", async () => {
+  const [device, zeros] = [new User().device(), new Uint8Array(32)];
+  const operation = device.begin({});
+  await Enrolment.run(operation, await usualState(operation), create(SecretPayloadSchema, { secret: zeros }), device.newSecret(SECRET));
+
+  await device.changeSecret(SECRET, OTHER_SECRET);
+
+  expect((await device.recover(OTHER_SECRET)).privateKey).toEqual(zeros);
 });
 
 test("PrepareRecovery_AnotherDeviceThenChangesTheSecret_TriesOnlyTheNewRecord", async () => {

@@ -41,7 +41,17 @@ export function payloadFor(key: Uint8Array, { contentType, label }: EnrollOption
   if (excess > 0) {
     throw new KeyTooLargeError(excess);
   }
+  if (!former || !equalBytes(key, former.secret)) {
+    throwIfZeros(key, "key");
+  }
   return payload;
+}
+
+/** Refuses a new key of only zeros. It is a buffer that was wiped or never filled, so the user's real key would not be kept. */
+export function throwIfZeros(key: Uint8Array, name: string): void {
+  if (equalBytes(key, new Uint8Array(key.length))) {
+    throw new RangeError(`${name} should not have only zeros; copy a key before you dispose the object that gave it`);
+  }
 }
 
 /**
