@@ -1,6 +1,6 @@
 /** The extension's background script. It keeps the app's host out of this browser, and sees no key. */
 import type { Packaged, Settings } from "../settings/settings.js";
-import { hostOrigins, namedOrigins, rulesFor, spellingsOf } from "./rules.js";
+import { hostOrigins, namedOrigins, portsWithPages, rulesFor, spellingsOf } from "./rules.js";
 
 const PAGE = new URL(chrome.runtime.getURL("index.html"));
 
@@ -36,7 +36,7 @@ async function shutOutHost(): Promise<void> {
   const spellings = origins.flatMap(spellingsOf);
   await removeServiceWorkers(spellings.map(({ origin }) => origin));
   const isShutOut = ({ origin, hostname }: URL): boolean =>
-    origins.includes(origin) || (spellings.some((one) => one.hostname === hostname) && !named.includes(origin));
+    spellings.some((one) => one.hostname === hostname) && !portsWithPages(packaged, named).includes(origin);
   for (const { id, url } of await chrome.tabs.query({})) {
     if (id !== undefined && url && isShutOut(new URL(url))) {
       void chrome.tabs.reload(id);

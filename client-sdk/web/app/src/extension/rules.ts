@@ -4,6 +4,7 @@ import type { Packaged, Settings } from "../settings/settings.js";
 type Rule = chrome.declarativeNetRequest.Rule;
 
 const BLOCK: Rule["action"] = { type: "block" };
+const ALLOW: Rule["action"] = { type: "allow" };
 
 /** The origins of the app's host, the present one first. Printed sheets may still have the former ones. */
 export function hostOrigins({ address, former_addresses: former }: Packaged): string[] {
@@ -24,20 +25,37 @@ export function spellingsOf(origin: string): URL[] {
   return [name, `${name}.`].map((hostname) => Object.assign(new URL(origin), { hostname }));
 }
 
-/** The origins that the app calls or links to. They may be at another port of the app's host. */
-export function namedOrigins({ help, extension, login, login_origins = [], custodians, service, vault }: Partial<Settings>): string[] {
+/** The origins in the settings. They may be at another port of the app's host. */
+export interface NamedOrigins {
+  /** The app calls these. */
+  readonly called: readonly string[];
+  /** The app sends the person to these. */
+  readonly visited: readonly string[];
+}
+
+export function namedOrigins({ help, extension, login, login_origins = [], custodians, service, vault }: Partial<Settings>): NamedOrigins {
   const nodes = [custodians, service].flatMap((set) => (set?.nodes ?? []) as { address: string }[]);
   const servers = [...nodes, vault].map((server) => server?.address);
-  const addresses = [help, ...Object.values(extension ?? {}), login?.issuer, ...login_origins, ...servers];
+  const provider = [login?.issuer, ...login_origins];
+  return { called: originsOf([...provider, ...servers]), visited: originsOf([...provider, help, ...Object.values(extension ?? {})]) };
+}
+
+function originsOf(addresses: readonly unknown[]): string[] {
   return [...new Set(addresses.filter((address) => typeof address === "string").map((address) => new URL(address).origin))];
+}
+
+/** The other ports of the app's host that may show pages. Another spelling of its name never may, because it passes for the app. */
+export function portsWithPages(packaged: Packaged, { visited }: NamedOrigins): string[] {
+  const origins = hostOrigins(packaged);
+  const names = origins.map((origin) => new URL(origin).hostname);
+  return visited.filter((origin) => names.includes(new URL(origin).hostname) && !origins.includes(origin));
 }
 
 /**
  * @param page The app's address inside the extension.
  * @param permitted The origins of the host that the extension may redirect.
- * @param named From {@link namedOrigins}.
  */
-export function rulesFor(packaged: Packaged, page: URL, permitted: readonly string[], named: readonly string[]): Rule[] {
+export function rulesFor(packaged: Packaged, page: URL, permitted: readonly string[], named: NamedOrigins): Rule[] {
   // Without the permission, the browser would skip the redirect, and load the host's page. Blocking needs none.
   const ofHost = hostOrigins(packaged).flatMap((origin) =>
     rulesOfHost(new URL(origin), permitted.includes(origin) ? redirectTo(page) : BLOCK),
@@ -58,7 +76,7 @@ function rulesOfHelp(origin: string, page: URL): Omit<Rule, "id">[] {
 }
 
 /** The host could ask for the secret at any port, and at its name with a last dot. A person would take that page for the app. */
-function rulesOfHostNames(packaged: Packaged, named: readonly string[]): Omit<Rule, "id">[] {
+function rulesOfHostNames(packaged: Packaged, named: NamedOrigins): Omit<Rule, "id">[] {
   const names = [
     ...new Set(
       hostOrigins(packaged)
@@ -67,14 +85,20 @@ function rulesOfHostNames(packaged: Packaged, named: readonly string[]): Omit<Ru
     ),
   ];
   const blocked = names.flatMap((name) => [...filtersFor(`${name}/`), ...filtersFor(`${name}:`)]);
-  const allowed = named.filter((origin) => names.includes(new URL(origin).hostname)).map((origin) => `|${origin}/`);
+  const called = named.called.filter((origin) => names.includes(new URL(origin).hostname));
   const forAllRequests = (urlFilter: string, action: Rule["action"], priority: number): Omit<Rule, "id">[] => [
     { condition: { urlFilter, requestDomains: names, resourceTypes: ["main_frame"] }, action, priority },
     { condition: { urlFilter, requestDomains: names }, action, priority },
   ];
   return [
     ...blocked.flatMap((filter) => forAllRequests(filter, BLOCK, PRIORITY.ofHostName)),
-    ...allowed.flatMap((filter) => forAllRequests(filter, { type: "allow" }, PRIORITY.ofNamedOrigin)),
+    ...portsWithPages(packaged, named).flatMap((origin) => forAllRequests(`|${origin}/`, ALLOW, PRIORITY.ofNamedOrigin)),
+    // A server only answers calls, so no page, frame or script may come from there.
+    ...called.map((origin): Omit<Rule, "id"> => ({
+      condition: { urlFilter: `|${origin}/`, requestDomains: names, resourceTypes: ["xmlhttprequest"] },
+      action: ALLOW,
+      priority: PRIORITY.ofNamedOrigin,
+    })),
   ];
 }
 

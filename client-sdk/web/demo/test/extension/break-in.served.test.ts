@@ -63,6 +63,26 @@ test.each(BROWSERS)("BreakIn_AtALastDotOrAnotherPort_GetsNoRequestUnlessTheSetti
   }
 });
 
+test("BreakIn_AtAServersPortOrAHelpAddressWithALastDot_ShowsNoPage", async () => {
+  const computer = await Computer.start(acme, "chromium");
+  const { browser } = computer;
+  const [server, help] = [`${APP}:7443/`, `${APP}./help`];
+  acme.host.reset(false);
+  await browser.visit(APP);
+  await browser.sees("Sign in");
+  await computer.installExtension((settings) => Object.assign(settings, { help, vault: { ...settings.vault, address: server } }));
+  acme.host.reset(true);
+
+  for (const address of [server, `${APP}./`]) {
+    await browser.visit(address);
+    expect(acme.host.seen).toEqual([]);
+    await browser.sees("ERR_BLOCKED_BY_CLIENT");
+  }
+
+  await browser.visit(EVIL);
+  expect(await browser.evaluate(`fetch("${server}", { mode: "no-cors" }).then(() => true, () => false)`)).toBe(true);
+});
+
 // Firefox blocks the visit too, but its driver then waits for ever.
 test("BreakIn_AfterThePersonWithdrawsThePermissions_StillGetsNoVisit", async () => {
   const computer = await Computer.start(acme, "chromium");

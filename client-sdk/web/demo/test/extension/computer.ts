@@ -1,5 +1,5 @@
 /** A person's browser, with an authenticator for passkeys. */
-import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { IS_LONG } from "../../../sdk/test/harness/effort.js";
@@ -49,14 +49,22 @@ export class Computer {
     return join(this.folder, "Downloads");
   }
 
-  /** The tab must be at the app's host. The extension takes it over when it is ready. */
-  async installExtension(): Promise<void> {
+  /**
+   * The tab must be at the app's host. The extension takes it over when it is ready.
+   * @param change Changes the settings inside the extension, in Chromium only.
+   */
+  async installExtension(change?: (settings: any) => void): Promise<void> {
     const archive = join(this.acme.folder, `out/current/extension/${this.name}.zip`);
     if (this.name === "firefox") {
       await this.browser.command("moz/addon/install", { path: archive, temporary: true });
     } else {
       const path = join(this.folder, "extension");
       await run("/usr/bin/python3", ["-m", "zipfile", "--extract", archive, path]);
+      if (change) {
+        const settings = JSON.parse(await readFile(join(path, "settings.json"), "utf8"));
+        change(settings);
+        await writeFile(join(path, "settings.json"), JSON.stringify(settings));
+      }
       await loadUnpacked(this.folder, path);
     }
     await this.browser.sees(ALLOW);
