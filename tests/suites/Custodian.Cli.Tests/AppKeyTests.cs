@@ -126,6 +126,7 @@ public sealed class AppKeyTests : DeviceWithVaultTests
         var finish = await Device.ScriptAsync("", "vault", "change-root", "--finish", file, "--own-root", "--root", file);
 
         AssertSays(ExitCode.Conflict, "a move that you did not finish", finish);
+        AssertSays(ExitCode.Conflict, "keep this file", finish);
         AssertSays(ExitCode.Done, "Passport", await Device.ScriptAsync("secret\n", "vault", "list"));
     }
 

@@ -179,6 +179,8 @@ test("MoveToAFile_AbandonedAndUnlockedWithThatFile_SendsThePersonBackToTheSecret
   await choose(tab, "Choose the key file", keyFile(root));
 
   await tab.sees("This key file may be from a move that you did not finish");
+  // After a restored backup, the file of a finished move meets the same refusal, and is the only copy of the new key.
+  expect(await tab.page.locator(".notice", { hasText: "This key file" }).innerText()).toMatch(/Keep the file.*restored/);
   await tab.openTopic("Who keeps my key");
   await tab.seesHeading("Who keeps my key");
   await tab.inspect("abandoned-file");

@@ -13,6 +13,7 @@ import { Waiting } from "./progress.js";
 const FOR_SUPPORT: readonly ProblemKind[] = [
   "unexpected",
   "serviceFails",
+  "abandonedKeyFile",
   "login.misconfigured",
   "custody.severalKeys",
   "custody.unreadable",

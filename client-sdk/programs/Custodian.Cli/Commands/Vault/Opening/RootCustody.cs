@@ -149,7 +149,8 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
                 ExitCode.Conflict,
                 "abandoned_key_file",
                 $"nothing was changed: your custodians may still keep your key, and {root.Name} may be from a move that you did not finish",
-                "open your vault with the key that custody recover writes; delete this file only if that works"
+                "keep this file. If you gave up that move, open your vault with the key that custody recover writes. If you finished it, "
+                    + "the vault may have been restored from a backup, so ask its operator"
             );
         }
     }

@@ -32,8 +32,8 @@ export const problems: typeof english.problems = {
   ],
   abandonedKeyFile: [
     "Diese Schlüsseldatei stammt vielleicht von einem abgebrochenen Wechsel",
-    "Sperren Sie die App und öffnen Sie Ihre Ablage ohne Schlüsseldatei. Löschen Sie die Datei nur, wenn das gelingt. " +
-      "Wenden Sie sich sonst an den Support.",
+    "Behalten Sie die Datei. Haben Sie den Wechsel abgebrochen, sperren Sie die App und öffnen Sie Ihren Tresor ohne Schlüsseldatei. " +
+      "Haben Sie ihn abgeschlossen, stammt Ihr Tresor vielleicht aus einer Sicherung. Wenden Sie sich dann an den Support.",
   ],
   fileUnreadable: ["Die Datei lässt sich nicht lesen", "Vielleicht wurde sie verschoben oder geändert. Fügen Sie sie erneut hinzu."],
   newVersion: ["Es gibt eine neue Version dieser App", "Laden Sie die Seite neu. Was Sie gespeichert haben, ist sicher."],

@@ -23,7 +23,8 @@ export const problems: Record<ProblemKind, Pair> = {
   cannotUndo: ["That cannot be undone with this key", "Nothing is lost. Go back, and press “Begin again”."],
   abandonedKeyFile: [
     "This key file may be from a move that you did not finish",
-    "Lock the app, and open your vault without any key file. Delete the file only if that works. If not, tell support.",
+    "Keep the file. If you gave up that move, lock the app, and open your vault without any key file. " +
+      "If you finished it, your vault may have been restored from a backup, so tell support.",
   ],
   fileUnreadable: ["The file cannot be read", "It may have been moved or changed. Add it again."],
   newVersion: BUILT_IN.problems.newVersion,
