@@ -20,6 +20,7 @@ import { choose, contentsOf, downloaded, eventually, open, rowsOf } from "./harn
 const app = useApp();
 
 const WEEK_MS = 7 * 86_400_000;
+const OPENED = "Somebody has opened your vault";
 const ADDRESS = "<b>1 Main Street</b>";
 
 /** Somebody with a vault that has an address, and with one sheet. */
@@ -204,11 +205,41 @@ test("Owner_WithAStoppedSheetFromTheDrawer_SignsInResumesItAndChoosesANewSecret"
   await eventually(() => rowsOf(tab)).toEqual(["Address"]);
   expect(tab.page.url()).not.toContain("sheet");
   expect((await storedBy(tab)).replaceAll("-", "")).not.toContain(code.replaceAll("-", ""));
+  await tab.visit("#/protection/sheets");
+  await tab.sees("Opened with your sign-in");
+  expect(await tab.page.getByText(OPENED).count()).toBe(0);
   await tab.press("Lock");
   await tab.unlock(NEW_SECRET);
 });
 
-const OPENED = "Somebody has opened your vault";
+test("Owner_WhoseSheetForTheDrawerAThiefOpensWithTheLogin_IsWarnedOfEachOpening", async () => {
+  const { person, custodians, code } = await ownerWithSheet("drawer", WEEK_MS);
+  const thief = holderOf({ code }, { login: custodians });
+  await thief.open();
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.signIn(person);
+  await tab.seesHeading("Unlock your vault");
+  await tab.sees("It was opened with your sign-in");
+  await tab.inspect("sheet-by-login-locked");
+
+  await tab.unlock();
+  await tab.visit("#/protection");
+  await tab.control("Replace my key").waitFor();
+  await tab.control(/^Recovery sheets.*Needs your attention/).waitFor();
+  await tab.inspect("sheet-by-login");
+  await tab.visit("#/protection/sheets");
+  await eventually(() => tab.page.locator(".sheets .badge").allInnerTexts()).toEqual(["Opened"]);
+  await tab.inspect("sheet-by-login-list");
+  await tab.visit("#/protection");
+  await tab.press("I know who it was");
+  await tab.control(/^Recovery sheets.*Ready/).waitFor();
+  await tab.seesNoMore(OPENED);
+
+  await thief.open();
+  await tab.comeBack();
+  await tab.sees(OPENED);
+});
 
 /** The owner starts the wait, comes back after it, and chooses a new secret. A thief with the same code may take one step. */
 async function getInAfterTheWait(theft?: "claims first" | "opens first" | "opens next") {

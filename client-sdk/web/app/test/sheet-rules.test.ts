@@ -22,8 +22,11 @@ function listed(all: object[], known = {}) {
     shouldBeReplaced: false,
   };
   const list: any = { sheets: all.map((changes) => ({ ...sheet, ...changes })), silent: [], tooOld: [], nodes: new Map() };
-  return overviewOf(list, { stops: new Map(), labels: new Map(), hasSheets: true, withoutPass: [], vaultError: undefined, ...known }, NODES)
-    .sheets;
+  return overviewOf(
+    list,
+    { stops: new Map(), labels: new Map(), hasSheets: true, knownUses: [], withoutPass: [], vaultError: undefined, ...known },
+    NODES,
+  ).sheets;
 }
 
 const shown = (changes: object) => listed([changes])[0]!;
@@ -86,6 +89,9 @@ test.each([
   ["an earlier opening", { by_token: 40 }, "opened"],
   ["an opening at the liar's time", { by_token: 9000 }, "opened"],
   ["an opening, and then a deletion", { state: "deleted", by_token: 60 }, "opened"],
+  ["an opening with the login", { by_login: 60 }, "opened"],
+  ["an opening with the login, at the time of the known one", { by_login: 50 }, "opened"],
+  ["an opening with the login, and then a deletion", { state: "deleted", by_login: 60 }, "opened"],
   ["an earlier claim", { claimed: 5 }, "claim"],
   ["a later claim", { claimed: 90 }, "claim"],
   ["a running wait", { state: "waiting" }, "claim"],

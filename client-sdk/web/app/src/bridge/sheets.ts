@@ -37,6 +37,8 @@ export interface SheetOverview {
   readonly shortestWaitMs: number;
   /** Why the vault may not know which sheets can read it. */
   readonly vaultProblem: Problem | undefined;
+  /** It is empty if the browser cannot keep notes, so that every use shows. */
+  readonly knownUses: KnownUses;
 }
 
 /** The sheets that a deletion has left at some custodians. */
@@ -71,11 +73,16 @@ export function bannerOf(sheet: Sheet, known: KnownUses): "opened" | "claim" | u
   const areKnown = (ids: KnownUses = []): boolean => ids.length > 0 && ids.every((id) => known.includes(id));
   const isKnownByTime = opened !== undefined && known.includes(opened.getTime());
   const isKnown = isKnownByTime || areKnown(openingIds);
-  if (holdsKey && opened && !isKnown) {
+  if (holdsKey && ((opened && !isKnown) || hasUnknownLoginOpening(sheet, known))) {
     return "opened";
   }
   const isOpenForKnown = isKnown && state === "open" && !hasUnusedClaim && (isKnownByTime || areKnown(claimIds));
   return stop || (isClaimed(sheet) && !isOpenForKnown) ? "claim" : undefined;
+}
+
+/** Whether somebody has opened it with the person's login, other than on this device or with their knowledge. */
+export function hasUnknownLoginOpening({ loginOpeningIds = [] }: Sheet, known: KnownUses): boolean {
+  return loginOpeningIds.some((id) => !known.includes(id));
 }
 
 /** The five waits that a person can choose, or those that the custodians take. Only custodians for trials take less than a day. */

@@ -26,7 +26,7 @@ import { dateOf, type NodeSheets, readHeld, readStatus, type SheetHeader, type S
 import type { SheetHolderOptions } from "./options.js";
 import type { HeldSheet } from "./results.js";
 import { type Answers, inState, marginOf, type ShownSheet, shownIn } from "./shown-sheets.js";
-import { claimIdOf, openingIdOf, whoOpened } from "./uses.js";
+import { claimIdOf, openingIdsOf, type OpeningWay, whoOpened } from "./uses.js";
 
 const CHECKPOINT_PAUSE_MS = 500;
 const UNKNOWN_NODE: NodeOutcome = { condition: "outdatedSet", explanation: "the set lacks this node; the set may be out of date" };
@@ -130,8 +130,8 @@ export class SheetHolder {
   }
 
   /**
-   * The `openingIds` of the owner's list for the nodes whose logs show that only this holder has opened the sheet. It is empty without the
-   * owner's login. It waits up to `patienceMs` for the logs.
+   * The `openingIds` and `loginOpeningIds` of the owner's list, for the nodes whose logs show that only this holder has opened the sheet in
+   * that way. It is empty without the owner's login. It waits up to `patienceMs` for the logs.
    */
   async openingIds(options: CallOptions = {}): Promise<string[]> {
     return this.#using(async () => {
@@ -142,12 +142,13 @@ export class SheetHolder {
       const { sheet, own } = await this.#find(options);
       const ids: string[] = [];
       let isOver = false;
-      const ask = async (report: SheetReport): Promise<void> => {
-        while (own && !isOver) {
+      const ask = async (report: SheetReport, way: OpeningWay): Promise<void> => {
+        const shown = openingIdsOf([report], way);
+        while (own && shown.length > 0 && !isOver) {
           const log = await readLog(own, report.node);
-          const who = log && whoOpened(report, log, digests);
+          const who = log && whoOpened(report, log, digests, way);
           if (who === "holder") {
-            ids.push(openingIdOf(report));
+            ids.push(...shown);
           }
           if (who !== "unlogged") {
             return;
@@ -155,7 +156,8 @@ export class SheetHolder {
           await pause(CHECKPOINT_PAUSE_MS);
         }
       };
-      await within(this.#settings.patienceMs, Promise.allSettled(sheet.reports.filter(({ byTokenMs }) => byTokenMs > 0).map(ask)));
+      const asking = sheet.reports.flatMap((report) => [ask(report, "token"), ask(report, "login")]);
+      await within(this.#settings.patienceMs, Promise.allSettled(asking));
       isOver = true;
       throwIfAborted(options.signal);
       return [...ids];
@@ -210,8 +212,8 @@ export class SheetHolder {
       const outcomes = new Map([...operation.outcomes, ...strangers]);
       throw absence === "tooFewNodes" ? shortage(needed, showing, outcomes) : new SheetError(absence, outcomes);
     }
-    // A sheet has no attempts, so the app's store of them stays as it is.
-    const login = this.#login?.begin({ progress, signal }).in(this.#set.id, { attemptStore: new MemoryAttemptStore() });
+    // A sheet has no attempts, so the app's store of them stays as it is. The holder's own store tells its openings from a thief's.
+    const login = this.#login?.begin({ progress, signal }).in(this.#set.id, { attemptStore: this.#settings.attemptStore });
     const isOwn = login && (await login.identify()) && equalBytes(login.accountId, sheet.header.accountId);
     return { operation, sheet, own: isOwn ? login : undefined };
   }

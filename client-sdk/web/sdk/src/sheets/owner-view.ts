@@ -6,7 +6,7 @@ import { holdsKey } from "./recovery-key.js";
 import type { OwnSheet, SheetState } from "./results.js";
 import { type Answers, inState, marginOf, nodesIn, notStopped, type ShownSheet, shownIn } from "./shown-sheets.js";
 import { successorOf } from "./successor-rule.js";
-import { claimIdOf, openingIdOf } from "./uses.js";
+import { claimIdOf, openingIdsOf } from "./uses.js";
 
 const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
@@ -100,9 +100,12 @@ function deletedSheet(first: Tombstone, tombstones: readonly Tombstone[], key: U
   };
 }
 
-function evaluations(words: readonly (SheetReport | Tombstone)[]): Pick<OwnSheet, "evaluatedByToken" | "evaluatedByLogin" | "openingIds"> {
+function evaluations(
+  words: readonly (SheetReport | Tombstone)[],
+): Pick<OwnSheet, "evaluatedByToken" | "evaluatedByLogin" | "openingIds" | "loginOpeningIds"> {
   return {
-    openingIds: words.filter(({ byTokenMs }) => byTokenMs > 0).map(openingIdOf),
+    openingIds: openingIdsOf(words, "token"),
+    loginOpeningIds: openingIdsOf(words, "login"),
     evaluatedByToken: dateOf(Math.max(...words.map(({ byTokenMs }) => byTokenMs))),
     evaluatedByLogin: dateOf(Math.max(...words.map(({ byLoginMs }) => byLoginMs))),
   };

@@ -31,6 +31,8 @@ export interface OwnSheet {
   readonly openingIds?: readonly string[];
   /** When somebody last opened it at once, with the owner's login. */
   readonly evaluatedByLogin: Date | undefined;
+  /** One id for each node that shows such an opening. It may have been a thief's, so warn unless the user knows them all. */
+  readonly loginOpeningIds?: readonly string[];
   /** Undefined if no key was given. A sheet of another key may be the only way to a former vault, so never stop it unasked. */
   readonly holdsKey: boolean | undefined;
   /** Undefined if it has none, if it is deleted, or if its key was not given. */

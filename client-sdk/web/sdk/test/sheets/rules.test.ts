@@ -67,9 +67,14 @@ test.each([
   ["no entry for the last opening yet", { own: 49 }, false, "unlogged"],
   ["no opening", {}, false, "unlogged"],
 ])("WhoOpened_ByOneNodesLog_NamesTheHolderOnlyWithoutDoubt: it has %s", (_, times, isCutOff, who) => {
-  const entries = Object.entries(times).map(([blinded, ms]) => ({ event: "evaluatedByToken", record: headers.S!.id, blinded, ms }));
+  for (const [way, event, report] of [
+    ["token", "evaluatedByToken", { byTokenMs: 50, byLoginMs: 0 }],
+    ["login", "evaluatedByLogin", { byTokenMs: 0, byLoginMs: 50 }],
+  ] as const) {
+    const entries = Object.entries(times).map(([blinded, ms]) => ({ event, record: headers.S!.id, blinded, ms }));
 
-  expect(whoOpened({ header: headers.S, byTokenMs: 50 } as any, { entries, isCutOff } as any, new Set(["own"]))).toBe(who);
+    expect(whoOpened({ header: headers.S, ...report } as any, { entries, isCutOff } as any, new Set(["own"]), way), way).toBe(who);
+  }
 });
 
 test.each<any>(rules.without_pass)("WithoutPass_SharedScenario_NamesTheseSheets: $name", (scenario) => {

@@ -124,6 +124,7 @@ export class HeldSheet {
   /** For an owner who wants to leave the secret as it is. */
   async read(): Promise<void> {
     return this.#inTurn(async () => {
+      await this.#noteOpening().catch(() => undefined);
       const stage = await this.#read(this.#sheet);
       // The owner's login needs no pass.
       return stage.name === "noPass" ? this.enter().then(() => undefined) : stage;

@@ -2,7 +2,7 @@
 import type { CustodianNode, NodeOutcome } from "@custodian/client/custody";
 import type { OwnSheet, SheetChange, SheetList, TidiedSheets } from "@custodian/client/sheets";
 import { problemOf } from "../../bridge/problem.js";
-import { isClaimed, type SheetOverview, type SheetsLeft } from "../../bridge/sheets.js";
+import { isClaimed, type KnownUses, type SheetOverview, type SheetsLeft } from "../../bridge/sheets.js";
 
 /** What the worker knows beside the custodians' last list. */
 export interface KnownSheetFacts extends Pick<TidiedSheets, "withoutPass" | "vaultError"> {
@@ -10,6 +10,7 @@ export interface KnownSheetFacts extends Pick<TidiedSheets, "withoutPass" | "vau
   readonly stops: ReadonlyMap<string, SheetChange>;
   readonly labels: ReadonlyMap<string, string>;
   readonly hasSheets: boolean;
+  readonly knownUses: KnownUses;
 }
 
 /** An ended login or a broken connection must not make a claim disappear. So a sheet stays as it was while most of its nodes are silent. */
@@ -23,7 +24,7 @@ export function withUnanswered(list: SheetList, before: readonly OwnSheet[]): Sh
 
 export function overviewOf(
   list: SheetList,
-  { stops, labels, hasSheets, withoutPass, vaultError }: KnownSheetFacts,
+  { stops, labels, hasSheets, knownUses, withoutPass, vaultError }: KnownSheetFacts,
   custodians: readonly CustodianNode[],
 ): SheetOverview {
   const named = (ids: readonly string[]): string[] => operatorsOf(ids, custodians);
@@ -50,6 +51,7 @@ export function overviewOf(
     isUnwatched: hasSheets && isLoginEnded(list.nodes),
     isSupported: !hasPresent(list.tooOld, custodians),
     shortestWaitMs: list.shortestWaitMs,
+    knownUses,
   };
 }
 

@@ -19,6 +19,7 @@ export class SheetWatch {
   #list: SheetList | undefined;
   #passes: Pick<TidiedSheets, "withoutPass" | "vaultError"> = { withoutPass: [], vaultError: undefined };
   #hasSheets = false;
+  #knownUses: KnownUses = [];
   #key: HeldKey | undefined;
   #onStopped: (() => void) | undefined;
   #begun = 0;
@@ -76,15 +77,11 @@ export class SheetWatch {
     this.#publish();
   }
 
-  /** It is empty if the browser cannot keep notes, so that every claim shows. */
-  async knownUses(): Promise<KnownUses> {
-    const notes = await this.account.device.read().catch(() => undefined);
-    return [...(notes?.sheetUses ?? []), ...(notes?.sheetOpenings ?? [])];
-  }
-
   async noteUses(ids: readonly string[]): Promise<void> {
     const { sheetUses = [] } = await this.account.device.read();
     await this.account.device.note({ sheetUses: [...new Set([...sheetUses, ...ids])].slice(-MOST_USES) });
+    this.#knownUses = [...this.#knownUses, ...ids];
+    this.#publish();
   }
 
   async #round(sheet: SheetName, pauseMs: number): Promise<void> {
@@ -110,7 +107,8 @@ export class SheetWatch {
   /** Keeps what the page needs while it lacks the key, or while the custodians refuse the login. */
   async #remember({ sheets, silent }: SheetList): Promise<void> {
     const { device } = this.account;
-    const { sheetLabels = [], hasSheets = false } = await device.read();
+    const { sheetLabels = [], hasSheets = false, sheetUses = [], sheetOpenings = [] } = await device.read();
+    this.#knownUses = [...sheetUses, ...sheetOpenings];
     const unnoted = sheets.flatMap(({ id, label }) =>
       label && !sheetLabels.some(([noted]) => noted === id) ? [[id, label] as const] : [],
     );
@@ -124,7 +122,7 @@ export class SheetWatch {
 
   #publish(): void {
     const { account, labels } = this;
-    const known = { ...this.#passes, stops: this.#stops, labels, hasSheets: this.#hasSheets };
+    const known = { ...this.#passes, stops: this.#stops, labels, hasSheets: this.#hasSheets, knownUses: this.#knownUses };
     account.publish("sheets", this.#list && overviewOf(this.#list, known, account.servers.custodians?.nodes ?? []));
   }
 }

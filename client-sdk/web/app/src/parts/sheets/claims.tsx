@@ -1,10 +1,10 @@
 /** Claims of the person's recovery sheets. They show on every screen after the sign-in, also before the vault is open. */
 import type { ReactNode } from "react";
-import { bannerOf, isClaimed, type Sheet } from "../../bridge/sheets.js";
+import { bannerOf, hasUnknownLoginOpening, isClaimed, type Sheet } from "../../bridge/sheets.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
-import { useAction, useOnce } from "../../page/work.js";
+import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
@@ -12,10 +12,19 @@ import { useSheetTitle } from "./use-sheet-title.js";
 
 /** Before the vault is open. */
 export function SheetClaims(): ReactNode {
-  const known = useOnce(() => engine().sheetWatch.knownUses()).data;
-  return useTopic("sheets")
-    ?.sheets.filter((sheet) => known && (isClaimed(sheet) || sheet.stop) && bannerOf(sheet, known))
-    .map((sheet) => <Claim key={sheet.id} sheet={sheet} />);
+  const t = useTexts().sheetClaims;
+  const { sheets = [], knownUses = [] } = useTopic("sheets") ?? {};
+  return sheets.map((sheet) => {
+    // The thief may have changed the secret, so this cannot wait for the key. A deleted sheet usually belongs to a replaced key.
+    if (sheet.state !== "deleted" && sheet.holdsKey !== false && hasUnknownLoginOpening(sheet, knownUses)) {
+      return (
+        <Opened key={sheet.id} sheet={sheet} advice={t.unlockFirst}>
+          <KnownButton sheet={sheet} />
+        </Opened>
+      );
+    }
+    return (isClaimed(sheet) || sheet.stop) && bannerOf(sheet, knownUses) && <Claim key={sheet.id} sheet={sheet} />;
+  });
 }
 
 /** @param stopped Takes the place of the notice that the sheet is stopped everywhere. */
@@ -62,7 +71,7 @@ export function Opened({ sheet, advice, children }: { sheet: Sheet; advice: stri
   const t = useTexts().sheetClaims;
   const { dateAndTime, list } = useFormats();
   const which = useSheetTitle()(sheet);
-  const { state, evaluatedByToken, stop } = sheet;
+  const { state, evaluatedByToken, evaluatedByLogin, stop } = sheet;
   const actions = (
     <>
       {children}
@@ -71,9 +80,19 @@ export function Opened({ sheet, advice, children }: { sheet: Sheet; advice: stri
   );
   return (
     <Notice tone="danger" title={t.opened(which, state === "deleted")} actions={actions}>
-      {t.used(dateAndTime(Number(evaluatedByToken)))} {advice} {stop && stop.missing.length > 0 && t.missing(list(stop.missing))}
+      {evaluatedByToken && t.used(dateAndTime(evaluatedByToken))} {evaluatedByLogin && t.usedByLogin(dateAndTime(evaluatedByLogin))}{" "}
+      {advice} {stop && stop.missing.length > 0 && t.missing(list(stop.missing))}
     </Notice>
   );
+}
+
+/** Ends the warning of the openings so far, in this browser. */
+export function KnownButton({ sheet }: { sheet: Sheet }): ReactNode {
+  const t = useTexts().sheetClaims;
+  const { run } = useAction();
+  const { claimIds = [], openingIds = [], loginOpeningIds = [], hasUnusedClaim } = sheet;
+  const uses = [...(hasUnusedClaim ? [] : claimIds), ...openingIds, ...loginOpeningIds];
+  return <Button onPress={() => run(() => engine().sheetWatch.noteUses(uses))}>{t.known}</Button>;
 }
 
 function StopButton({ sheet, look }: { sheet: Sheet; look: "danger" | "plain" }): ReactNode {

@@ -5,9 +5,9 @@ import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { FOR_OTHER_TAB } from "../../page/login.js";
 import { useRoute } from "../../page/route.js";
-import { useAction, useOnce } from "../../page/work.js";
+import { useOnce } from "../../page/work.js";
 import { SheetDialog } from "../../parts/sheets/changes.js";
-import { Claim, Opened } from "../../parts/sheets/claims.js";
+import { Claim, KnownButton, Opened } from "../../parts/sheets/claims.js";
 import { forgetPage, unfinishedPage } from "../../parts/sheets/unfinished.js";
 import { useSheetTitle } from "../../parts/sheets/use-sheet-title.js";
 import { Button, LinkButton } from "../../ui/button.js";
@@ -19,21 +19,19 @@ export function SheetBanners(): ReactNode {
   const [place, task] = useRoute();
   const isAt = (...tasks: string[]): boolean => place === "protection" && tasks.includes(task ?? "");
   const [toDelete, setToDelete] = useState<Sheet>();
-  const { data, problem, retry } = useOnce(() => engine().sheetWatch.knownUses());
   useOnce(() => engine().sheets.tidy());
-  const known = problem ? [] : data;
-  const sheets = useTopic("sheets")?.sheets ?? [];
+  const { sheets = [], knownUses: known = [] } = useTopic("sheets") ?? {};
   function banner(sheet: Sheet): ReactNode {
-    switch (known && bannerOf(sheet, known)) {
+    switch (bannerOf(sheet, known)) {
       case "opened":
-        return !isAt("stolen") && <KeyTaken key={sheet.id} sheet={sheet} onKnown={retry} />;
+        return !isAt("stolen") && <KeyTaken key={sheet.id} sheet={sheet} />;
       case "claim":
         return <Claim key={sheet.id} sheet={sheet} stopped={!isAt("sheets") && <Stopped sheet={sheet} onDelete={setToDelete} />} />;
       case undefined:
         return null;
     }
   }
-  const calm = sheets.filter((sheet) => known && sheet.state !== "deleted" && sheet.holdsKey && !bannerOf(sheet, known));
+  const calm = sheets.filter((sheet) => sheet.state !== "deleted" && sheet.holdsKey && !bannerOf(sheet, known));
   return (
     <>
       {sheets.map(banner)}
@@ -61,17 +59,14 @@ function Stopped({ sheet, onDelete }: { sheet: Sheet; onDelete: (sheet: Sheet) =
   );
 }
 
-function KeyTaken({ sheet, onKnown }: { sheet: Sheet; onKnown: () => void }): ReactNode {
+function KeyTaken({ sheet }: { sheet: Sheet }): ReactNode {
   const t = useTexts().sheetBanners;
-  const { run } = useAction();
-  const { claimIds = [], openingIds = [], hasUnusedClaim } = sheet;
-  const uses = hasUnusedClaim ? openingIds : [...claimIds, ...openingIds];
   return (
     <Opened sheet={sheet} advice={t.openedAdvice}>
       <LinkButton look="danger" href="#/protection/stolen">
         {t.replaceKey}
       </LinkButton>
-      <Button onPress={() => run(() => engine().sheetWatch.noteUses(uses).then(onKnown))}>{t.known}</Button>
+      <KnownButton sheet={sheet} />
     </Opened>
   );
 }

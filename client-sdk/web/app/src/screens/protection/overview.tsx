@@ -13,7 +13,7 @@ import {
 } from "lucide-react";
 import type { ReactNode } from "react";
 import type { SafetyStep } from "../../bridge/safety.js";
-import { isClaimed, liveSheets, needsCare } from "../../bridge/sheets.js";
+import { bannerOf, isClaimed, liveSheets, needsCare } from "../../bridge/sheets.js";
 import { useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
@@ -35,7 +35,9 @@ export function Overview(): ReactNode {
   const level = useTopic("level");
   const steps = useSteps();
   const mail = useAddresses().data;
-  const hasTroubledSheet = liveSheets(useTopic("sheets")).some((sheet) => needsCare(sheet) || isClaimed(sheet));
+  const overview = useTopic("sheets");
+  const hasOpenedSheet = overview?.sheets.some((sheet) => bannerOf(sheet, overview.knownUses) === "opened");
+  const hasTroubledSheet = hasOpenedSheet || liveSheets(overview).some((sheet) => needsCare(sheet) || isClaimed(sheet));
   const hasBrowserPage = useCanStay(true) || settings.packaged !== undefined || extensionSources(settings).length > 0;
 
   function statusOf(wanted: SafetyStep): { tone: Tone; detail: string } | undefined {

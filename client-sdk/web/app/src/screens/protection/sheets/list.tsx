@@ -1,6 +1,6 @@
 import { FileText, Plus } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { isClaimed, liveSheets, type Sheet, type SheetOverview } from "../../../bridge/sheets.js";
+import { bannerOf, isClaimed, liveSheets, type Sheet, type SheetOverview } from "../../../bridge/sheets.js";
 import { engine, useTopic } from "../../../page/engine.js";
 import { useFormats } from "../../../page/formats.js";
 import { useTexts } from "../../../page/language.js";
@@ -96,10 +96,12 @@ function SheetRow({ sheet, onAsk }: { sheet: Sheet; onAsk: (change: SheetChange[
   const name = (state === "deleted" ? t.former : sheetNames.name)(useSheetTitle()(sheet));
   const isSplit = sheet.onlyStoppedAt.length > 0;
   const split = sheet.isStoppedInEffect ? t.inEffect : t.partly;
-  const [label, tone]: [string, Tone | undefined] =
+  const isOpened = bannerOf(sheet, useTopic("sheets")?.knownUses ?? []) === "opened";
+  const usual: [string, Tone | undefined] =
     state !== "idle" || (sheet.canBeHeld && !isSplit && !sheet.lacksPass)
       ? [t.states[state], TONES[state]]
       : [isSplit ? split : sheet.canBeHeld ? t.noPass : t.broken, "warning"];
+  const [label, tone] = isOpened && state === "idle" ? ([t.wasOpened, "danger"] as const) : usual;
   const button = (text: string, onPress: () => void, isPending = false): ReactNode => (
     <Button aria-label={`${text}: ${name}`} isPending={isPending} onPress={onPress}>
       {text}
@@ -131,7 +133,7 @@ function SheetRow({ sheet, onAsk }: { sheet: Sheet; onAsk: (change: SheetChange[
       <ProblemNotice problem={problem} />
     </>
   );
-  return <Row icon={FileText} tone={isClaimed(sheet) ? "danger" : undefined} title={title} detail={detail} />;
+  return <Row icon={FileText} tone={isOpened || isClaimed(sheet) ? "danger" : undefined} title={title} detail={detail} />;
 }
 
 function Remarks({ sheet }: { sheet: Sheet }): ReactNode {
