@@ -98,7 +98,8 @@ async function start(program: string, folder: string, settings: object, init: st
   };
 }
 
-async function serve(program: string, folder: string, ...flags: string[]): Promise<Pick<RunningServer, "address" | "stop">> {
+/** Starts a server whose folder has its data and `server.json`. */
+export async function serve(program: string, folder: string, ...flags: string[]): Promise<Pick<RunningServer, "address" | "stop">> {
   await rm(join(folder, "address"), { force: true });
   const log = await open(join(folder, "serve.log"), "a");
   const server = spawn(program, ["serve", "--ready-file", "address", ...CONFIG, ...flags], {
