@@ -71,7 +71,7 @@ export function Opened({ sheet, advice, children }: { sheet: Sheet; advice: stri
   const t = useTexts().sheetClaims;
   const { dateAndTime, list } = useFormats();
   const which = useSheetTitle()(sheet);
-  const { state, evaluatedByToken, evaluatedByLogin, stop } = sheet;
+  const { state, until, evaluatedByToken, evaluatedByLogin, stop } = sheet;
   const actions = (
     <>
       {children}
@@ -81,7 +81,8 @@ export function Opened({ sheet, advice, children }: { sheet: Sheet; advice: stri
   return (
     <Notice tone="danger" title={t.opened(which, state === "deleted")} actions={actions}>
       {evaluatedByToken && t.used(dateAndTime(evaluatedByToken))} {evaluatedByLogin && t.usedByLogin(dateAndTime(evaluatedByLogin))}{" "}
-      {advice} {stop && stop.missing.length > 0 && t.missing(list(stop.missing))}
+      {advice} {state === "waiting" && until && !stop && t.opens(dateAndTime(until))}{" "}
+      {stop && stop.missing.length > 0 && t.missing(list(stop.missing))}
     </Notice>
   );
 }
