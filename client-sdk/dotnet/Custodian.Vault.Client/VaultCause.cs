@@ -62,6 +62,6 @@ public enum VaultCause
     /// <summary>The account is from before the root. See <see cref="VaultClient.IsFromBeforeNewKey"/>.</summary>
     BeforeNewKey,
 
-    /// <summary>The reader has published no hybrid key, and <see cref="VaultOptions.RequireHybridKey"/> is set.</summary>
+    /// <summary>The vault shows no hybrid key of the reader, and the <see cref="VaultOptions"/> do not allow the classical one.</summary>
     NoHybridKey,
 }

@@ -111,11 +111,11 @@ public sealed partial class VaultClient
     public Task ChangeReadingKeyAsync(int bits, CancellationToken cancellation = default) =>
         _keys.ChangeReadingKeyAsync(bits, cancellation);
 
-    /// <summary>Asks the vault whether others get the user's hybrid key.</summary>
+    /// <summary>Asks the vault whether others get the user's own hybrid key. A foreign key does not count.</summary>
     public Task<bool> IsHybridKeyPublishedAsync(CancellationToken cancellation = default) =>
         new HybridKeyFlow(_session).IsPublishedAsync(cancellation);
 
-    /// <summary>Publishes the user's hybrid key. Read <see cref="VaultOptions.PublishHybridKey"/> first.</summary>
+    /// <summary>Publishes the user's hybrid key, in place of any other. Read <see cref="VaultOptions.PublishHybridKey"/> first.</summary>
     public Task PublishHybridKeyAsync(CancellationToken cancellation = default) => new HybridKeyFlow(_session).PublishAsync(cancellation);
 
     /// <summary>Has others encrypt for the classical key again. The user still reads what was shared for the hybrid key.</summary>

@@ -155,7 +155,11 @@ public sealed partial class VaultClient
     /// <summary>
     /// The items that contacts share with the user, as of the last <see cref="RefreshAsync"/>. Reads a long list in parts.
     /// </summary>
-    public Task<IReadOnlyList<SharedItem>> SharedWithMeAsync(CancellationToken cancellation = default) => _reading.ListAsync(cancellation);
+    public async Task<IReadOnlyList<SharedItem>> SharedWithMeAsync(CancellationToken cancellation = default) =>
+        (await ReceivedSharesAsync(cancellation).ConfigureAwait(false)).Items;
+
+    /// <summary>The same, and whose shares the user's keys do not open.</summary>
+    public Task<ReceivedShares> ReceivedSharesAsync(CancellationToken cancellation = default) => _reading.ListAsync(cancellation);
 
     /// <summary>Reads an item that a contact shares. The vault logs this, and the contact sees it in their history.</summary>
     /// <param name="item">The grant.</param>

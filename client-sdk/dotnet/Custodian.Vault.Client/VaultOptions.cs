@@ -98,9 +98,9 @@ public sealed record VaultOptions
     public int ReadingKeyBits { get; init; } = 3072;
 
     /// <summary>
-    /// Publishes the account's hybrid key whenever the client opens the account and finds none. Others then share so that a quantum
-    /// computer cannot read it later. Set it only if no program of version 1.4 or earlier reads for this account: such a program skips
-    /// these shares. If publishing fails, the account still opens. Default false.
+    /// Publishes the account's hybrid key whenever the client opens the account and finds none, or a foreign one. Others then share so
+    /// that a quantum computer cannot read it later. Set it only if no program of version 1.4 or earlier reads for this account: such a
+    /// program skips these shares. If publishing fails, the account still opens. Default false.
     /// </summary>
     public bool PublishHybridKey { get; init; }
 
@@ -109,6 +109,12 @@ public sealed record VaultOptions
     /// Default false.
     /// </summary>
     public bool RequireHybridKey { get; init; }
+
+    /// <summary>
+    /// Decides whether to use the classical key of a reader who has had a hybrid share from the user, and whose hybrid key the vault no
+    /// longer shows. If it returns false, the call fails with <see cref="VaultCause.NoHybridKey"/>. Default: always true.
+    /// </summary>
+    public Func<VaultContact, CancellationToken, Task<bool>> AllowDowngrade { get; init; } = (_, _) => Task.FromResult(true);
 
     /// <summary>How long a connection may take. Default 5 s.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(5);

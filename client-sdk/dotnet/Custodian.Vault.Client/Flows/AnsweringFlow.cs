@@ -108,22 +108,23 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
         }
 
         AccountKeys keys = await contacts.KeysAsync(standing.Contact, cancellation).ConfigureAwait(false);
+        IPublicReadingKey reading = await contacts.ReadingKeyAsync(standing.Contact, keys, cancellation).ConfigureAwait(false);
         draft.Keep(standing.Contact.Saw(keys), isConfirmed: true);
         foreach (Part part in parts)
         {
             IEnumerable<int> all = parts.Select(other => other.Index);
-            Give(draft, part, Answer.Make(request.Signed, part.Index, all, draft.Keyring.Signing.Public, code, session.Level), keys);
+            var answer = Answer.Make(request.Signed, part.Index, all, draft.Keyring.Signing.Public, code, session.Level);
+            Give(draft, part, answer, keys.Account, reading);
         }
     }
 
-    private void Give(ChangeDraft draft, Part part, Answer answer, AccountKeys reader)
+    private void Give(ChangeDraft draft, Part part, Answer answer, VaultAccount reader, IPublicReadingKey reading)
     {
-        IPublicReadingKey reading = contacts.ReadingKeyOf(reader);
         byte[] consent = answer.WriteConsent(draft.NowMs);
         var grant = new Grant(
             GrantId.Draw(),
             draft.Account,
-            reader.Account,
+            reader,
             reading.Thumbprint,
             part.Item.Id,
             part.Item.Version,

@@ -97,13 +97,18 @@ internal sealed class ContactFlow(VaultSession session)
     /// <summary>
     /// The key for which to encrypt: the hybrid one, if the contact has published it. A bad hybrid key causes no fallback.
     /// </summary>
-    /// <param name="keys">From <see cref="KeysAsync"/>.</param>
+    /// <remarks><paramref name="keys"/> come from <see cref="KeysAsync"/>.</remarks>
     /// <exception cref="VaultException">The hybrid key is bad, or the options demand one and there is none.</exception>
-    internal IPublicReadingKey ReadingKeyOf(AccountKeys keys)
+    internal async Task<IPublicReadingKey> ReadingKeyAsync(Contact contact, AccountKeys keys, CancellationToken cancellation)
     {
         if (keys.HybridSlot.Length == 0)
         {
-            return session.Options.RequireHybridKey ? throw VaultException.NoHybridKey() : keys.Reading[0];
+            // The user's own grants show that the reader once had a hybrid key, so the vault cannot hide that from a new device.
+            bool isDowngrade = session.State.Given.Values.Any(given => given.Grant.Reader == contact.Account && given.Grant.IsHybrid);
+            bool isAllowed =
+                !session.Options.RequireHybridKey
+                && (!isDowngrade || await session.Options.AllowDowngrade(Describe(contact), cancellation).ConfigureAwait(false));
+            return isAllowed ? keys.Reading[0] : throw VaultException.NoHybridKey();
         }
 
         try

@@ -163,7 +163,7 @@ internal sealed class ExportFlow(
     /// <summary>A reader's proofs. If an owner deletes their account, the vault forgets these.</summary>
     private async Task WriteReceivedAsync(ExportFolder folder, CancellationToken cancellation)
     {
-        foreach (SharedItem item in await reading.ListAsync(cancellation).ConfigureAwait(false))
+        foreach (SharedItem item in (await reading.ListAsync(cancellation).ConfigureAwait(false)).Items)
         {
             await folder
                 .WriteAsync(FreeName(Received, item.Owner, item.Id, ".txt"), ExportText.Of(item), cancellation)

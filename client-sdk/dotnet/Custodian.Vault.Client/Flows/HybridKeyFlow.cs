@@ -3,8 +3,21 @@ namespace Custodian.Vault.Flows;
 /// <summary>Publishes and removes the account's own hybrid key (hybrid.md, section 4).</summary>
 internal sealed class HybridKeyFlow(VaultSession session)
 {
-    internal async Task<bool> IsPublishedAsync(CancellationToken cancellation) =>
-        await FindAsync(cancellation).ConfigureAwait(false) is not null;
+    /// <summary>The signature does not prove that the key is the account's own: a thief of its keys can sign a foreign one.</summary>
+    internal async Task<bool> IsPublishedAsync(CancellationToken cancellation)
+    {
+        string? slot = await FindAsync(cancellation).ConfigureAwait(false);
+        using Keyring keyring = session.OpenKeyring();
+        try
+        {
+            HybridKeySlot? shown = slot is null ? null : HybridKeySlot.Verify(slot, session.Account, keyring.Signing.Public);
+            return shown is not null && shown.Key.Thumbprint == OwnKey(keyring).Thumbprint;
+        }
+        catch (VaultFormatException)
+        {
+            return false;
+        }
+    }
 
     internal async Task PublishAsync(CancellationToken cancellation)
     {
@@ -20,7 +33,7 @@ internal sealed class HybridKeyFlow(VaultSession session)
         }
     }
 
-    /// <summary>Publishes the key if it is missing. The caller's own work matters more, so a failure throws nothing.</summary>
+    /// <summary>Publishes the key if it is missing or foreign. The caller's own work matters more, so a failure throws nothing.</summary>
     /// <param name="wasPublished">Whether the account had a hybrid key before its keys were replaced.</param>
     /// <param name="cancellation">Cancels.</param>
     internal async Task PublishIfWantedAsync(bool wasPublished, CancellationToken cancellation)
@@ -51,7 +64,7 @@ internal sealed class HybridKeyFlow(VaultSession session)
     }
 
     /// <summary>The slot that the vault shows; null unless the account's present key has signed it.</summary>
-    private async Task<string?> FindAsync(CancellationToken cancellation)
+    internal async Task<string?> FindAsync(CancellationToken cancellation)
     {
         session.Calls.RequireLogin();
         string slot = (await session.Calls.GetKeysAsync(session.Account, cancellation).ConfigureAwait(false)).HybridKey;
@@ -59,9 +72,8 @@ internal sealed class HybridKeyFlow(VaultSession session)
         return slot.Length > 0 && Jws.IsSignedBy(HybridKeySlot.Type, slot, keyring.Signing.Public) ? slot : null;
     }
 
-    private string Sign(Keyring keyring, ObjectHash change, long timeMs)
-    {
-        HybridPublicKey key = new HybridPrivateKey(keyring.Own, session.Account.Vault).DerivePublic();
-        return new HybridKeySlot(session.Account, change, key, timeMs).Sign(keyring.Signing);
-    }
+    private HybridPublicKey OwnKey(Keyring keyring) => new HybridPrivateKey(keyring.Own, session.Account.Vault).DerivePublic();
+
+    private string Sign(Keyring keyring, ObjectHash change, long timeMs) =>
+        new HybridKeySlot(session.Account, change, OwnKey(keyring), timeMs).Sign(keyring.Signing);
 }

@@ -38,7 +38,7 @@ internal sealed class KeyFlow(VaultSession session)
         // Replacing the keys invalidates the published hybrid (post-quantum) key, so a new hybrid key is published afterwards. A crash in
         // between leaves the account without a hybrid key.
         var hybrid = new HybridKeyFlow(session);
-        bool wasPublished = await hybrid.IsPublishedAsync(cancellation).ConfigureAwait(false);
+        bool wasPublished = await hybrid.FindAsync(cancellation).ConfigureAwait(false) is not null;
         using PrivateJwk signing = PrivateJwk.GeneratePoint();
         using PrivateJwk reading = PrivateJwk.GenerateReading(rsaBits);
         byte[] own = Pinned.Bytes(ItemKey.Size);

@@ -10,7 +10,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
     /// <summary>
     /// Lists the items that contacts share with the user. Leaves out a grant that its owner did not sign, or that comes from a stranger.
     /// </summary>
-    internal async Task<IReadOnlyList<SharedItem>> ListAsync(CancellationToken cancellation)
+    internal async Task<ReceivedShares> ListAsync(CancellationToken cancellation)
     {
         session.Calls.RequireLogin();
         IReadOnlyList<ReceivedGrant> grants = await ReceivedGrants.ReadAsync(session, cancellation).ConfigureAwait(false);
@@ -98,7 +98,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
         using Keyring keyring = session.OpenKeyring();
         Contact contact = ContactFlow.Find(keyring, owner);
         AccountKeys keys = await contacts.KeysAsync(contact, cancellation).ConfigureAwait(false);
-        IPublicReadingKey reading = contacts.ReadingKeyOf(keys);
+        IPublicReadingKey reading = await contacts.ReadingKeyAsync(contact, keys, cancellation).ConfigureAwait(false);
         var ask = new Ask(session.Account, contact.Account, kind, consent.At(session.NowMs), session.NowMs);
         if (keys.Counter > contact.Counter && !session.IsReadOnly)
         {
@@ -154,14 +154,17 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
         }
     }
 
-    private SharedItem[] List(IEnumerable<ReceivedGrant> grants)
+    private ReceivedShares List(IEnumerable<ReceivedGrant> grants)
     {
         using Keyring keyring = session.OpenKeyring();
-        return [.. grants.Select(received => Describe(received, keyring)).OfType<SharedItem>()];
+        List<VaultContact> unreadableFrom = [];
+        SharedItem[] items = [.. grants.Select(received => Describe(received, keyring, unreadableFrom)).OfType<SharedItem>()];
+        return new ReceivedShares(items, [.. unreadableFrom.Distinct()]);
     }
 
-    private SharedItem? Describe(ReceivedGrant received, Keyring keyring)
+    private SharedItem? Describe(ReceivedGrant received, Keyring keyring, List<VaultContact>? unreadableFrom = null)
     {
+        Grant? grant = null;
         try
         {
             VaultAccount owner = Grant.ReadUnverified(received.Grant).Owner;
@@ -170,7 +173,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
                 return null;
             }
 
-            Grant grant = Verify(received, contact);
+            grant = Verify(received, contact);
             var consent = Consent.OpenGranted(
                 Encoding.UTF8.GetString(received.Consent.Span),
                 keyring.ReadingKeys(session.Account.Vault),
@@ -195,6 +198,11 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
         }
         catch (VaultFormatException)
         {
+            if (grant?.Reader == session.Account && grant.Until > session.NowMs && received.Withdrawal.Length == 0)
+            {
+                unreadableFrom?.Add(ContactFlow.Describe(keyring, grant.Owner));
+            }
+
             return null;
         }
     }

@@ -16,7 +16,7 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
         using Keyring keyring = session.OpenKeyring();
         Contact contact = ContactFlow.Find(keyring, reader);
         AccountKeys keys = await contacts.KeysAsync(contact, cancellation).ConfigureAwait(false);
-        IPublicReadingKey reading = contacts.ReadingKeyOf(keys);
+        IPublicReadingKey reading = await contacts.ReadingKeyAsync(contact, keys, cancellation).ConfigureAwait(false);
         using ItemKey key = await storing.FindKeyAsync(item, cancellation).ConfigureAwait(false);
         byte[] consent = words.At(session.NowMs).Write(RandomNumberGenerator.GetBytes(Consent.SaltSize));
         var grant = new Grant(

@@ -61,7 +61,7 @@ public sealed record VaultShare(
     public AnsweredQuestion? Question { get; init; }
 
     /// <summary>
-    /// Whether it is for the reader's hybrid key. If not, a quantum computer could open this version in a copy of the vault.
+    /// Whether it is for the reader's hybrid key. A quantum computer could open a version that has any share without it.
     /// </summary>
     public bool IsHybrid { get; init; }
 }
@@ -94,6 +94,11 @@ public sealed record SharedItem(
     /// </summary>
     public string SignedConsent { get; init; } = "";
 }
+
+/// <summary>Everything that contacts share with the user.</summary>
+/// <param name="Items">The shares that the user's keys open, in force or not.</param>
+/// <param name="UnreadableFrom">The contacts with a share in force that is damaged, or for a foreign key. Tell the user.</param>
+public sealed record ReceivedShares(IReadOnlyList<SharedItem> Items, IReadOnlyList<VaultContact> UnreadableFrom);
 
 /// <summary>A contact asks the user for an item.</summary>
 /// <param name="From">The contact who asks.</param>

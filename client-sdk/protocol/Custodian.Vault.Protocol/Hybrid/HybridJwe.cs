@@ -66,7 +66,7 @@ internal static class HybridJwe
         using var shared = new StackSecret(stackalloc byte[XWing.SecretSize]);
         if (!key.TryDecapsulate(encapsulation, shared.Span))
         {
-            throw Jwe.Unreadable(type);
+            throw new VaultFormatException(type, "a JWE whose encrypted key has no point of small order");
         }
 
         try

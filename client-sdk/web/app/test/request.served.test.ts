@@ -7,7 +7,7 @@ import { VaultFolders } from "../../sdk/src/entries/folders.js";
 import type { Request } from "../../sdk/src/vault/formats/request.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { opened } from "../../sdk/test/vault/opened.js";
-import { contactFileBy, linkBy } from "../../sdk/test/vault/people.js";
+import { contactFileBy, linkBy, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { STAFF_PASSWORD, startBank } from "./harness/bank.js";
 import type { Tab } from "./harness/tab.js";
@@ -227,4 +227,26 @@ test("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnce", 
   await tab.inspect("request-warning");
   await vault.refresh();
   expect(await vault.requests.answers()).toHaveLength(2);
+});
+
+test("Request_OfABusinessWhoseHybridKeyIsGone_AsksFirst", async () => {
+  const [shop, person] = [await startShop(), new Person("anna")];
+  const [anna] = await Promise.all([person.settleIn(), shop.owner.vault.hybridKey.publish()]);
+  const reader = await anna.contacts.add(shop.domain, await shop.owner.vault.contacts.invitation());
+  await anna.shares.share(await anna.put("1 Mill Lane", { name: "Address" }), reader, WORDS, tomorrow());
+  await shop.owner.vault.hybridKey.remove();
+  const tab = await app.newDevice();
+  await tab.visit(await shop.link({ items: [{ kind: "address" }] }));
+  await tab.signIn(person);
+  await tab.trySecret(SECRET);
+
+  await tab.press("Agree and share");
+
+  await tab.sees("no longer available for this reader");
+  await tab.inspect("request-downgrade");
+  await tab.page.getByLabel("Share with standard encryption this time").check();
+  await tab.press("Agree and share");
+  await tab.seesNoMore("no longer available for this reader");
+  await anna.refresh();
+  expect(await anna.requests.answers()).toMatchObject([{ shares: [{ isHybrid: false }] }]);
 });

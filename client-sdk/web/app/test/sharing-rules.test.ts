@@ -53,6 +53,19 @@ test("Entries_OfAnswersAndEndedShares_GroupOnlyWhatBeganAndEndsTogether", () => 
   ]);
 });
 
+test("Entries_WithAVersionThatWasEverSharedClassically_AreNotCalledHybrid", () => {
+  const question = { domain: "bank.example", reference: "r" };
+  const shares = [
+    { id: "newer version", version: 2 },
+    { id: "same version" },
+    { id: "other item", attribute: "b", question },
+    { id: "same answer", question },
+    { id: "ended", isHybrid: false, withdrawn: new Date(3) },
+  ].map((rest): any => ({ attribute: "a", version: 1, reader: BEN, isHybrid: true, until: new Date(9), ...rest }));
+
+  expect(entriesOf(shares, [], [], new Date(5)).map(({ encryption }) => encryption)).toEqual(["hybrid", "mixed", "mixed", "classical"]);
+});
+
 test("Period_OfDaysOrToADay_EndsAtLocalMidnight", () => {
   const now = new Date(2027, 0, 31, 23, 59);
   expect(endAfter(1, now)).toEqual(new Date(2027, 1, 2));

@@ -3,12 +3,13 @@ import { execFileSync } from "node:child_process";
 import { mkdtemp, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { makeRoot } from "../../sdk/src/entries/new-key.js";
 import { type VaultClient, VaultReceipt } from "../../sdk/src/entries/vault.js";
 import { eventually, VAULT_KEYS } from "../../sdk/test/harness/logs.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
-import { sharedText, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
+import { publishForeignKey, sharedText, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import type { Tab } from "./harness/tab.js";
 
@@ -294,7 +295,55 @@ test("HybridKey_OfAnOlderVault_IsOfferedOnceAndCanBeTurnedOnAndOff", async () =>
   await tab.press("Turn off");
 
   await tab.sees("encryption is off");
-  await tab.sees(/^Quantum-safe encryption$/);
+  await tab.sees("Sent to you with quantum-safe encryption");
   await tab.inspect("hybrid-share");
   expect(await anna.hybridKey.isPublished()).toBe(false);
+});
+
+test("HybridKey_Foreign_IsReplacedAfterAWarningOfItsUnreadableShare", async () => {
+  const [person, root] = [new Person("anna"), makeRoot("custodians")];
+  const [anna, ben] = await Promise.all([person.settleIn(root), new Person("ben").settleIn()]);
+  const [, toAnna] = await Promise.all([meet(anna, "Ben", ben), meet(ben, "Anna", anna)]);
+  await publishForeignKey(root, await person.vaultOptions());
+  await ben.shares.share(await ben.put("2 Hill Road", { name: "Address" }), toAnna, WORDS, tomorrow());
+
+  const tab = await (await app.newDevice()).enter(person, "#/shared/with-me");
+
+  await tab.sees("Ben shares something that you cannot open");
+  await tab.inspect("hybrid-foreign");
+  await tab.press("Turn on");
+  await tab.sees("is on for new shares");
+  expect(await anna.hybridKey.isPublished()).toBe(true);
+});
+
+test("Sharing_ReadersHybridKeyIsGone_AsksEachTime_AndTheVersionIsNoLongerCalledSafe", async () => {
+  const { person, anna, ben, address } = await annaAndBen();
+  const [toBen, toAnna] = await Promise.all([meet(anna, "Ben", ben), meet(ben, "Anna", anna), ben.hybridKey.publish()]);
+  await anna.shares.share(address, toBen, WORDS, tomorrow());
+  await ben.hybridKey.remove();
+  await ben.asks.ask(toAnna, "address", WORDS);
+  const tab = await (await app.newDevice()).enter(person, "#/shared");
+  await tab.sees(/^Quantum-safe encryption$/);
+  async function shareAfterTheQuestion(sharesBefore: number): Promise<void> {
+    await tab.press("Share");
+    await tab.sees("no longer available for this reader");
+    await tab.inspect(`hybrid-downgrade-${sharesBefore}`);
+    expect(await ben.shares.sharedWithMe()).toHaveLength(sharesBefore);
+    await tab.page.getByLabel("Share with standard encryption this time").check();
+    await tab.press("Share");
+    await tab.seesNoMore("no longer available for this reader");
+  }
+
+  await tab.press("Answer");
+  await choose(tab, "Answer with", "Address");
+  await shareAfterTheQuestion(1);
+  await beginSharing(tab);
+  await choose(tab, "With whom", "Ben");
+  await tab.fill("What for", "to send a letter");
+  await shareAfterTheQuestion(2);
+
+  expect(await ben.shares.sharedWithMe()).toMatchObject([{ isHybrid: false }, { isHybrid: false }, { isHybrid: true }]);
+  await tab.press("Shared");
+  await tab.sees("the same version was also shared with standard encryption");
+  await tab.inspect("hybrid-mixed");
 });

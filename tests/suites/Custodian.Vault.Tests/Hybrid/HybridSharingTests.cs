@@ -102,6 +102,71 @@ public sealed class HybridSharingTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Sending_VaultWithholdsTheKeyAfterAHybridShare_NeedsTheAppsConsentOnEveryDevice()
+    {
+        List<VaultContact> asked = [];
+        bool isAllowed = false;
+        VaultOptions options = _people.Vault.OptionsFor("anna") with { AllowDowngrade = Allows };
+        using VaultClient first = await VaultClient.OpenAsync(People.RootOf("anna"), options);
+        await ShareAsync(first);
+        await _bank.PublishHybridKeyAsync();
+        await first.WithdrawAsync((await ShareAsync(first)).Id);
+        Assert.Empty(asked);
+
+        _people.Vault.Script.HybridKey = _ => "";
+
+        using VaultClient next = await VaultClient.OpenAsync(People.RootOf("anna"), options with { Store = new MemoryVaultStore() });
+        Func<Task>[] sendings = [() => ShareAsync(next), () => next.AskAsync(_toBank, "name", People.Words)];
+        await Assert.AllAsync(sendings, async send =>
+            Assert.Equal(VaultCause.NoHybridKey, (await Assert.ThrowsAsync<VaultException>(send)).Cause)
+        );
+        Assert.Equal([_toBank, _toBank], asked);
+        Assert.Equal(2, next.Shares.Count);
+        isAllowed = true;
+        Assert.False((await ShareAsync(next)).IsHybrid);
+
+        Task<bool> Allows(VaultContact reader, CancellationToken cancellation)
+        {
+            asked.Add(reader);
+            return Task.FromResult(isAllowed);
+        }
+    }
+
+    [Fact]
+    public async Task HybridKey_Foreign_IsNotCalledPublished_AndIsReplacedOrRemoved()
+    {
+        VaultOptions publishing = _people.Vault.OptionsFor("bank") with { PublishHybridKey = true };
+
+        Assert.True(await IsPublishedAfterAsync(() => _bank.PublishHybridKeyAsync()));
+        Assert.True(await IsPublishedAfterAsync(async () => (await VaultClient.OpenAsync(People.RootOf("bank"), publishing)).Dispose()));
+        Assert.False(await IsPublishedAfterAsync(() => _bank.RemoveHybridKeyAsync()));
+        Assert.False((await ShareAsync(_anna)).IsHybrid);
+        Assert.True(await IsPublishedAfterAsync(() => _bank.ReplaceKeysAsync()));
+
+        async Task<bool> IsPublishedAfterAsync(Func<Task> repair)
+        {
+            await ForeignKey.PublishAsync(_bank);
+            Assert.False(await _bank.IsHybridKeyPublishedAsync());
+            await repair();
+            return await _bank.IsHybridKeyPublishedAsync();
+        }
+    }
+
+    [Fact]
+    public async Task ReceivedShares_AShareForAForeignKey_IsUnreadableUntilItIsWithdrawn()
+    {
+        await ForeignKey.PublishAsync(_bank);
+
+        VaultShare share = await ShareAsync(_anna);
+
+        await _bank.RefreshAsync();
+        Assert.Equal([_toAnna], (await _bank.ReceivedSharesAsync()).UnreadableFrom);
+        await _anna.WithdrawAsync(share.Id);
+        await _bank.RefreshAsync();
+        Assert.Empty((await _bank.ReceivedSharesAsync()).UnreadableFrom);
+    }
+
+    [Fact]
     public async Task Answer_ToABusinessWithTheOption_IsHybrid_AndItsWithdrawalArrives()
     {
         using BusinessClient shop = new(

@@ -10,6 +10,8 @@ public sealed class OpenCommandTests : RequestedUserTests
 {
     private const string Agree = "change that answer: ";
 
+    private static readonly string[] SharingTheName = ["share", "Name", "--with", AskingSite.Domain, "--for", "a loan", "--until", "30d"];
+
     private CustodyWithVault _ben = null!;
     private string _link = null!;
     private string _scan = null!;
@@ -268,6 +270,47 @@ public sealed class OpenCommandTests : RequestedUserTests
         await FailAsync(["open", _link], "domain_unreachable");
         _clock.Advance(TimeSpan.FromHours(2));
         await FailAsync(["open", _link], "request_expired");
+    }
+
+    [Theory]
+    [Trait("Stage", "vault")]
+    [InlineData("open", "no")]
+    [InlineData("open", "yes")]
+    [InlineData("share", "no")]
+    [InlineData("share", "yes")]
+    [InlineData("ask", "no")]
+    public async Task Sending_VaultWithholdsTheHybridKeyAfterAHybridShare_AsksAPersonFirst(string command, string typed)
+    {
+        await AnswerAndWithholdTheKeyAsync();
+        (string, string) downgrade = ("could break? type yes or no: ", typed);
+
+        (int status, _) = await (
+            command switch
+            {
+                "open" => TalkAsync(["open", _link, "--again"], (Agree, "share"), downgrade),
+                "share" => TalkAsync(SharingTheName, ("to agree: ", "share"), downgrade),
+                _ => TalkAsync(["ask", AskingSite.Domain, "address", "--for", "a letter", "--by", "Ben"], downgrade),
+            }
+        );
+
+        JsonElement shares = (await _ben.DoAsync("list")).GetProperty("shares");
+        Assert.Equal(typed == "yes" ? ExitCode.Done : ExitCode.Conflict, status);
+        Assert.Equal(typed == "yes", shares.EnumerateArray().Any(share => !share.GetProperty("hybrid").GetBoolean()));
+    }
+
+    [Fact]
+    public async Task Sending_VaultWithholdsTheHybridKeyAfterAHybridShare_WarnsAScript()
+    {
+        await AnswerAndWithholdTheKeyAsync();
+
+        AssertHas((await AgreeAsync(SharingTheName)).GetProperty("warnings").ToString(), "bank.example had a hybrid key");
+    }
+
+    private async Task AnswerAndWithholdTheKeyAsync()
+    {
+        await _bank.Client.PublishHybridKeyAsync();
+        await AgreeAsync(Answering);
+        _vault.Script.HybridKey = _ => "";
     }
 
     private static void AssertHas(string text, params string[] phrases) =>

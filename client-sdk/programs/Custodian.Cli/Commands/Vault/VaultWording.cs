@@ -25,7 +25,7 @@ internal static class VaultWording
     {
         if (made.Any(share => !share.IsHybrid))
         {
-            return "the encryption is classical, because the reader has published no hybrid key: a future quantum computer could break it";
+            return "the encryption is classical, because the vault shows no hybrid key: a future quantum computer could break it";
         }
 
         return all.Any(other => !other.IsHybrid && made.Any(share => (share.Attribute, share.Version) == (other.Attribute, other.Version)))

@@ -72,7 +72,7 @@ internal static class VaultFailures
                 ExitCode.Conflict,
                 "no_hybrid_key",
                 message,
-                "ask the reader to publish one, or leave --hybrid-only out"
+                "ask the reader to publish one; or accept classical encryption, without --hybrid-only"
             ),
             VaultCause.BeforeNewKey => new(ExitCode.Conflict, "root_is_changing", message, AfterRestore),
             VaultCause.Suspended => new(

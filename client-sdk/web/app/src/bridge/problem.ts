@@ -25,7 +25,7 @@ export type ProblemKind =
   | `passkey.${PasskeyFailure | "otherOutput" | "removed" | "tooMany"}`
   | `secret.${SecretProblem}`
   | `custody.${(typeof CUSTODY)[keyof typeof CUSTODY]}`
-  | `vault.${VaultFailure | Exclude<VaultCause, "other" | "tokenRejected" | "openedWithSheet" | "noHybridKey">}`
+  | `vault.${VaultFailure | Exclude<VaultCause, "other" | "tokenRejected" | "openedWithSheet">}`
   | `key.${"tooShort" | "empty" | "other" | "notNew" | "noSpare" | "stillNeeded"}`;
 
 export interface Problem {
@@ -149,7 +149,7 @@ function kindByName(error: Error): ProblemKind {
       }
       return cause === "tokenRejected"
         ? ofRejectedTokens([outcome])
-        : `vault.${cause === "other" || cause === "openedWithSheet" || cause === "noHybridKey" ? failure : cause}`;
+        : `vault.${cause === "other" || cause === "openedWithSheet" ? failure : cause}`;
     }
     default:
       return error.name in CUSTODY ? `custody.${CUSTODY[error.name as keyof typeof CUSTODY]}` : "unexpected";

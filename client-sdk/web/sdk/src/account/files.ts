@@ -40,7 +40,7 @@ export type AccountLogin = Pick<OpenIdTokens, "forNodes" | "forVault"> | Token;
 export type FilesOptions = TrustOptions &
   CallOptions &
   Omit<CustodianClientOptions, "token" | "logKeys" | "attemptStore"> &
-  Pick<VaultOptions, "publishHybridKey" | "requireHybridKey"> & {
+  Pick<VaultOptions, "publishHybridKey" | "requireHybridKey" | "allowDowngrade"> & {
     /**
      * Keeps the device's notes, its attempts and the vault's list of items. Default: IndexedDB, or memory on a platform without IndexedDB.
      */
@@ -75,6 +75,7 @@ export async function partsOf(files: PublishedFiles, login: AccountLogin, option
     ...{ token: atVault.token, audience: forVault.audience, subjectClaim: forVault.subjectClaim },
     publishHybridKey: options.publishHybridKey,
     requireHybridKey: options.requireHybridKey,
+    allowDowngrade: options.allowDowngrade,
     store: stores?.vault(`${place.id} ${user}`),
   };
   const custodians = set && new CustodianClient(set, ofNodes);

@@ -189,7 +189,8 @@ export class VaultExport {
   async *#received(): AsyncGenerator<ExportEntry> {
     const { session } = this.#vault;
     const consents = new Map<string, Uint8Array>();
-    for (const item of (await this.#read("received", async () => openGrants(session, await session.openKeyring(), consents))) ?? []) {
+    for (const item of (await this.#read("received", async () => openGrants(session, await session.openKeyring(), consents)))?.items ??
+      []) {
       yield* this.#grant("received", item.owner, item, textOfReceived(item, consents.get(item.signedGrant)));
     }
   }

@@ -53,7 +53,7 @@ export type VaultCause =
   | "openedWithSheet"
   /** The vault has no pass of this sheet. The owner has stopped or deleted the sheet, or has deleted the vault. */
   | "passRejected"
-  /** The reader has published no hybrid key, and `requireHybridKey` is set. */
+  /** The vault shows no hybrid key of the reader, and `requireHybridKey` or `allowDowngrade` refuses the classical one. */
   | "noHybridKey"
   /** The vault's operator has suspended the account. Nothing is deleted, and only the operator can end this. */
   | "suspended";

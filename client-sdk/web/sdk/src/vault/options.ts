@@ -7,6 +7,7 @@ import type { TokenCache } from "../transport/token-cache.js";
 import type { SubjectClaim, User } from "../transport/token.js";
 import type { ReadAhead } from "./account/read-ahead.js";
 import { VaultName } from "./formats/forms.js";
+import type { VaultContact } from "./results.js";
 
 /** Where a vault is. */
 export class VaultPlace {
@@ -70,13 +71,18 @@ export interface VaultOptions extends TransportOptions {
   /** Makes the account if the vault has none. Default true. */
   readonly createAccount?: boolean;
   /**
-   * Publishes the account's hybrid key whenever the client opens the account and finds none; with `ifNew`, only if this client begins the
-   * account. Others then share so that a quantum computer cannot read it later. A program of version 1.4 or earlier skips these shares. If
-   * publishing fails, the account still opens. Default false.
+   * Publishes the account's hybrid key whenever the client opens the account and finds none, or a foreign one; with `ifNew`, only if this
+   * client begins the account. Others then share so that a quantum computer cannot read it later. A program of version 1.4 or earlier skips
+   * these shares. If publishing fails, the account still opens. Default false.
    */
   readonly publishHybridKey?: boolean | "ifNew";
   /** Shares, answers and asks only if the reader has published a hybrid key; else fails with the cause `noHybridKey`. Default false. */
   readonly requireHybridKey?: boolean;
+  /**
+   * Decides whether to use the classical key of a reader who has had a hybrid share from the user, and whose hybrid key the vault no longer
+   * shows. If it returns false, the call fails with the cause `noHybridKey`. It must not change the vault. Default: always true.
+   */
+  readonly allowDowngrade?: (reader: VaultContact) => boolean | Promise<boolean>;
   /** Believes a vault that shows older data than the store has. Set it only when the user knows that a backup was restored. Default false. */
   readonly discardStore?: boolean;
   /**

@@ -5,18 +5,17 @@ import { FieldError } from "../../src/base/json.js";
 import { publicKeyOf } from "../../src/vault/formats/hybrid-jwe.js";
 import { kidOf } from "../../src/vault/formats/hybrid-key.js";
 import { open, seal } from "../../src/vault/formats/jose.js";
-import type { VaultOptions } from "../../src/entries/vault.js";
 import { readingKeyOf } from "../../src/vault/sharing/reading-key.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
-import { openWithHpke } from "./hpke.js";
+import { openWithHpke, openWithZeros } from "./hpke.js";
 
 const vector = readJson("docs/spec/vectors/hybrid.json");
 const key = { kty: "hybrid" as const, own: vector.own, vault: vector.vault };
 const opened = (jwe: string) => open("key", jwe, [key], vector.grant);
 
 async function sealFor(hybridSlot: string): Promise<string> {
-  return seal("key", bytesOf(vector.payload), await readingKeyOf({ ...vector, hybridSlot }, {} as VaultOptions), vector.grant);
+  return seal("key", bytesOf(vector.payload), await readingKeyOf({} as never, vector, { ...vector, hybridSlot }), vector.grant);
 }
 
 test("HybridVector_WithOwn_GivesThePublishedKeyAndOpens", async () => {
@@ -29,6 +28,12 @@ test("HybridJwe_OfTheSdk_OpensWithAnotherLibrary", async () => {
 });
 
 test.each<any>(vector.bad_jwes)("HybridJwe_Bad_IsRefused: $why", ({ text, says }) => expect(opened(text)).rejects.toThrow(says));
+
+test("HybridVector_WithAPointOfSmallOrder_HasNoOtherFault", async () => {
+  const { text } = vector.bad_jwes.find(({ why }: any) => why === "a point of small order");
+
+  expect(await openWithZeros(text, vector.own, vector.vault)).toBe(vector.payload);
+});
 
 test.each<any>(vector.bad_slots)("HybridKey_Bad_IsRefused: $why", ({ text, says }) => expect(sealFor(text)).rejects.toThrow(says));
 

@@ -1,9 +1,13 @@
-import { bytesOf } from "../../src/base/bytes.js";
+import { bytesOf, randomBytes } from "../../src/base/bytes.js";
+import { toBase64Url } from "../../src/base/base64.js";
+import { open } from "../../src/vault/flows/opening.js";
+import { putSigned } from "../../src/vault/slots/slots.js";
 import { openState } from "../../src/vault/account/device-state.js";
 import { findInvitation, contactFileOf } from "../../src/vault/formats/invitation.js";
-import { keyOfRoot, type Keyring, keyrings } from "../../src/vault/formats/keyring.js";
+import { publicKeyOf } from "../../src/vault/formats/hybrid-jwe.js";
+import { hybridKeys, keyOfRoot, type Keyring, keyrings } from "../../src/vault/formats/keyring.js";
 import { type Request, requests } from "../../src/vault/formats/request.js";
-import type { VaultClient } from "../../src/entries/vault.js";
+import type { VaultClient, VaultOptions } from "../../src/entries/vault.js";
 import { type Line, VAULT } from "../harness/line.js";
 import { realm } from "../harness/user.js";
 import { memoryStore, opened } from "./opened.js";
@@ -39,6 +43,15 @@ export async function keyringOf({ reopen, root }: Person): Promise<Keyring> {
   const [store, key] = [memoryStore(), keyOfRoot(root, VAULT)];
   await reopen(root, { store });
   return keyrings.open((await openState((await store.load())!, key))!.keyring, key);
+}
+
+/** Publishes somebody else's hybrid key under the account's own signature. */
+export async function publishForeignKey(root: Uint8Array, options: VaultOptions): Promise<void> {
+  const session = await open(root, options);
+  const { key } = publicKeyOf({ kty: "hybrid", own: toBase64Url(randomBytes(32)), vault: VAULT });
+  await session.inTurn((turn) =>
+    putSigned(session, turn, async (place, signing) => ({ jws: await hybridKeys.sign({ ...place, key, time: Date.now() }, signing) })),
+  );
 }
 
 /** The link of a request for a name, an optional passport and an address. The SDK has no business's side. */

@@ -88,7 +88,7 @@ internal static class VaultGetCommand
         CancellationToken cancellation
     )
     {
-        IReadOnlyList<SharedItem> all = await call.Client.SharedWithMeAsync(cancellation);
+        IReadOnlyList<SharedItem> all = await ContactAdvice.ReadSharedAsync(call, cancellation);
         SharedItem[] found =
         [
             .. all.Where(item => ContactNames.IsMeant(item.Owner, contact) && (grant is null || item.Id.ToString() == grant)),

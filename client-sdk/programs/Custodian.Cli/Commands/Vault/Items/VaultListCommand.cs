@@ -34,7 +34,7 @@ internal static class VaultListCommand
             IReadOnlyList<VaultItem> items = call.List();
             IReadOnlyList<VaultItem> trashed = call.Folders.ListTrash();
             bool showsTrash = call.Parsed.GetValue(trash);
-            IReadOnlyList<SharedItem> received = await call.Client.SharedWithMeAsync(cancellation);
+            IReadOnlyList<SharedItem> received = await ContactAdvice.ReadSharedAsync(call, cancellation);
             var names = items.Concat(trashed).ToDictionary(item => item.Id, item => item.Card.Name);
             IReadOnlyList<VaultItem> old = call.Client.ListOldVersions();
             ListedUpload[] waiting = WaitingUploads.Of(call);

@@ -1,3 +1,4 @@
+using Custodian.Cli.Commands.Vault.Sharing;
 using Custodian.Cli.State;
 using Custodian.Cli.State.Keys;
 using Custodian.Cli.State.Logins;
@@ -286,6 +287,7 @@ internal sealed class VaultAccess
             IsKeyHeldByPlatform = NamesService(parsed),
             AllowLocalRequests = AllowsLocalRequests is not null && parsed.GetValue(AllowsLocalRequests),
             RequireHybridKey = Sends && parsed.GetValue(_hybridOnly),
+            AllowDowngrade = (reader, cancellation) => ConsentQuestion.AllowsDowngradeAsync(caller, reader.Name, cancellation),
             NewWebHandler = environment.NewWebHandler,
             TimeProvider = environment.Time,
             ReadingKeyBits = environment.ReadingKeyBits,

@@ -31,6 +31,21 @@ internal static class ContactAdvice
         }
     }
 
+    /// <summary>Lists what contacts share with the user, and warns of each contact whose share the user's keys do not open.</summary>
+    internal static async Task<IReadOnlyList<SharedItem>> ReadSharedAsync(VaultCommandContext call, CancellationToken cancellation)
+    {
+        ReceivedShares received = await call.Client.ReceivedSharesAsync(cancellation);
+        foreach (VaultContact owner in received.UnreadableFrom)
+        {
+            call.Reporter.Warn(
+                $"{call.ReadContacts().Of(owner)} shares something with you that is damaged, or for a key that is not yours",
+                "run custody vault hybrid-key --publish, or custody stolen after a theft; then have it withdrawn and shared again"
+            );
+        }
+
+        return received.Items;
+    }
+
     /// <summary>The user's invitation, unless the contact has shown that they have it.</summary>
     internal static string? InvitationToSend(VaultCommandContext call, VaultContact contact) =>
         call.Client.IsKnownTo(contact) ? null : call.Client.Invitation;

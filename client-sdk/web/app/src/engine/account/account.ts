@@ -27,6 +27,8 @@ export class Account {
 
   /** It rises when a tab may have changed what the custodians keep. */
   keyChanges = 0;
+  /** True only during a call for which the person has accepted the reader's classical key. */
+  allowsDowngrade = false;
 
   readonly #person: string;
   readonly #otherTabs = new BroadcastChannel("key");
@@ -65,6 +67,7 @@ export class Account {
       fetchContactFile: fetchInWorker,
       // For an older vault, the person decides: they may still use a program that skips hybrid shares.
       publishHybridKey: "ifNew",
+      allowDowngrade: () => this.allowsDowngrade,
     };
     this.sdk = new CustodianAccount(
       { custodians: this.firstCustody, service: this.service, vault: this.vaultOptions, ...this.reporting },

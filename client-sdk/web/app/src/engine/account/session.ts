@@ -90,6 +90,12 @@ export class Session implements OpenVault {
     }
   }
 
+  /** The same for a change that encrypts for somebody else. */
+  async send<T>(allowsDowngrade: boolean, work: (vault: VaultClient) => Promise<T>): Promise<T> {
+    this.account.allowsDowngrade = allowsDowngrade;
+    return this.change(work).finally(() => (this.account.allowsDowngrade = false));
+  }
+
   /** Reads the changes of other devices. */
   async refresh(): Promise<void> {
     // After a walk, the vault may have failed to open with the new key.

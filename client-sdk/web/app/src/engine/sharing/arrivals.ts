@@ -51,7 +51,7 @@ export class Arrivals {
     const all = await this.session.vault.contacts.list();
     const contacts = JSON.stringify(all);
     if (this.#fetched?.contacts !== contacts) {
-      this.#fetched = { contacts, shares: all.length > 0 ? this.shares.received() : Promise.resolve([]) };
+      this.#fetched = { contacts, shares: all.length > 0 ? this.shares.received().then(({ items }) => items) : Promise.resolve([]) };
     }
     return this.#fetched.shares;
   }

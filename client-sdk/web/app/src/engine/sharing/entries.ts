@@ -1,5 +1,5 @@
 /** Turns the person's shares into the entries of the screen. Pure. */
-import type { VaultItem, VaultShare } from "@custodian/client/vault";
+import type { SharedItem, VaultItem, VaultShare } from "@custodian/client/vault";
 
 export interface GivenItem {
   readonly share: string;
@@ -17,7 +17,8 @@ export interface Entry {
   /** A business's domain, or the person's name for a contact. Empty if the contact was removed. */
   readonly reader: string;
   readonly isBusiness: boolean;
-  readonly isHybrid: boolean | undefined;
+  /** `mixed`: it is hybrid, but a version in it was also shared classically. */
+  readonly encryption: "hybrid" | "mixed" | "classical";
   readonly purpose: string | undefined;
   readonly state: "running" | "stopped" | "over";
   /** When it ends, or has ended. */
@@ -30,6 +31,7 @@ export function entriesOf(shares: readonly VaultShare[], newest: readonly VaultI
   const names = new Map([...newest, ...old].map(({ id, version, card }) => [`${id} ${version}`, card.name]));
   const versions = new Map(newest.map(({ id, version }) => [id, version]));
   const entries = new Map<string, Entry>();
+  const encryptionOf = encryptionAmong(shares);
   for (const share of shares) {
     const { id, attribute, version, question } = share;
     const ending = endingOf(share, now);
@@ -38,7 +40,7 @@ export function entriesOf(shares: readonly VaultShare[], newest: readonly VaultI
       id,
       reader: question?.domain ?? share.reader.name,
       isBusiness: question !== undefined,
-      isHybrid: share.isHybrid,
+      encryption: encryptionOf(share),
       purpose: share.consent?.purpose,
       ...ending,
       items: [],
@@ -50,9 +52,18 @@ export function entriesOf(shares: readonly VaultShare[], newest: readonly VaultI
       version,
       isOld: version < (versions.get(attribute) ?? 0),
     });
-    entries.set(group, entry);
+    entries.set(group, entry.encryption === "hybrid" ? { ...entry, encryption: encryptionOf(share) } : entry);
   }
   return [...entries.values()];
+}
+
+type SharedVersion = Pick<SharedItem, "attribute" | "version" | "isHybrid">;
+
+/** All shares of a version wrap the same key. So one classical share exposes that version, even after it has ended. */
+export function encryptionAmong(shares: readonly SharedVersion[]): (share: SharedVersion) => Entry["encryption"] {
+  const nameOf = ({ attribute, version }: SharedVersion): string => JSON.stringify([attribute, version]);
+  const exposed = new Set(shares.filter(({ isHybrid }) => !isHybrid).map(nameOf));
+  return (share) => (!share.isHybrid ? "classical" : exposed.has(nameOf(share)) ? "mixed" : "hybrid");
 }
 
 function endingOf({ withdrawn, until }: VaultShare, now: Date): Pick<Entry, "state" | "end"> {

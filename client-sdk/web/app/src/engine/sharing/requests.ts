@@ -43,8 +43,13 @@ export class Requests {
   }
 
   /** The SDK refuses if there is an answer that `request` does not list. So a second call never answers twice. */
-  async answer(request: OpenedRequest, items: readonly (ChosenItem | null)[], confirmed: readonly RequestWarning[]): Promise<GivenAnswer> {
-    return this.session.change((vault) =>
+  async answer(
+    request: OpenedRequest,
+    items: readonly (ChosenItem | null)[],
+    confirmed: readonly RequestWarning[],
+    allowsDowngrade = false,
+  ): Promise<GivenAnswer> {
+    return this.session.send(allowsDowngrade, (vault) =>
       vault.requests.answer(request, items, confirmed).catch(async (thrown: unknown) => {
         const arrived = problemOf(thrown).mayHaveChanged && (await this.#findNewAnswer(request).catch(() => undefined));
         if (!arrived) {

@@ -14,7 +14,7 @@ import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
 import { filingOf } from "../items/filing.js";
 import { agreedNameOf } from "./agreed-name.js";
-import { entriesOf, type Entry } from "./entries.js";
+import { encryptionAmong, entriesOf, type Entry } from "./entries.js";
 import { accountOf } from "./naming.js";
 
 /** It may come from a thief, if its sender is not confirmed. */
@@ -22,7 +22,7 @@ interface FromContact {
   readonly isConfirmed: boolean;
 }
 
-export type Received = SharedItem & FromContact & Pick<Entry, "state"> & { readonly name: string | undefined };
+export type Received = SharedItem & FromContact & Pick<Entry, "state" | "encryption"> & { readonly name: string | undefined };
 export type Ask = VaultAsk & FromContact;
 export type Readings = Omit<VaultHistory, "events">;
 
@@ -69,23 +69,26 @@ export class Shares {
     return { lastRead, isSigned, isCutOff };
   }
 
-  async share(item: ChosenItem, reader: VaultContact, consent: VaultConsent, until: Date): Promise<void> {
-    await this.session.change(({ shares }) => shares.share(item, reader, consent, until));
+  async share(item: ChosenItem, reader: VaultContact, consent: VaultConsent, until: Date, allowsDowngrade = false): Promise<void> {
+    await this.session.send(allowsDowngrade, ({ shares }) => shares.share(item, reader, consent, until));
   }
 
   async stop(ids: readonly string[]): Promise<void> {
     return this.session.change(({ shares }) => shares.withdraw(...ids));
   }
 
-  async received(): Promise<Received[]> {
+  async received(): Promise<{ items: Received[]; unreadableFrom: VaultContact[] }> {
     const { vault } = this.session;
-    const [items, isConfirmed, now] = [await vault.shares.sharedWithMe(), await this.#confirmation(), vault.now];
-    return items.map((item) => ({
+    const [received, isConfirmed, now] = [await vault.shares.received(), await this.#confirmation(), vault.now];
+    const encryptionOf = encryptionAmong(received.items);
+    const items = received.items.map((item): Received => ({
       ...item,
+      encryption: encryptionOf(item),
       name: agreedNameOf(item.consent.text),
       isConfirmed: isConfirmed(item.owner),
       state: item.isWithdrawn ? "stopped" : item.until <= now ? "over" : "running",
     }));
+    return { items, unreadableFrom: received.unreadableFrom };
   }
 
   /**
@@ -145,8 +148,8 @@ export class Shares {
     return (await this.session.vault.asks.list()).map((ask) => ({ ...ask, isConfirmed: isConfirmed(ask.from) }));
   }
 
-  async answer(ask: VaultAsk, item: ChosenItem, until: Date): Promise<void> {
-    await this.session.change(({ asks }) => asks.answer(ask, item, until));
+  async answer(ask: VaultAsk, item: ChosenItem, until: Date, allowsDowngrade = false): Promise<void> {
+    await this.session.send(allowsDowngrade, ({ asks }) => asks.answer(ask, item, until));
   }
 
   async decline(ask: VaultAsk): Promise<void> {

@@ -112,7 +112,6 @@ export function Select(props: { label: string; value: string; onChange: (value: 
   );
 }
 
-export function Encryption({ isHybrid }: { isHybrid: boolean | undefined }): ReactNode {
-  const t = useTexts().hybridKey;
-  return <p className="muted small">{isHybrid ? t.hybrid : t.classical}</p>;
+export function Encryption({ kind }: { kind: "hybrid" | "received" | "mixed" | "classical" }): ReactNode {
+  return <p className="muted small">{useTexts().hybridKey[kind]}</p>;
 }

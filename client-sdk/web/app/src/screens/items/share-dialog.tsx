@@ -5,6 +5,7 @@ import { engine } from "../../page/engine.js";
 import { useLanguage, useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
 import { useAgreement } from "../../parts/sharing/agreement.js";
+import { useDowngrade } from "../../parts/sharing/downgrade.js";
 import { MustAddYou } from "../../parts/sharing/my-link.js";
 import { ReadingDialog } from "../../parts/sharing/reading-dialog.js";
 import { Select } from "../../parts/sharing/share-cards.js";
@@ -53,15 +54,12 @@ function ShareForm({ title, newest, contacts, now, onClose }: Choices & { title:
   const [typed, setTyped] = useState("");
   const [reader, purpose] = [chosen ? contacts[Number(chosen)] : undefined, typed.trim()];
   const { form, agreed } = useAgreement(reader?.name, newest, now);
+  const downgrade = useDowngrade(chosen);
   async function share(): Promise<void> {
     if (reader && agreed) {
       const text = `${t.purpose}: ${purpose}\n\n${agreed.sentence}`;
-      await engine().shares.share(
-        newest,
-        reader,
-        { purpose, controller: reader.name, text, withdraw: agreed.withdraw, language },
-        agreed.until,
-      );
+      const consent = { purpose, controller: reader.name, text, withdraw: agreed.withdraw, language };
+      await downgrade.send((isAllowed) => engine().shares.share(newest, reader, consent, agreed.until, isAllowed));
       toast(t.shared);
     }
   }
@@ -88,6 +86,7 @@ function ShareForm({ title, newest, contacts, now, onClose }: Choices & { title:
       <Field label={t.purpose} hint={t.purposeHint} value={typed} onChange={setTyped} maxLength={LONGEST_PURPOSE} />
       {form}
       {reader && <MustAddYou contact={reader} />}
+      {downgrade.question}
     </FormDialog>
   );
 }

@@ -6,6 +6,7 @@ import { useFormats } from "../../page/formats.js";
 import { useLanguage, useTexts } from "../../page/language.js";
 import { go } from "../../page/route.js";
 import { useAction } from "../../page/work.js";
+import { useDowngrade } from "../../parts/sharing/downgrade.js";
 import { nameOf } from "../../parts/sharing/kinds.js";
 import { Button } from "../../ui/button.js";
 import { Gate, Points } from "../../ui/gate.js";
@@ -37,6 +38,7 @@ export function Consent({ request, items, onAnswered, onOutdated }: ConsentProps
   const [refusals, setRefusals] = useState(0);
   const [isAnswered, setIsAnswered] = useState(false);
   const { run, isRunning, problem, clear } = useAction();
+  const downgrade = useDowngrade();
   const form = useRef<HTMLFieldSetElement>(null);
   useEffect(() => form.current?.querySelector<HTMLElement>("[data-missing] :is(.input, button, input:not([hidden]))")?.focus(), [refusals]);
 
@@ -54,7 +56,7 @@ export function Consent({ request, items, onAnswered, onOutdated }: ConsentProps
       change(at, item ? { choice: { from: "vault", item } } : {});
       answers.push(item);
     }
-    onAnswered((await engine().requests.answer(request, answers, confirmed)).code);
+    onAnswered((await downgrade.send((isAllowed) => engine().requests.answer(request, answers, confirmed, isAllowed))).code);
     setIsAnswered(true);
   }
 
@@ -95,6 +97,7 @@ export function Consent({ request, items, onAnswered, onOutdated }: ConsentProps
         ]}
       />
       {refusals > 0 && included.length === 0 && <Notice tone="warning">{t.nothingChosen}</Notice>}
+      {downgrade.question}
       <ProblemNotice problem={problem} onRetry={problem?.kind === "vault.outdated" ? reopen : undefined} />
       {isWorking && <Progress label={included.every(({ choice }) => choice.from === "vault") ? t.sharing : t.storing} />}
       <div className="stack tight">

@@ -178,6 +178,10 @@ export const problems: typeof english.problems = {
     "Der Link dieses Kontakts ist veraltet",
     "Bitten Sie um einen neuen Link und fügen Sie ihn unter „Kontakte“ hinzu.",
   ],
+  "vault.noHybridKey": [
+    "Für diesen Empfänger gibt es keine quantensichere Verschlüsselung mehr",
+    "Noch ist nichts geteilt. Er hat sie ausgeschaltet, oder der Tresor verbirgt seinen Schlüssel. Fragen Sie im Zweifel erst nach.",
+  ],
   "vault.deviceFull": ["Auf diesem Gerät ist kein Platz für die Datei", "Schaffen Sie Platz und versuchen Sie es erneut."],
   "vault.linkDamaged": ["Dieser Link ist beschädigt", "Kopieren Sie ihn noch einmal ganz, oder bitten Sie um einen neuen."],
   "vault.requestExpired": ["Diese Anfrage ist abgelaufen", "Gehen Sie zurück zur Website des Absenders und beginnen Sie neu."],

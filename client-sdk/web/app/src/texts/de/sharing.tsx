@@ -88,6 +88,9 @@ export const sharedWithMe: typeof english.sharedWithMe = {
   none: "Mit Ihnen wird gerade nichts geteilt",
   begin: "Wenn Sie etwas erwarten, prüfen Sie, ob Sie und die andere Person einander unter „Kontakte“ hinzugefügt haben.",
   toContacts: "Zu den Kontakten",
+  unreadable: (name: ReactNode) => <>{name} teilt etwas, das Sie nicht öffnen können</>,
+  shareAgain:
+    "Es ist beschädigt oder für einen fremden Schlüssel bestimmt. Falls die quantensichere Verschlüsselung aus ist, schalten Sie sie ein. Bitten Sie dann darum, die Freigabe zu beenden und neu zu erteilen. Wenn Sie einen Diebstahl vermuten, wählen Sie zuerst unter „Schutz“ „Mein Gerät wurde gestohlen“.",
   current: "Laufende Freigaben",
   ended: "Beendet",
   running: (time: string) => `Für Sie lesbar bis ${time}`,
@@ -128,6 +131,9 @@ export const hybridKey: typeof english.hybridKey = {
   decline: "Nein, danke",
   on: "Quantensichere Verschlüsselung ist für neu Geteiltes eingeschaltet.",
   off: "Quantensichere Verschlüsselung ist ausgeschaltet.",
+  downgrade: "Diesmal mit der üblichen Verschlüsselung teilen",
   hybrid: "Quantensichere Verschlüsselung",
+  received: "Quantensicher verschlüsselt an Sie gesendet",
+  mixed: "Nicht quantensicher, weil dieselbe Version auch mit der üblichen Verschlüsselung geteilt wurde",
   classical: "Übliche Verschlüsselung, nicht quantensicher",
 };

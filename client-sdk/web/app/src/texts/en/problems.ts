@@ -118,6 +118,10 @@ export const problems: Record<ProblemKind, Pair> = {
   "vault.accountFull": ["Your vault is full", "Delete items or old versions that you no longer need."],
   "vault.contentTooLarge": ["That file is too large", "Your vault takes only smaller files."],
   "vault.contactKeysDiffer": ["This contact's link is out of date", "Ask them for a new link, and add it under Contacts."],
+  "vault.noHybridKey": [
+    "Quantum-safe encryption is no longer available for this reader",
+    "Nothing is shared yet. They may have turned it off, or the vault may be hiding their key. If in doubt, ask them first.",
+  ],
   "vault.deviceFull": ["This device has no room for the file", "Free some space, and try again."],
   "vault.linkDamaged": ["This link is damaged", "Copy all of it again, or ask the sender for a new one."],
   "vault.requestExpired": ["This request has expired", "Go back to the sender's website, and begin again."],

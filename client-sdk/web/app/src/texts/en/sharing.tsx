@@ -88,6 +88,9 @@ export const sharedWithMe = {
   none: "Nothing is shared with you right now",
   begin: "If you expect something, check that you and the other person have added each other under Contacts.",
   toContacts: "Go to Contacts",
+  unreadable: (name: ReactNode) => <>{name} shares something that you cannot open</>,
+  shareAgain:
+    "It is damaged, or for a key that is not yours. If quantum-safe encryption is off, turn it on. Then ask them to stop this share and make a new one. If you suspect a theft, first choose “My device was stolen” under Protection.",
   current: "Shared with you now",
   ended: "Ended",
   running: (time: string) => `You can read it until ${time}`,
@@ -127,6 +130,9 @@ export const hybridKey = {
   decline: "No, thanks",
   on: "Quantum-safe encryption is on for new shares.",
   off: "Quantum-safe encryption is off.",
+  downgrade: "Share with standard encryption this time",
   hybrid: "Quantum-safe encryption",
+  received: "Sent to you with quantum-safe encryption",
+  mixed: "Not quantum-safe, because the same version was also shared with standard encryption",
   classical: "Standard encryption, not quantum-safe",
 };

@@ -133,7 +133,7 @@ export async function replaceKeys(session: Session): Promise<void> {
   await session.refresh();
   // Replacing the keys invalidates the published post-quantum (hybrid) key. A crash before a new one is published leaves none.
   const hybridKey = new HybridKey(session);
-  const isWanted = session.calls.options.publishHybridKey === true || (await hybridKey.isPublished());
+  const isWanted = session.calls.options.publishHybridKey === true || (await hybridKey.findSlot()) !== undefined;
   await changeAllKeys(session);
   if (isWanted) {
     await hybridKey.publishIfMissing();

@@ -68,8 +68,13 @@ export async function openHybrid(name: string, jwe: string, kid: Hash, keys: rea
   if (!key) {
     throw new FieldError(`${name}.header.kid`, "a reading key of this account");
   }
+  let shared;
   try {
-    const shared = withSeed(key, (seed) => kem.decapsulate(encapsulation, seed));
+    shared = withSeed(key, (seed) => kem.decapsulate(encapsulation, seed));
+  } catch {
+    throw new FieldError(name, "a JWE whose encrypted key has no point of small order");
+  }
+  try {
     return await withCipher("decrypt", shared, header, concat(ciphertext, tag));
   } catch {
     throw new FieldError(name, "encrypted under the expected key");

@@ -56,7 +56,7 @@ export function readPass(jws: string): HeldPass | undefined {
 }
 
 /** The same for a hybrid key. */
-export function readHybridKeySlot(jws: string): Pick<HeldSlot, "id"> | undefined {
+export function readHybridKeySlot(jws: string): (v.InferOutput<typeof HybridKeySlot> & Pick<HeldSlot, "id">) | undefined {
   return readPayload(HybridKeySlot, jws);
 }
 

@@ -43,7 +43,7 @@ export class Asks {
     const users = { vault: account.vault, asker: userOf(account), owner: userOf(contact) };
     const jws = await asks.sign({ v: 1, ...users, kind, consent: { ...termsOf(consent), time }, time }, keyring.signing);
     const keys = await keysOf(calls, contact);
-    const reading = await readingKeyOf(keys, calls.options);
+    const reading = await readingKeyOf(this.#session, contact, keys);
     if (keys.counter > contact.counter && !this.#session.isReadOnly) {
       await this.#session.change((draft) => {
         const known = knownContact(draft.keyring, owner);

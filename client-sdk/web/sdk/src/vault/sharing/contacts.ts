@@ -98,7 +98,7 @@ export class Contacts {
     const number = (await openIntroductions(this.#session, keyring)).some((one) => isFrom(known, one)) ? undefined : drawNumber();
     const signing = publicOf(keyring.signing);
     const jws = await introductions.sign({ v: 1, ...account, signing, to: userOf(known), number }, keyring.signing);
-    const ask = await sealPadded("ask", bytesOf(jws), await readingKeyOf(await keysOf(calls, known), calls.options));
+    const ask = await sealPadded("ask", bytesOf(jws), await readingKeyOf(this.#session, known, await keysOf(calls, known)));
     await calls.unary(Vault.method.ask, { ...userOf(known), ask });
     return number;
   }
@@ -175,7 +175,7 @@ export class Contacts {
     return (
       (await openIntroductions(this.#session, keyring)).some((one) => isFrom(known, one)) ||
       (await openAsks(this.#session, narrowed)).length > 0 ||
-      (await openGrants(this.#session, narrowed)).length > 0
+      (await openGrants(this.#session, narrowed)).items.length > 0
     );
   }
 

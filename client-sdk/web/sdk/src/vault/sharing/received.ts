@@ -12,10 +12,10 @@ import { isHybrid } from "../formats/hybrid-key.js";
 import { type Introduction, introductions } from "../formats/introduction.js";
 import type { Invitation } from "../formats/invitation.js";
 import { openPadded, orNothing } from "../formats/jose.js";
-import { type Keyring, readingKeysOf, withoutFormerKeys } from "../formats/keyring.js";
+import { type Contact, type Keyring, readingKeysOf, withoutFormerKeys } from "../formats/keyring.js";
 import { thumbprintOf } from "../formats/keys.js";
 import { contactOf, describeContact, findContact, presentKey } from "./contact-rules.js";
-import type { SharedItem, VaultAsk } from "./results.js";
+import type { ReceivedShares, SharedItem, VaultAsk } from "./results.js";
 import { consentOf } from "./words.js";
 
 /** A page has about 4 MiB of grants. The first one also has the asks, and the Changes that the device lacks. */
@@ -28,22 +28,20 @@ const decoder = new TextDecoder();
  * Reads all grants for the account, page by page. Newest first.
  * @param consents Gets the bytes of each consent, by the signed grant.
  */
-export async function openGrants(
-  { calls, account, state }: Session,
-  keyring: Keyring,
-  consents?: Map<string, Uint8Array>,
-): Promise<SharedItem[]> {
+export async function openGrants(session: Session, keyring: Keyring, consents?: Map<string, Uint8Array>): Promise<ReceivedShares> {
+  const { calls, state } = session;
   const seen = new Set<Hash>();
-  const items: (SharedItem | undefined)[] = [];
+  const all: (SharedItem | Contact | undefined)[] = [];
   for (let total = Infinity; seen.size < total;) {
     const request = { since: BigInt(state.counter), grantsAfter: seen.size };
     const page = await calls.stream(Vault.method.open, () => request, readPage, { limit: LONGEST_PAGE });
     // If a grant arrived after the last page, the others moved back by one, and one of them comes twice.
     const fresh = page.grants.filter(({ grant }) => seen.size < seen.add(hashOf(grant)).size);
     total = fresh.length > 0 ? Math.min(total, page.total) : 0;
-    items.push(...(await mapInBatches(fresh, (received) => orNothing(openGrant(received, account, keyring, consents)))));
+    all.push(...(await mapInBatches(fresh, (received) => orNothing(openGrant(received, session, keyring, consents)))));
   }
-  return items.filter((item) => item !== undefined);
+  const items = all.filter((one) => one !== undefined && "consent" in one);
+  return { items, unreadableFrom: [...new Set(all.filter((one) => one !== undefined && "sub" in one))].map(contactOf) };
 }
 
 /** The asks of the vault's last answer, in the order of their arrival. */
@@ -95,26 +93,33 @@ async function readPage(messages: AsyncIterable<OpenResponse>): Promise<{ total:
   return page;
 }
 
+/** If a grant is in force and does not open, the result is its owner. */
 async function openGrant(
   received: ReceivedGrant,
-  account: Account,
+  { account, calls }: Session,
   keyring: Keyring,
   consents?: Map<string, Uint8Array>,
-): Promise<SharedItem | undefined> {
+): Promise<SharedItem | Contact | undefined> {
   const isWithdrawn = received.withdrawal !== "";
   const grant = await verifyGrant(received.grant, isWithdrawn, account, keyring);
   if (!grant) {
     return undefined;
   }
-  const { consent } = await openAsReader(decoder.decode(received.consent), readingKeysOf(keyring, account.vault));
-  consents?.set(received.grant, consent);
+  const opening = openAsReader(decoder.decode(received.consent), readingKeysOf(keyring, account.vault));
+  const consent = await orNothing(opening.then(({ consent: bytes }) => ({ bytes, words: readConsent(bytes, grant) })));
+  if (!consent) {
+    return !isWithdrawn && grant.until > calls.now ? findContact(keyring, grant.owner) : undefined;
+  }
+  consents?.set(received.grant, consent.bytes);
   return {
     id: grant.id,
     owner: describeContact(keyring, grant.owner),
+    attribute: grant.attribute,
+    version: grant.version,
     from: moment(grant.from),
     until: moment(grant.until),
     isWithdrawn,
-    consent: consentOf(readConsent(consent, grant)),
+    consent: consentOf(consent.words),
     isHybrid: isHybrid(grant.reader.key),
     signedGrant: received.grant,
   };

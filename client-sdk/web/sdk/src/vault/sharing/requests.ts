@@ -111,7 +111,7 @@ export class Requests {
   ): Promise<void> {
     const { calls } = this.#session;
     const keys = await keysOf(calls, contact);
-    const reading = await readingKeyOf(keys, calls.options);
+    const reading = await readingKeyOf(this.#session, contact, keys);
     await keepConfirmed(draft, withKeys(contact, keys));
     const holder = this.#session.isOfService ? "platform" : (calls.options.holder ?? "user");
     const shared = { request, items: [...gifts.keys()], signing: publicOf(draft.signing), code, holder };

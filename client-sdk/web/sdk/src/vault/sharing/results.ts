@@ -39,7 +39,7 @@ export interface VaultShare {
   readonly consent: VaultConsent | undefined;
   /** Undefined if the grant answers no request of a business. */
   readonly question: AnsweredQuestion | undefined;
-  /** Whether it is for the reader's hybrid key. If not, a quantum computer could open this version in a copy of the vault. */
+  /** Whether it is for the reader's hybrid key. A quantum computer could open a version that has any share without it. */
   readonly isHybrid?: boolean;
   /** The grant as the user's key signed it. */
   readonly signedGrant: string;
@@ -57,15 +57,26 @@ export interface AnsweredQuestion {
 export interface SharedItem {
   readonly id: GrantId;
   readonly owner: VaultContact;
+  /** The id of the item in its owner's vault. */
+  readonly attribute?: AttributeId;
+  readonly version?: number;
   readonly from: Date;
   readonly until: Date;
   readonly isWithdrawn: boolean;
   /** These words bind the user. */
   readonly consent: VaultConsent;
-  /** Whether it is for the reader's hybrid key. If not, a quantum computer could open this version in a copy of the vault. */
+  /** Whether it is for the reader's hybrid key. A quantum computer could open a version that has any share without it. */
   readonly isHybrid?: boolean;
   /** The grant as its owner signed it. */
   readonly signedGrant: string;
+}
+
+/** Everything that contacts share with the user. */
+export interface ReceivedShares {
+  /** The shares that the user's keys open, in force or not. */
+  readonly items: SharedItem[];
+  /** The contacts with a share in force that is damaged, or for a foreign key. Tell the user. */
+  readonly unreadableFrom: VaultContact[];
 }
 
 /** A contact asks the user for an item. */

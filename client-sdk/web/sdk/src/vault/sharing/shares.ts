@@ -19,7 +19,7 @@ import { openGiven } from "./given.js";
 import { findVersionToShare, give } from "./giving.js";
 import { readingKeyOf } from "./reading-key.js";
 import { openGrants, verifyGrant } from "./received.js";
-import type { ChosenItem, GrantId, SharedItem, VaultConsent, VaultShare } from "./results.js";
+import type { ChosenItem, GrantId, ReceivedShares, SharedItem, VaultConsent, VaultShare } from "./results.js";
 import { termsOf } from "./words.js";
 
 const decoder = new TextDecoder();
@@ -63,7 +63,7 @@ export class Shares {
       .change(async (draft) => {
         const contact = await requireReader(draft, reader, seen);
         const keys = await keysOf(session.calls, contact);
-        const reading = await readingKeyOf(keys, session.calls.options);
+        const reading = await readingKeyOf(session, contact, keys);
         keep(draft, withKeys(contact, keys));
         hash = await give(draft, gift, keys, reading, { consent: writeConsent(terms, draft.now) }, until.getTime());
       })
@@ -90,6 +90,11 @@ export class Shares {
 
   /** Asks the vault what contacts share with the user, in force or not. Newest first. */
   async sharedWithMe(): Promise<SharedItem[]> {
+    return (await this.received()).items;
+  }
+
+  /** The same, and whose shares the user's keys do not open. */
+  async received(): Promise<ReceivedShares> {
     await this.#session.refresh();
     return openGrants(this.#session, await this.#session.openKeyring());
   }

@@ -1,7 +1,7 @@
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import type { Session } from "../account/session.js";
 import { VaultError } from "../errors.js";
-import { userOf } from "../formats/forms.js";
+import { isSameAccount, userOf } from "../formats/forms.js";
 import { hybridKeys } from "../formats/keyring.js";
 import { readHybridKeySlot } from "../formats/slot.js";
 import { isTooOld, putSigned, removeSigned } from "./slots.js";
@@ -15,19 +15,19 @@ export class HybridKey {
     this.#session = session;
   }
 
-  /** Asks the vault whether others get the key. */
+  /** Asks the vault whether others get the user's own key. A foreign one, which a thief of the user's keys can sign, does not count. */
   async isPublished(): Promise<boolean> {
-    return (await this.#find()) !== undefined;
+    const slot = await this.findSlot();
+    return slot !== undefined && isSameAccount(slot, this.#session.account) && slot.key === (await this.#ownKey());
   }
 
-  /** Tell the user first that their programs of version 1.4 or earlier will not show what is shared for this key. */
+  /** Replaces any other key. Tell the user first that their programs of version 1.4 or earlier will not show what is shared for it. */
   async publish(): Promise<void> {
     const session = this.#session;
-    const { publicKeyOf } = await import("../formats/hybrid-jwe.js");
     try {
       await session.inTurn((turn) =>
         putSigned(session, turn, async (place, signing) => {
-          const { key } = publicKeyOf({ kty: "hybrid", own: (await session.openKeyring()).own, vault: place.vault });
+          const key = await this.#ownKey();
           return { jws: await hybridKeys.sign({ ...place, key, time: session.calls.now }, signing) };
         }),
       );
@@ -39,14 +39,14 @@ export class HybridKey {
   /** Has others encrypt for the classical key again. The user still reads what was shared for the hybrid key. */
   async remove(): Promise<void> {
     await this.#session.refresh();
-    const id = await this.#find();
+    const id = (await this.findSlot())?.id;
     if (id) {
       await removeSigned(this.#session, id);
     }
   }
 
   /**
-   * The caller's own work matters more, so a failure throws nothing.
+   * Also replaces a foreign key. The caller's own work matters more, so a failure throws nothing.
    * @internal
    */
   async publishIfMissing(): Promise<void> {
@@ -59,11 +59,16 @@ export class HybridKey {
     }
   }
 
-  /** The id of the slot that the vault shows, if the account's present key has signed it. */
-  async #find(): Promise<string | undefined> {
+  /** @internal The slot that the vault shows, if the account's present key has signed it. */
+  async findSlot(): Promise<ReturnType<typeof readHybridKeySlot>> {
     const { calls, account } = this.#session;
     const { hybridKey } = await calls.unary(Vault.method.getKeys, userOf(account));
     const isSigned = await hybridKeys.isSignedBy(hybridKey, (await this.#session.openKeyring()).signing);
-    return isSigned ? readHybridKeySlot(hybridKey)?.id : undefined;
+    return isSigned ? readHybridKeySlot(hybridKey) : undefined;
+  }
+
+  async #ownKey(): Promise<string> {
+    const { publicKeyOf } = await import("../formats/hybrid-jwe.js");
+    return publicKeyOf({ kty: "hybrid", own: (await this.#session.openKeyring()).own, vault: this.#session.account.vault }).key;
   }
 }
