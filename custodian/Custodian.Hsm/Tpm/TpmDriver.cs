@@ -59,7 +59,7 @@ internal sealed class TpmDriver(TpmOptions options) : IHsmDriver
     {
         TokenKeys.RequireSuccessor(options, key, ReadKeys().Fit);
         using var keys = ReadForChange();
-        var next = keys.Without(key) with { Generation = keys.Generation + 1 };
+        var next = keys.Without(key) with { Generation = TakeGeneration(keys) };
         WriteClone(next);
         parents.Remove([key]);
         WriteKeyFile(next);
@@ -72,7 +72,7 @@ internal sealed class TpmDriver(TpmOptions options) : IHsmDriver
     public KeyInventory Import()
     {
         var present = TpmKeySet.TryRead(options.Folder);
-        using var clone = ReadClone(present);
+        using var clone = ReadClone(present, CloneFile.Read);
         parents.Remove(clone.Retired);
         WriteKeyFile(clone with { Parents = [.. clone.Parents.Select(parents.Restore)] });
         return ReadKeys();
@@ -94,7 +94,7 @@ internal sealed class TpmDriver(TpmOptions options) : IHsmDriver
         {
             return options.ClonePath is null ? present : throw new CloneFileException("this node has no clone file; leave out --clone");
         }
-        var clone = ReadClone(present);
+        var clone = ReadClone(present, (path, passphrase) => ReadNamedOrNewest(path, passphrase, present));
         if (!clone.Keys.SequenceEqual(present.Keys))
         {
             clone.Dispose();
@@ -106,15 +106,42 @@ internal sealed class TpmDriver(TpmOptions options) : IHsmDriver
     }
 
     /// <summary>
+    /// An interrupted rotation may have written the key file. The repeated command then still names the former clone file, or gives the
+    /// former passphrase first. It continues from the newest file, if that lies where it was written.
+    /// </summary>
+    private TpmKeySet ReadNamedOrNewest(string path, HsmPin passphrase, TpmKeySet present)
+    {
+        var newest = CloneFile.PathOf(options.Folder, present);
+        if (path != newest)
+        {
+            var named = CloneFile.Read(path, passphrase);
+            var isOutdated = named.Home.Name == present.Home.Name && named.Generation < present.Generation;
+            if (!isOutdated || !File.Exists(newest))
+            {
+                return named;
+            }
+            named.Dispose();
+        }
+        try
+        {
+            return CloneFile.Read(newest, passphrase);
+        }
+        catch (CloneFileException) when (options.NewPassphrase is { } newPassphrase)
+        {
+            return CloneFile.Read(newest, newPassphrase);
+        }
+    }
+
+    /// <summary>
     /// Reads the clone file. It must know every key of this machine and of the database, because later clone files come from it.
     /// </summary>
-    private TpmKeySet ReadClone(TpmKeySet? present)
+    private TpmKeySet ReadClone(TpmKeySet? present, Func<string, HsmPin, TpmKeySet> read)
     {
         if (options is not { ClonePath: { } path, Passphrase: { } passphrase })
         {
             throw new CloneFileException(CloneFile.Needed);
         }
-        var clone = CloneFile.Read(path, passphrase);
+        var clone = read(path, passphrase);
         if (FindMisfit(clone, present) is { } misfit)
         {
             clone.Dispose();
@@ -127,7 +154,9 @@ internal sealed class TpmDriver(TpmOptions options) : IHsmDriver
     {
         if (present is not null && present.Home.Name != clone.Home.Name)
         {
-            return $"is of another node than this machine's {TpmKeySet.FileName}, whose clone files have {present.Id} in their name";
+            return $"is of another node than this machine's {TpmKeySet.FileName}, whose clone files have {present.Id} in their name; "
+                + "only if 'custodian init' ran on this machine by mistake, stop the node, move all files out of the data folder, "
+                + "and import again";
         }
         if (present?.Generation > clone.Generation)
         {
@@ -139,7 +168,8 @@ internal sealed class TpmDriver(TpmOptions options) : IHsmDriver
         }
         return clone.FindUnknown(present?.Keys ?? []) is { } own
             ? $"lacks this machine's {TokenKeys.LabelOf(own)}, so two changes were made from one clone file; if 'custodian keys list' "
-                + $"calls that key unlisted, move {TpmKeySet.FileName} away, and import this file"
+                + $"calls that key unlisted, or a command says that the database lists another key, move {TpmKeySet.FileName} away, and "
+                + "import this file"
             : null;
     }
 
@@ -148,7 +178,7 @@ internal sealed class TpmDriver(TpmOptions options) : IHsmDriver
     /// <param name="wanted">The wrap key of version 0 is the home of the others.</param>
     private TokenKeyDescription[] Add(TpmKeySet former, bool hasClone, (KeyPurpose Purpose, uint Version)[] wanted)
     {
-        var next = former with { Generation = former.Generation + 1 };
+        var next = former;
         try
         {
             foreach (var (purpose, version) in wanted)
@@ -169,6 +199,7 @@ internal sealed class TpmDriver(TpmOptions options) : IHsmDriver
                 using var session = TpmSession.Open(options, next, authorised: null);
                 Proof.Require(!next.Keys.Except(former.Keys).Except(session.Keys.Fit).Any(), "Load", "refuses a key that it has just made");
             }
+            next = next with { Generation = TakeGeneration(former) };
             WriteClone(next);
         }
         catch (Exception e) when (e is HsmException or CloneFileException or IOException or UnauthorizedAccessException)
@@ -183,6 +214,10 @@ internal sealed class TpmDriver(TpmOptions options) : IHsmDriver
         WriteKeyFile(next);
         return [.. next.Keys.Except(former.Keys).Select(Describe)];
     }
+
+    /// <summary>The first keys need no note, because each init makes a node with another id.</summary>
+    private int TakeGeneration(TpmKeySet former) =>
+        former.Generation > 0 && former.HasClone ? TakenGeneration.TakeAfter(former, options) : former.Generation + 1;
 
     private TpmChild MakeChild(TpmKeySet keys, KeyPurpose purpose, uint version) =>
         options.Connect(link =>

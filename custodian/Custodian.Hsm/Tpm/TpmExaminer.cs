@@ -25,7 +25,8 @@ internal static class TpmExaminer
                         Keys,
                         "none",
                         Fitness.Good,
-                        "'custodian init --tpm' makes them; 'custodian keys import' takes them from a clone file"
+                        "for a node that has served, 'custodian keys import' takes them from its clone file; "
+                            + "for a new node, 'custodian init --tpm' makes them"
                     )
                 );
             }
@@ -66,13 +67,18 @@ internal static class TpmExaminer
         const string Clone = "a clone file";
         parts.Add(
             keys.HasClone
-                ? new(Clone, $"the newest is {CloneFile.PathOf("", keys)}", Fitness.Good, "")
+                ? new(Clone, $"that of these keys is {CloneFile.PathOf("", keys)}", Fitness.Good, "")
                 : new(Clone, "none, as was chosen at init", Fitness.Weaker, "the node's records are lost with this TPM")
         );
         parts.AddRange(
             CloneFile
                 .WarnOfFilesIn(options.Folder, keys)
                 .Select(warning => new ExaminedPart("no clone file here", warning, Fitness.Weaker, ""))
+        );
+        parts.AddRange(
+            TakenGeneration
+                .WarnOfUnfinishedChange(options.Folder, keys)
+                .Select(warning => new ExaminedPart(Keys, warning, Fitness.Weaker, ""))
         );
         return Measure(options.TimeProvider, () => lease.Run(session =>
             {

@@ -30,7 +30,7 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
             Then clone or back up a PKCS#11 token, or keep the new clone file of a TPM: new data opens only with the new key.
             Older data stays under the older key. After a new seal key, 'custodian keys reseal' moves it. Records leave a wrap key only when
             their users enrol again or change the secret.
-            If the command was interrupted, run it again; at most an unused key remains.
+            If the command was interrupted, run it again with the same options and passphrases; at most an unused key remains.
             """,
             [purpose, clone, newPassphrase],
             (parsed, configuration, cancellation) =>
@@ -98,7 +98,8 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
     }
 
     /// <summary>
-    /// Until the key is listed, nothing is made under it. So a crash before that leaves an unused key, which <c>keys list</c> names.
+    /// Until the key is listed, nothing is made under it. So a crash before that leaves an unused key, which <c>status</c> names. The
+    /// repeated command makes another key, because it cannot know who made an unlisted one.
     /// </summary>
     private async Task<KeyStatus> ListKeyAsync(TokenKeyDescription made, HsmPin pin)
     {

@@ -99,7 +99,7 @@ internal static class StatusCommand
         [
             .. warnings,
             .. KeptClaims.FindProblems(configuration.Database, configuration.Issuers),
-            .. keys.MissingKeyWarnings.Select(key => $"{key.Label}: {key.Why}"),
+            .. keys.MissingKeyWarnings.Concat(keys.UnfinishedRotationWarnings).Select(key => $"{key.Label}: {key.Why}"),
         ];
         var status = new Status(
             configuration.NodeId.Value,

@@ -29,7 +29,8 @@ internal sealed record TpmDevice(string Tcti, string Folder) : HsmDevice
         {
             try
             {
-                return CloneFile.WarnOfFilesIn(Folder, TpmKeySet.TryRead(Folder));
+                var keys = TpmKeySet.TryRead(Folder);
+                return [.. TakenGeneration.WarnOfUnfinishedChange(Folder, keys), .. CloneFile.WarnOfFilesIn(Folder, keys)];
             }
             catch (Exception failure) when (failure is HsmException or IOException or UnauthorizedAccessException)
             {

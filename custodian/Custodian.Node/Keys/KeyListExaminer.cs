@@ -25,9 +25,9 @@ internal static class KeyListExaminer
 
             // This check comes first, because the node's own secrets may be under a lacking key too.
             KeyUse use = database.Read(KeyTables.ReadUse);
-            if (LackingKey.FindAll(use, await hsm.RefreshKeysAsync()) is { Length: > 0 } lacking)
+            if (FindLacking(use, await hsm.RefreshKeysAsync()) is { Length: > 0 } lacking)
             {
-                return [.. lacking.Select(key => new ExaminedPart("the key of every record", key.Text, Fitness.Unfit, LackingKey.Remedy))];
+                return lacking;
             }
 
             using NodeSecrets secrets = await NodeRuntime.OpenSecretsAsync(configuration, database, hsm);
@@ -45,7 +45,10 @@ internal static class KeyListExaminer
             }
 
             ReadOnlyMemory<byte> sealedSecrets = NodeDatabase.ReadIdentity(database).SealedSecrets;
-            return Compare(await KeyStatus.CompareAsync(database.Read(sql => KeyListRow.Read(sql, secrets)), sealedSecrets, hsm));
+            KeyStatus status = await KeyStatus.CompareAsync(database.Read(sql => KeyListRow.Read(sql, secrets)), sealedSecrets, hsm);
+
+            // Only the list shows whether the HSM's key of a version is the one that the records are under.
+            return [.. FindLacking(use, status.Keys), .. Compare(status)];
         }
         catch (Exception failure) when (failure is HsmException or StorageException or OperatorException)
         {
@@ -60,6 +63,13 @@ internal static class KeyListExaminer
             ];
         }
     }
+
+    private static ExaminedPart[] FindLacking(KeyUse use, KeyInventory keys) =>
+        [
+            .. LackingKey
+                .FindAll(use, keys)
+                .Select(key => new ExaminedPart("the key of every record", key.Text, Fitness.Unfit, LackingKey.Remedy)),
+        ];
 
     private static IReadOnlyList<ExaminedPart> Compare(KeyStatus status) =>
         [

@@ -14,6 +14,9 @@ internal sealed record KeyStatus(KeyList? List, KeyInventory Keys, string? Refus
         "the list of the node's keys (key_list) has lost keys since this process last read it, so somebody put an older list back; run 'custodian "
         + "verify' and 'custodian keys list'; if you changed the list on purpose, restart the node";
 
+    /// <summary>The keys in the token. One that stands in the place of a listed key counts as unused.</summary>
+    public KeyInventory Keys { get; init; } = List?.Match(Keys) ?? Keys;
+
     /// <summary>Reads the list and the token's keys. From then on the HSM makes new data under the listed keys only.</summary>
     /// <exception cref="HsmException">The token cannot be read.</exception>
     /// <exception cref="StorageException">The database cannot be read.</exception>
@@ -88,6 +91,16 @@ internal sealed record KeyStatus(KeyList? List, KeyInventory Keys, string? Refus
             TokenKeys.LabelOf(key),
             $"the database lists it ({IdentityOf(key)}), but the token has no usable key of that identity; {LackingKey.Remedy}"
         ));
+
+    /// <summary>Keys that are newer than all listed ones. A rotation that ends before its last step leaves such a key.</summary>
+    internal IEnumerable<UnusedKey> UnfinishedRotationWarnings =>
+        Keys
+            .Fit.Where(key => List?.Authorised.Any(listed => listed.Purpose == key.Purpose && listed.Version >= key.Version) == false)
+            .Select(key => new UnusedKey(
+                TokenKeys.LabelOf(key),
+                "the HSM has it, but the node makes no new data under it; if 'custodian keys rotate' was interrupted, run it again; "
+                    + "otherwise see 'custodian keys list'"
+            ));
 
     /// <summary>The identity of a key, in words. It distinguishes the key from others with the same label.</summary>
     internal static string IdentityOf(TokenKey key) =>

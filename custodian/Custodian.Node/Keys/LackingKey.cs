@@ -7,7 +7,8 @@ namespace Custodian.Node.Keys;
 internal sealed record LackingKey(string Label, long Records)
 {
     internal const string Remedy =
-        "on a TPM, run 'custodian keys import' with the newest clone file; on another HSM, restore the key from the HSM's newest backup";
+        "on a TPM, run 'custodian keys import' with the newest clone file, and if two have that number, with the other one; "
+        + "on another HSM, restore the key from the HSM's newest backup";
 
     internal string Text => $"the HSM has no usable {Label}, so recoveries of {Quantity.Of(Records, "record")} fail at this node";
 

@@ -35,6 +35,21 @@ internal sealed record KeyList(ImmutableArray<ListedKey> Keys)
     /// <summary>Whether the operator has allowed moving older data to this seal key.</summary>
     internal bool MayReseal(uint version) => Find(KeyPurpose.Seal, version) is { MayReseal: true };
 
+    /// <summary>
+    /// Returns the HSM's keys without those that stand in the place of a listed one. Data names only the version of its key, so such a key
+    /// would otherwise seem to open it.
+    /// </summary>
+    internal KeyInventory Match(KeyInventory keys)
+    {
+        const string Why = "the database lists another key of this version; the HSM's may come from an interrupted rotation";
+        TokenKey[] others = [.. keys.Fit.Where(key => Find(key.Purpose, key.Version) is { } listed && !keys.Fit.Contains(listed.Key))];
+        return keys with
+        {
+            Fit = [.. keys.Fit.Where(key => !others.Contains(key))],
+            Unused = [.. keys.Unused, .. others.Select(key => new UnusedKey(TokenKeys.LabelOf(key), Why)).Distinct()],
+        };
+    }
+
     /// <summary>Returns the list with this key. It replaces a key of the same version.</summary>
     internal KeyList With(ListedKey listed) =>
         new([

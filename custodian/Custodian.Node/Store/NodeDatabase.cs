@@ -110,7 +110,8 @@ internal static class NodeDatabase
             throw new StorageException(
                 StorageFault.Unavailable,
                 $"this HSM's token does not open the node's secrets in {options.Name}: they were sealed under another token's keys, or are damaged; "
-                    + "bring the token back that the node had, or 'custodian restore' a backup that was made under this one",
+                    + "bring the token back that the node had, import a TPM's newest clone file, or 'custodian restore' a backup "
+                    + "that was made under this one",
                 failure
             );
         }

@@ -51,7 +51,7 @@ internal static class KeyVersionCheck
         KeyUse use = KeyTables.ReadUse(sql);
         KeyList? list = hasList ? KeyListRow.Read(sql, secrets) : null;
         KeyInventory keys = await readToken();
-        return [.. hasList ? CheckList(list, use) : [], .. CheckToken(keys, use)];
+        return [.. hasList ? CheckList(list, use) : [], .. CheckToken(list?.Match(keys) ?? keys, use)];
     }
 
     private static IEnumerable<Finding> CheckToken(KeyInventory keys, KeyUse use)

@@ -6,6 +6,12 @@ internal sealed class ProgramFactAttribute : FactAttribute
     public ProgramFactAttribute(params string[] programs) => Skip = Requirement.MissingOf(programs);
 }
 
+/// <inheritdoc cref="ProgramFactAttribute"/>
+internal sealed class ProgramTheoryAttribute : TheoryAttribute
+{
+    public ProgramTheoryAttribute(params string[] programs) => Skip = Requirement.MissingOf(programs);
+}
+
 /// <summary>A test with npm's oidc-provider. It is skipped with a reason if Node.js or the package is not installed.</summary>
 internal sealed class OidcProviderFactAttribute : FactAttribute
 {

@@ -58,6 +58,7 @@ public sealed partial class KmsTests : IDisposable
         await node.StopAsync();
         Array.ForEach(Directory.GetFiles(Path.GetDirectoryName(node.DatabaseFile)!, "custodian.db*"), File.Delete);
         Expect.Success(await node.RestoreAsync(backup));
+        Expect.Says("custodian/seal/2: the HSM has it, but the node makes no new data under it", await node.StatusAsync());
         Expect.Says("unlisted", Expect.Success(await node.RunAsync("keys", "list")));
         Expect.Success(await node.RunAsync("keys", "adopt", "--purpose", "seal", "--version", "2", "--yes"));
         Expect.Success(await node.RunAsync("keys", "adopt", "--purpose", "audit", "--version", "2", "--yes"));

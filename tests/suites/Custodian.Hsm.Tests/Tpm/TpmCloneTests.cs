@@ -135,6 +135,7 @@ public sealed class TpmCloneTests : TpmMachine
         await other.CreateKeysAsync();
         var outdated = NewestClone;
         Rotate(KeyPurpose.Seal);
+        File.Move(NewestClone, Folder["kept"]);
         var (keyFile, names) = (await File.ReadAllTextAsync(KeyFile), Folder.Names());
         using var wrong = new HsmPin("another passphrase"u8);
 
@@ -142,7 +143,7 @@ public sealed class TpmCloneTests : TpmMachine
         AssertRefused($"the newest is {Path.GetFileName(NewestClone)}", Changing with { ClonePath = outdated });
         AssertRefused("is of another node", Changing with { ClonePath = other.NewestClone });
         AssertRefused("is no clone file", Changing with { ClonePath = KeyFile });
-        AssertRefused("the passphrase does not open", Changing with { Passphrase = wrong });
+        AssertRefused("the passphrase does not open", Changing with { ClonePath = Folder["kept"], Passphrase = wrong });
 
         Assert.Equal(keyFile, await File.ReadAllTextAsync(KeyFile));
         Assert.Equal(names, Folder.Names());
@@ -173,6 +174,20 @@ public sealed class TpmCloneTests : TpmMachine
         AssertRefused("two changes were made from one clone file", () => Import(other.NewestClone));
     }
 
+    /// <summary>Without --clone, the command takes the newest file in the data folder, and asks for the former passphrase first.</summary>
+    [Fact]
+    public void Rotate_RepeatedWithTheNewestFileAndTheSameTwoPassphrases_Continues()
+    {
+        using var passphrase = new HsmPin("words that the leaver never saw"u8);
+        using var another = new HsmPin("another passphrase"u8);
+        (Changing with { NewPassphrase = passphrase }).Driver.Rotate(KeyPurpose.Wrap, 0);
+
+        AssertRefused("the passphrase does not open", Changing with { NewPassphrase = another });
+        var made = (Changing with { NewPassphrase = passphrase }).Driver.Rotate(KeyPurpose.Wrap, 0).Key;
+
+        Assert.Contains(made, CloneFile.Read(NewestClone, passphrase).Keys);
+    }
+
     [Fact]
     public void Read_CloneFileWhoseSecretsWereZeroed_IsRefused()
     {
@@ -195,7 +210,7 @@ public sealed class TpmCloneTests : TpmMachine
     [Fact]
     public async Task Rotate_DiskThatSpoilsTheCloneFile_UsesNoNewKey()
     {
-        var spoiling = Changing with { ReplaceFile = (path, text) => File.WriteAllText(path, text[..^40]) };
+        var spoiling = Changing with { ReplaceFile = (path, text) => File.WriteAllText(path, text[..(text.Length / 2)]) };
 
         AssertRefused("is no clone file", spoiling);
 
@@ -203,10 +218,11 @@ public sealed class TpmCloneTests : TpmMachine
         Assert.Equal(2, (await Tpm.PersistentAsync()).Length);
     }
 
-    /// <summary>The process ends before its first or second file. Whatever it has written, the former records still open.</summary>
+    /// <summary>The process ends before one of its three files. Whatever it has written, the former records still open.</summary>
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
+    [InlineData(2)]
     public async Task RotateAndRetire_Crash_CanBeFinished(int filesWritten)
     {
         Assert.Throws<OperationCanceledException>(() => Crashing(filesWritten).Driver.Rotate(KeyPurpose.Wrap, 0));
@@ -216,7 +232,7 @@ public sealed class TpmCloneTests : TpmMachine
 
         Assert.Throws<OperationCanceledException>(() => Crashing(filesWritten).Driver.Retire(Made![1]));
         await record.AssertEvaluatesAsync(hsm);
-        if (filesWritten == 0)
+        if (filesWritten < 2)
         {
             Changing.Driver.Retire(Made![1]);
         }

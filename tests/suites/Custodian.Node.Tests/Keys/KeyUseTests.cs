@@ -38,6 +38,16 @@ public sealed class KeyUseTests : SealedNodeTests
     }
 
     [Fact]
+    public async Task VerifyAndStatus_TokenHasAnotherKeyOfTheListedVersion_CountTheRecordsAsLost()
+    {
+        await _node.AddAsync(2);
+        await _node.ListAsync(new TokenKey(KeyPurpose.Wrap, 1, "aa"), mayReseal: false);
+
+        Assert.EndsWith("and 2 records are under it", Assert.Single(await _node.FindingsOfKeysAsync()).What, StringComparison.Ordinal);
+        Assert.Equal([new LackingKey("custodian/wrap/1", 2)], LackingKey.FindAll(await _node.UseAsync(), (await _node.StatusAsync()).Keys));
+    }
+
+    [Fact]
     public async Task Verify_KeyIsRotatedAndUsedMeanwhile_FindsNothing()
     {
         await _node.AddAsync();
