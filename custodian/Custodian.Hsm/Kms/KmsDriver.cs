@@ -54,7 +54,14 @@ internal sealed class KmsDriver(KmsOptions options) : IHsmDriver
         }
         else if (parts[0].Fitness == Fitness.Good)
         {
-            parts.Add(new("the node's keys", "none yet", Fitness.Good, "'custodian init' makes them; only then can all rights be tried"));
+            parts.Add(
+                new(
+                    "the node's keys",
+                    "none yet",
+                    Fitness.Good,
+                    "for a new node, 'custodian init' makes them; only then can all rights be tried"
+                )
+            );
         }
         parts.Add(new(EvaluationModeCheck.Needed, "in memory, because KMS only seals them", Fitness.Weaker, cost));
         return new(connection.Token, parts, Speed: null) { Modes = [EvaluationMode.Memory] };

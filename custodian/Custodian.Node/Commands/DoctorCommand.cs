@@ -180,7 +180,7 @@ internal static class DoctorCommand
     {
         if ((await TokenKeys.FindAsync(options, cancellation)).Count == 0)
         {
-            Terminal.Error("the token has no keys yet that a clone could have; run 'custodian init' first");
+            Terminal.Error("the token has no keys yet that a clone could have; for a new node, run 'custodian init' first");
             return false;
         }
 

@@ -19,6 +19,9 @@ internal static class InitCommand
         /// <summary>Whether a TPM makes the keys itself, so that there is no clone file.</summary>
         internal bool NoClone { get; init; }
 
+        /// <summary>Whether the operator wants new keys for a node that the deployment lists already.</summary>
+        internal bool NewKeys { get; init; }
+
         /// <summary>Writes the last lines if a card follows. The report then goes to standard error.</summary>
         internal Action<TextWriter>? NextSteps { get; init; }
     }
@@ -46,6 +49,7 @@ internal static class InitCommand
         {
             Description = "let the TPM make the keys itself, and write no clone file. The node's records are then lost with this TPM",
         };
+        Option<bool> newKeys = InitOptions.NewKeysOption();
         Option<bool> inMemory = ModeAdvice.Option();
         Command init = common.Build(
             "init",
@@ -55,7 +59,7 @@ internal static class InitCommand
             'custody deployment make', and all else on standard error. You can repeat that command.
             Next, clone or back up a PKCS#11 token, or take a TPM's clone file off the machine. Then run 'custodian serve'.
             """,
-            [makeToken, tpm, noClone, reuseKeys, inMemory],
+            [makeToken, tpm, noClone, reuseKeys, newKeys, inMemory],
             (parsed, configuration, cancellation) => RunAsync(configuration, Read(parsed), given: null, cancellation)
         );
         var flags = new InitFromFlags();
@@ -76,6 +80,7 @@ internal static class InitCommand
             {
                 Tpm = parsed.GetValue(tpm),
                 NoClone = parsed.GetValue(noClone),
+                NewKeys = parsed.GetValue(newKeys),
             };
     }
 
@@ -87,7 +92,7 @@ internal static class InitCommand
         CancellationToken cancellation
     )
     {
-        arguments = Check(configuration.Hsm, arguments);
+        arguments = Check(configuration, arguments);
         DurableFile.MakeFolder(configuration.DataFolder);
         DatabaseOptions database = configuration.Database;
         if (!database.IsShared)
@@ -135,9 +140,15 @@ internal static class InitCommand
         Path.GetDirectoryName(configuration.Hsm.PinFile) ?? configuration.DataFolder;
 
     /// <returns>The arguments, with the mode that the node gets.</returns>
-    /// <exception cref="OperatorException">The arguments contradict one another or the settings.</exception>
-    internal static Arguments Check(HsmSettings hsm, Arguments arguments)
+    /// <exception cref="OperatorException">The arguments contradict one another or the settings, or the node was made before.</exception>
+    internal static Arguments Check(NodeConfiguration configuration, Arguments arguments)
     {
+        if (!arguments.ReuseKeys && !arguments.NewKeys)
+        {
+            configuration.RefuseNewKeysIfListed();
+        }
+
+        HsmSettings hsm = configuration.Hsm;
         string? mistake = (hsm.Device, arguments) switch
         {
             (not Pkcs11Device, { MakeToken: true }) => $"the {hsm.Device.Name} needs no token; leave out --make-token",

@@ -79,7 +79,7 @@ internal sealed class InitFromFlags
     {
         (string region, string name) = (Require(parsed, _region), Require(parsed, _operator));
         CardOptions.Reach reach = _shared.Card.Read(parsed, configuration);
-        arguments = InitCommand.Check(configuration.Hsm, arguments);
+        arguments = InitCommand.Check(configuration, arguments);
         var begun = new UnfinishedInit(configuration);
         bool isMade = settings.FindServer(configuration);
         bool needsNewPin = NeedsNewPin(configuration.Hsm.Device, arguments);

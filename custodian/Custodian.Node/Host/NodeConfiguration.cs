@@ -40,6 +40,11 @@ internal sealed record NodeConfiguration : ServerSettings
 
     internal override string ProgramName => "custodian";
 
+    protected override string RestoreAdvice =>
+        Hsm.Device is TpmDevice { HasKeys: false }
+            ? $"run 'custodian keys import' with its newest clone file, and then {base.RestoreAdvice}"
+            : base.RestoreAdvice;
+
     internal override long? LongestRequest => 256 * 1024;
 
     internal override int Window => 128 * 1024;

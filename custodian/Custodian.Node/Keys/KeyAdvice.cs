@@ -15,7 +15,8 @@ internal static class KeyAdvice
     {
         if (present.Count == 0)
         {
-            return $"the {hsm.Device.Name} has no keys to reuse; run init without --reuse-keys";
+            return $"the {hsm.Device.Name} has no keys to reuse; a node that has served needs them back from its clone; "
+                + "for a new node, run init without --reuse-keys";
         }
 
         bool sufficesInMemory = hsm.Device.OnlyMode is null && TokenKeys.Lacking(present, EvaluationMode.Memory).Count == 0;

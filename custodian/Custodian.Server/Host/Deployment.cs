@@ -81,6 +81,13 @@ internal sealed record Deployment(string Path, DeploymentFile? Content, IReadOnl
         }
 
         string[] listed = [.. Content.Keys.GetValueOrDefault(NodeId.Parse(server), []).Select(key => key.ToString())];
+        if (listed.Length > 0 && !listed.Intersect(own).Any())
+        {
+            return $"{Setting}: {Path} has only log keys for {server} that are not this server's; if 'init' ran here by mistake, stop the "
+                + "server, move all files out of its data folder, and restore it; if the former keys are lost, make a new card, "
+                + "and from it a new file for all servers";
+        }
+
         string? difference =
             listed.Except(own).Any() ? $"has log keys for {server} that are not this server's"
             : own.Except(listed).Any() ? $"lacks log keys of {server}"

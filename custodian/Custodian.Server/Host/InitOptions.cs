@@ -9,6 +9,8 @@ namespace Custodian.Server.Host;
 /// <param name="usualPort">The port to listen on if no flag names one.</param>
 internal sealed class InitOptions(string server, int usualPort)
 {
+    internal const string NewKeysName = "--new-keys";
+
     /// <summary>A service without privileges cannot listen below it.</summary>
     private const int LowestPort = 1024;
 
@@ -42,6 +44,13 @@ internal sealed class InitOptions(string server, int usualPort)
         new("--print-settings") { Description = "only check the flags, and print the settings that init would write" };
 
     internal IEnumerable<Option> All => [_certificate, _key, _listen, _data, .. Card.All, PrintSettings];
+
+    /// <summary>This option makes no setting, so it also works without the other flags.</summary>
+    internal static Option<bool> NewKeysOption() =>
+        new(NewKeysName)
+        {
+            Description = "make new keys although servers.json lists this server, because its former keys are lost for good",
+        };
 
     /// <summary>The files of the certificate for new settings.</summary>
     internal TlsSettings CertificateOf(FirstSettings settings, ParseResult parsed) =>

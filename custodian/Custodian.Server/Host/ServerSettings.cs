@@ -79,14 +79,39 @@ internal abstract record ServerSettings
     /// </summary>
     internal abstract int Window { get; }
 
+    /// <summary>What brings back a server that has lost its database. It continues a sentence.</summary>
+    protected virtual string RestoreAdvice =>
+        Postgres is null
+            ? $"restore a backup with '{ProgramName} restore --from'"
+            : $"check {PostgresSettings.Section}:schema, or restore a backup";
+
     /// <exception cref="OperatorException">There is no database.</exception>
     internal void RequireDatabase()
     {
         RequireAccessToData();
         if (!Database.Exists())
         {
-            string otherwise = Postgres is null ? "restore a backup" : $"check {PostgresSettings.Section}:schema";
-            throw new OperatorException($"there is no database {Database.Name}; run '{ProgramName} init' once, or {otherwise}");
+            string advice = Deployment is { Content: not null } listing
+                ? $"{RestoreAdvice}; do not run '{ProgramName} init', because {listing.Path} lists this server already"
+                : $"if this server has served before, {RestoreAdvice}; only for a new server, run '{ProgramName} init' once";
+            throw new OperatorException($"there is no database {Database.Name}; {advice}");
+        }
+    }
+
+    /// <summary>
+    /// Comes before <c>init</c> makes keys. The deployment's file is made from the card that <c>init</c> prints, so a server that it lists
+    /// has had keys before.
+    /// </summary>
+    /// <exception cref="OperatorException">The file lists this server, and its database is missing.</exception>
+    internal void RefuseNewKeysIfListed()
+    {
+        if (Deployment is { Content: not null } listing && !Database.Exists())
+        {
+            RequireAccessToData();
+            throw new OperatorException(
+                $"{listing.Path} lists {Name} already, and init would make another server of that name; nothing was changed; "
+                    + $"to bring the server back, {RestoreAdvice}; only if its keys are lost for good, add {InitOptions.NewKeysName}"
+            );
         }
     }
 

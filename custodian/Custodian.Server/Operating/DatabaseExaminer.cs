@@ -44,7 +44,7 @@ internal static class DatabaseExaminer
     {
         if (!database.Exists())
         {
-            return $"{database.Name} waits for 'init' or 'move'";
+            return $"{database.Name} waits for 'move', a restored backup, or the 'init' of a new server";
         }
 
         using Sql sql = database.OpenReader();

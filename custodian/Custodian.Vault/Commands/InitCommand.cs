@@ -15,6 +15,7 @@ internal static class InitCommand
     internal static Command Build()
     {
         var options = new VaultOptions();
+        Option<bool> newKeys = InitOptions.NewKeysOption();
         Command init = options.Build(
             "init",
             """
@@ -23,8 +24,12 @@ internal static class InitCommand
             and all else on standard error. You can repeat that command.
             Next, keep a copy of the key apart from the backups, and run 'custodian-vault serve'.
             """,
-            [],
-            (parsed, configuration, cancellation) => RunAsync(configuration, parsed.GetValue(options.Json), first: null, cancellation)
+            [newKeys],
+            (parsed, configuration, cancellation) =>
+            {
+                RefuseUnwantedKey(parsed, configuration);
+                return RunAsync(configuration, parsed.GetValue(options.Json), first: null, cancellation);
+            }
         );
         var id = new Option<string?>("--vault-id") { Description = "the vault's name, such as vault.acme.example; it can never change" };
         var flags = new InitOptions("vault", VaultConfiguration.UsualPort);
@@ -39,6 +44,14 @@ internal static class InitCommand
             RunWithFlagsAsync
         );
 
+        void RefuseUnwantedKey(ParseResult parsed, VaultConfiguration configuration)
+        {
+            if (!parsed.GetValue(newKeys) && !File.Exists(configuration.LogKeyFile))
+            {
+                configuration.RefuseNewKeysIfListed();
+            }
+        }
+
         async Task<int> RunWithFlagsAsync(
             ParseResult parsed,
             VaultConfiguration configuration,
@@ -48,6 +61,7 @@ internal static class InitCommand
         {
             CardOptions.Reach reach = flags.Card.Read(parsed, configuration);
             bool isMade = settings.FindServer(configuration);
+            RefuseUnwantedKey(parsed, configuration);
             if (flags.TryPrint(settings, parsed))
             {
                 return ExitCode.Done;

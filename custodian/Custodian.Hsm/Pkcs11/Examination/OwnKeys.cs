@@ -11,7 +11,12 @@ internal static class OwnKeys
         var present = KeyFinder.Present(connection.Anchor);
         if (present.Count == 0)
         {
-            yield return new(Needed, "none", Fitness.Good, "'custodian init' makes them");
+            yield return new(
+                Needed,
+                "none",
+                Fitness.Good,
+                "for a new node, 'custodian init' makes them; a node that has served needs its token's clone"
+            );
             yield break;
         }
         var missing = TokenKeys.Lacking(present, mode);

@@ -15,7 +15,10 @@ public sealed class DoctorTests(SingleNode one)
         ProcessOutcome said = Expect.Success(await one.Node.RunAsync("doctor"));
 
         Assert.All([before, after], found => Assert.True((bool)found["can_serve"]!));
-        Assert.Equal("'custodian init' makes them", DoctorReport.Part(before, "the node's keys")["meaning"]!.ToString());
+        Assert.Equal(
+            "for a new node, 'custodian init' makes them; a node that has served needs its token's clone",
+            DoctorReport.Part(before, "the node's keys")["meaning"]!.ToString()
+        );
         Assert.Equal("they pass their test", DoctorReport.Part(after, "unchanged keys that work")["found"]!.ToString());
         Assert.True((double)after["speed"]!["one_per_second"]! > 0);
         Expect.Says("ok       derive a raw x-coordinate (ECDH with CKD_NULL)", said);

@@ -76,6 +76,39 @@ public sealed partial class ServersFileTests : IAsyncLifetime, IDisposable
         Expect.Says("servers.json lacks log keys of node-1.example", await nodes[0].RunAsync("status"));
     }
 
+    [Fact]
+    public async Task Init_OnANewMachineOfAListedServer_IsNotAdvisedAndMakesNewKeysOnlyIfAsked()
+    {
+        _folder.Write("ca.pem", _authority.Pem);
+        Server[] nodes = [.. Enumerable.Range(1, 3).Select(n => new Server($"node-{n}.example", _folder, IsVault: false))];
+        var vault = new Server("vault.example", _folder, IsVault: true);
+        string file = await MakeAsync("https://login.example", await Task.WhenAll(nodes.Append(vault).Select(InitAsync)));
+
+        foreach (Server lost in (Server[])[nodes[0], vault])
+        {
+            File.WriteAllText(lost["servers.json"], file);
+            Directory.Delete(lost["data"], recursive: true);
+            Directory.Delete(lost["tokens"], recursive: true);
+            Directory.CreateDirectory(lost["tokens"]);
+            File.Delete(lost["so-pin"]);
+            string[] init = lost.IsVault ? ["init"] : ["init", "--make-token"];
+
+            Expect.Says("init', because", await lost.RunAsync("status"));
+            Expect.Says("add --new-keys", Expect.ExitCode(1, await lost.RunAsync(init)));
+            Expect.Says("add --new-keys", Expect.ExitCode(1, await RunInitAsync(lost)));
+            Assert.False(Directory.Exists(lost["data"]));
+            Assert.Empty(Directory.GetDirectories(lost["tokens"]));
+
+            Expect.Success(await lost.RunAsync([.. init, "--new-keys"]));
+            Expect.Says("if 'init' ran here by mistake", await lost.RunAsync("status"));
+        }
+
+        // A node whose database is lost for good can still start again with the keys in its token.
+        File.WriteAllText(nodes[1]["servers.json"], file);
+        Directory.Delete(nodes[1]["data"], recursive: true);
+        Expect.Success(await nodes[1].RunAsync("init", "--reuse-keys"));
+    }
+
     public Task InitializeAsync() => Task.CompletedTask;
 
     public Task DisposeAsync() => Task.WhenAll(_running.Select(process => process.DisposeAsync().AsTask()));
@@ -137,7 +170,9 @@ public sealed partial class ServersFileTests : IAsyncLifetime, IDisposable
 
     private string[] CardFlags(Server server) => ["--address", server.Address, "--ca", _folder["ca.pem"]];
 
-    private async Task<JsonNode> InitAsync(Server server)
+    private async Task<JsonNode> InitAsync(Server server) => JsonNode.Parse(Expect.Success(await RunInitAsync(server)).Output)!;
+
+    private Task<ProcessOutcome> RunInitAsync(Server server)
     {
         Directory.CreateDirectory(server["tokens"]);
         File.WriteAllText(server["softhsm2.conf"], $"directories.tokendir = {server["tokens"]}\nlog.level = ERROR\n");
@@ -167,7 +202,7 @@ public sealed partial class ServersFileTests : IAsyncLifetime, IDisposable
             "--listen",
             new Uri(server.Address).Authority,
         ];
-        return JsonNode.Parse(Expect.Success(await server.RunAsync(["init", .. own, .. shared, .. CardFlags(server)])).Output)!;
+        return server.RunAsync(["init", .. own, .. shared, .. CardFlags(server)]);
     }
 
     private Task<string> StartAsync(Server server)

@@ -37,6 +37,28 @@ public sealed class TpmTests
 
     [Fact]
     [Trait("Stage", "endtoend-hsm")]
+    public async Task Import_AfterAMistakenInitOnANewMachine_NamesTheWayOut()
+    {
+        using Swtpm tpm = await Swtpm.StartAsync();
+        await using Realm realm = await Realm.CreateAsync(1, hsm: _ => TpmNode.On(tpm.Tcti));
+        NodeProcess node = realm.Nodes[0];
+        (string clone, string backup, string data) = (node.TakeClone(realm), realm.NewFile("backup.db"), Path.Combine(node.Folder, "data"));
+        Expect.Success(await node.RunAsync("backup", "--to", backup));
+        await tpm.ToolAsync("clear");
+        Directory.Delete(data, recursive: true);
+        ProcessOutcome status = await node.StatusAsync();
+        Expect.Success(await node.RunWithInputAsync(TpmNode.Passphrase, "init"));
+
+        Expect.Says("move all files out of the data folder", Expect.ExitCode(1, await node.KeysAsync(clone, "import")));
+        Directory.Move(data, realm.NewFile("mistaken"));
+
+        Expect.Success(await node.KeysAsync(clone, "import"));
+        Expect.Success(await node.RestoreAsync(backup));
+        Expect.Says("run 'custodian keys import' with its newest clone file", status);
+    }
+
+    [Fact]
+    [Trait("Stage", "endtoend-hsm")]
     public async Task Restore_WithAFormerCloneFile_FailsEveryCheckAndServesOnlyOlderRecords()
     {
         const string NewPassphrase = "other words that the leaver never saw";

@@ -25,7 +25,10 @@ public sealed class ModuleExaminerTests : IDisposable
         Assert.All(found.Parts, part =>
             Assert.True(part is { Fitness: Fitness.Good, Meaning: "" } || part.Needed == "the node's keys", part.ToString())
         );
-        Assert.Equal(("none", "'custodian init' makes them"), (found.Parts[^1].Found, found.Parts[^1].Meaning));
+        Assert.Equal(
+            ("none", "for a new node, 'custodian init' makes them; a node that has served needs its token's clone"),
+            (found.Parts[^1].Found, found.Parts[^1].Meaning)
+        );
         Assert.True(found.Speed is { OnePerSecond: > 0, Sessions: 2, AllPerSecond: > 0 });
         Assert.Equal(0, module.OpenSessions);
         using var connection = TokenConnection.Open(token.Options());
