@@ -103,7 +103,7 @@ internal sealed class ContactFlow(VaultSession session)
     {
         if (keys.HybridSlot.Length == 0)
         {
-            // The user's own grants show that the reader once had a hybrid key, so the vault cannot hide that from a new device.
+            // The user's own grants show that the reader once had a hybrid key, so a new device needs no note of its own.
             bool isDowngrade = session.State.Given.Values.Any(given => given.Grant.Reader == contact.Account && given.Grant.IsHybrid);
             bool isAllowed =
                 !session.Options.RequireHybridKey

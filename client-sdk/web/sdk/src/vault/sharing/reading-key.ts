@@ -24,7 +24,7 @@ export async function readingKeyOf(session: Session, contact: Contact, keys: Con
   }
   const [newest] = keys.reading;
   const { requireHybridKey, allowDowngrade = () => true } = session.calls.options;
-  // The user's own grants show that the reader once had a hybrid key, so the vault cannot hide that from a new device.
+  // The user's own grants show that the reader once had a hybrid key, so a new device needs no note of its own.
   const isDowngrade = session.state.given.some(({ grant }) => isSameUser(grant.reader, contact) && isHybrid(grant.reader.key));
   if (requireHybridKey || !newest || (isDowngrade && !(await allowDowngrade(contactOf(contact))))) {
     const message = "nothing was sent: the vault shows no hybrid key of the reader, so a quantum computer could read it later";
