@@ -18,7 +18,7 @@ internal static class DoctorCommand
     /// <param name="Module">The path of the module, the TCTI or the region.</param>
     /// <param name="Token">Null if the HSM is no PKCS#11 token.</param>
     /// <param name="FormerIssuers">Null if every account has its issuer.</param>
-    /// <param name="Database">Null for an SQLite file that works.</param>
+    /// <param name="Database">Null before init on SQLite, and when a proof is checked.</param>
     /// <param name="Notices">Null if they are off.</param>
     private sealed record Report(
         HsmKind Kind,
@@ -73,6 +73,7 @@ internal static class DoctorCommand
                 + "each issuer's discovery, keys and client ids, the settings of notices, and what a crash or failover of PostgreSQL could "
                 + "forget, except with --check-proof. With --override deployment=new.json, it shows what that file changes in the set. "
                 + "Exit status 5: a node cannot serve with this token, the token lacks the key of a record or is no clone, "
+                + "the last backup is older than backup:max_age_days, "
                 + "or the database, the file of the deployment, an issuer with client_ids, the mail server or a webhook is unfit.",
             [make, check, inMemory, trial.Mail, trial.Webhook],
             (parsed, configuration, cancellation) =>
@@ -99,7 +100,10 @@ internal static class DoctorCommand
 
         configuration.RequireAccessToData();
         CloneProof? proof = wish.CheckProof is { } file ? CloneProof.Read(file) : null;
-        IReadOnlyList<DatabaseFinding> database = proof is null ? DatabaseExaminer.Examine(configuration.Database, Loss) : [];
+        DatabaseFinding[] backup = BackupAge.Examine(configuration, sql => NodeDatabase.ReadIdentity(sql).CreatedMs);
+        IReadOnlyList<DatabaseFinding> database = proof is null
+            ? [.. DatabaseExaminer.Examine(configuration.Database, Loss), .. backup]
+            : [];
         bool hasDatabase = HasDatabase(configuration);
         EvaluationMode mode = configuration.Hsm.ModeFor(ModeOf(hasDatabase ? configuration.Database : null, proof, wish));
         if (wish.InMemory && mode != EvaluationMode.Memory)

@@ -1,5 +1,6 @@
 using Custodian.Node.Keys;
 using Custodian.Server.Files;
+using Custodian.Server.Operating;
 using Custodian.Server.Tls;
 
 namespace Custodian.Node.Commands;
@@ -90,6 +91,8 @@ internal sealed class InitFromFlags
             await RequireFitTokenAsync(configuration, given, arguments, cancellation);
         }
 
+        string? maxAge = configuration.Database.IsShared ? null : $"{BackupAge.UsualDays}";
+        settings.Add(ServerSettings.BackupMaxAge, ServerSettings.BackupMaxAge, given: null, maxAge);
         if (_shared.TryPrint(settings, parsed))
         {
             return ExitCode.Done;

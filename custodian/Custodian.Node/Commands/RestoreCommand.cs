@@ -241,7 +241,8 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         }
         catch (Exception unfit) when (unfit is OperatorException or StorageException)
         {
-            throw new OperatorException(unfit.Message.Replace(staged.Options.Path, from, StringComparison.Ordinal), inner: unfit);
+            string message = (unfit as StorageException)?.MessageForCopy ?? unfit.Message;
+            throw new OperatorException(message.Replace(staged.Options.Path, from, StringComparison.Ordinal), inner: unfit);
         }
     }
 

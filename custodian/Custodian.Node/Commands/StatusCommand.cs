@@ -1,5 +1,6 @@
 using Custodian.Node.Keys;
 using Custodian.Server.Log;
+using Custodian.Server.Operating;
 using Custodian.Server.Replicas;
 using Custodian.Server.Restore;
 using Custodian.Server.Tls;
@@ -25,6 +26,7 @@ internal static class StatusCommand
         long AuditEntries,
         int SchemaVersion,
         long DatabaseBytes,
+        DateTime? LastBackup,
         Keys Keys,
         Tampered Tampered,
         WitnessReport Witnesses,
@@ -48,10 +50,11 @@ internal static class StatusCommand
             """
             Shows whether the node answers and is ready, what it holds, and whether its HSM works. Also shows when its certificate ends, whether its
             issuers have keys, whether other nodes witness the audit log, and since when a restored database lacks attempts.
+            Shows the age of the last backup, and warns if backups are overdue, or if a new servers.json needs a restart.
             Names accounts that the node refused because their rows were edited. Only 'custodian verify' checks all accounts.
             For each retired or gone node, counts the records and sheets here that still name it. A retired node says whether it may close.
             With replicas, lists the live ones and their leader, and asks only the one at 'listen'.
-            Exit status 4: the node does not answer or is not ready. 5: it is ready, but its HSM lacks the key of some records.
+            Exit status 4: the node does not answer or is not ready. 5: it is ready, but its HSM lacks the key of some records, or the last backup is older than backup:max_age_days.
             """,
             [],
             (parsed, configuration, cancellation) => RunAsync(common, parsed, configuration, cancellation)
@@ -67,7 +70,7 @@ internal static class StatusCommand
     {
         IEnumerable<string> startProblems = common.FindStartProblems(parsed);
         ReadyAnswer serving = await ReadyProbe.AskAsync(configuration, TimeProvider.System, cancellation);
-        string[] warnings = [.. startProblems.Prepend(serving.Warning).OfType<string>(), .. configuration.Hsm.Device.Warnings];
+        string[] warnings = [.. serving.Warnings, .. startProblems, .. configuration.Hsm.Device.Warnings];
         try
         {
             return await PrintAsync(configuration, serving, warnings, parsed.GetValue(common.Json), cancellation);
@@ -95,9 +98,11 @@ internal static class StatusCommand
         StoreStatus store = await runtime.Store.ReadStatusAsync(cancellation);
         KeyUse use = await runtime.Store.Database.ScanAsync(KeyTables.ReadUse, cancellation);
         KeyStatus keys = await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation);
+        var backup = BackupAge.Of(configuration, runtime.CreatedMs);
         warnings =
         [
             .. warnings,
+            .. backup?.Warning is { } overdue ? [overdue] : (string[])[],
             .. KeptClaims.FindProblems(configuration.Database, configuration.Issuers),
             .. keys.MissingKeyWarnings.Concat(keys.UnfinishedRotationWarnings).Select(key => $"{key.Label}: {key.Why}"),
         ];
@@ -116,6 +121,7 @@ internal static class StatusCommand
             store.AuditEntries,
             store.SchemaVersion,
             store.DatabaseBytes,
+            backup?.Last,
             KeysOf(keys, use),
             TamperedOf(store),
             WitnessReport.Of(await runtime.Store.Database.ReadAsync(LogTable.ReadSafe, cancellation), runtime.Store.Time.GetUtcNow()) with
@@ -131,9 +137,9 @@ internal static class StatusCommand
             ServerCertificate.FindEnd(configuration.Tls),
             await Task.WhenAll(configuration.Issuers.Select(issuer => IssuerKeyProbe.TakeAsync(issuer, cancellation)))
         );
-        Terminal.Print(json, status, text => Write(status, text));
+        Terminal.Print(json, status, text => Write(status, serving, backup, text));
         return serving.IsReady != true ? ExitCode.NotReady
-            : status.Keys.Lacking is null ? ExitCode.Done
+            : status.Keys.Lacking is null && backup is not { Fails: true } ? ExitCode.Done
             : ExitCode.Findings;
     }
 
@@ -159,7 +165,7 @@ internal static class StatusCommand
             [.. store.Refused.Select(r => Convert.ToHexStringLower(r.Row.AsSpan(0, 8)))]
         );
 
-    private static void Write(Status status, TextWriter text)
+    private static void Write(Status status, ReadyAnswer serving, BackupAge? backup, TextWriter text)
     {
         text.WriteLine($"node      {status.NodeId}, sets {string.Join(", ", status.Sets)}");
         text.WriteLine($"serving   {status.Serving}{(status.Keys.Lacking is null ? "" : "; some records do not open")}");
@@ -176,7 +182,7 @@ internal static class StatusCommand
 
         if (status.Deployment is { Sha256: not null } deployment)
         {
-            deployment.Write(text, "takes     ");
+            deployment.Write(text, serving.NeedsRestart ? "pending   " : "takes     ");
         }
 
         text.WriteLine($"hsm       {status.Hsm}");
@@ -197,6 +203,7 @@ internal static class StatusCommand
         }
 
         text.WriteLine($"database  {status.DatabaseBytes} bytes, schema {status.SchemaVersion}");
+        text.WriteLine($"backup    {backup?.Text ?? "unknown: the tools of PostgreSQL make it"}");
         text.WriteLine(
             status.Keys.Refused is { } refused
                 ? $"keys      {refused}"

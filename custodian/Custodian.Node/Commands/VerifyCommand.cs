@@ -1,5 +1,6 @@
 using Custodian.Node.Verify;
 using Custodian.Server.Files;
+using Custodian.Server.Operating;
 
 namespace Custodian.Node.Commands;
 
@@ -14,6 +15,7 @@ internal static class VerifyCommand
             Description = "another file to check, such as a backup of this node (default: the node's database)",
         };
         var deep = new Option<bool>("--hsm") { Description = "also let the HSM open every record, which takes a few operations for each" };
+        Option<int?> age = BackupAge.LimitOption();
         return common.Build(
             "verify",
             """
@@ -22,9 +24,16 @@ internal static class VerifyCommand
             It cannot detect a whole older database, or older accounts with an older end of the audit log, restored while the node was stopped.
             Exit status 5: there are findings. 1: the database could not be checked.
             """,
-            [file, deep],
+            [file, deep, age],
             (parsed, configuration, cancellation) =>
-                RunAsync(configuration, parsed.GetValue(file), parsed.GetValue(deep), parsed.GetValue(common.Json), cancellation)
+                RunAsync(
+                    configuration,
+                    parsed.GetValue(file),
+                    parsed.GetValue(deep),
+                    parsed.GetValue(age),
+                    parsed.GetValue(common.Json),
+                    cancellation
+                )
         );
     }
 
@@ -38,6 +47,7 @@ internal static class VerifyCommand
     {
         using NodeSecrets secrets = await NodeRuntime.OpenSecretsAsync(configuration, options, hsm);
         VerificationReport report = new DatabaseVerifier(options, secrets, VerificationText.Progress).Run(cancellation);
+        report.IsOfCopy = !configuration.IsOwnDatabase(options.Name);
         await KeyVersionCheck.RunAsync(options, secrets, () => hsm.RefreshKeysAsync(), report);
         return report;
     }
@@ -46,6 +56,7 @@ internal static class VerifyCommand
         NodeConfiguration configuration,
         string? file,
         bool deep,
+        int? maxAgeDays,
         bool json,
         CancellationToken cancellation
     )
@@ -72,9 +83,14 @@ internal static class VerifyCommand
             report.FreeSlots,
             SealedPartsOpened = report.SealedParts,
             report.FindingCount,
-            report.Findings,
+            Findings = report.Advised,
         };
         Terminal.Print(json, verified, text => VerificationText.Write(report, text));
+        if (report.IsSound)
+        {
+            BackupAge.CheckCopy(options.Read(NodeRestore.ReadCopiedMs), maxAgeDays);
+        }
+
         return report.IsSound ? ExitCode.Done : ExitCode.Findings;
     }
 }

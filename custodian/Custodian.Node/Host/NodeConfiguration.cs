@@ -131,6 +131,7 @@ internal sealed record NodeConfiguration : ServerSettings
             Witnesses = WitnessSettings.Read(settings, node, vault: null, deployment?.Content),
             Notices = NoticeSettings.ReadOfNode(settings, node.Value, [.. sets.Select(set => set.Value)]),
             DatabaseQueue = ReadDatabaseQueue(settings),
+            BackupMaxAgeDays = ReadBackupMaxAge(settings),
             Postgres = PostgresSettings.Read(settings, usualSchema: "custodian"),
             MaxDatabasePages = settings.Number("database:max_pages", 0, 0, int.MaxValue),
             AcceptsUnnoticedRollback = settings.Flag(AcceptRollback),

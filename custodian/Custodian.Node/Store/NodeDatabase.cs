@@ -101,25 +101,30 @@ internal static class NodeDatabase
                 StorageFault.Unavailable,
                 $"this HSM's token lacks the key that the node's secrets in {options.Name} are under: {failure.Message.TrimEnd('.')}; bring that key "
                     + "back from the HSM's backup, or import a TPM's newest clone file; if it was retired on purpose, the file is lost, "
-                    + "and a newer backup opens; if the database was edited, restore a backup",
+                    + "and a newer backup opens",
                 failure
-            );
+            )
+            {
+                Restore = (options.Name, "if the database was edited, restore a backup"),
+            };
         }
         catch (HsmException failure) when (failure.Class == HsmErrorClass.Data)
         {
             throw new StorageException(
                 StorageFault.Unavailable,
                 $"this HSM's token does not open the node's secrets in {options.Name}: they were sealed under another token's keys, or are damaged; "
-                    + "bring the token back that the node had, import a TPM's newest clone file, or 'custodian restore' a backup "
-                    + "that was made under this one",
+                    + "if the node had another token, bring it back, or import a TPM's newest clone file",
                 failure
-            );
+            )
+            {
+                Restore = (options.Name, "otherwise 'custodian restore' a backup that was made under this one"),
+            };
         }
     }
 
     private static StorageException Nameless(string path) =>
-        new(
-            StorageFault.Tampered,
-            $"the database {path} does not say which node it belongs to; put a backup in place with 'custodian restore --from FILE --replace'"
-        );
+        new(StorageFault.Tampered, $"the database {path} does not say which node it belongs to")
+        {
+            Restore = (path, "put a backup in place with 'custodian restore --from FILE --replace'"),
+        };
 }

@@ -44,6 +44,10 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
     /// <param name="copiedMs">When the copy was made; 0 if unknown.</param>
     internal static void MarkCopy(Sql copy, long copiedMs) => copy.InTransaction(() => WriteMark(copy, copiedMs));
 
+    /// <summary>When <c>custodian backup</c> made this copy; 0 if that is unknown, or if the copy was restored and accepted since.</summary>
+    internal static long ReadCopiedMs(Sql sql) =>
+        sql.SchemaVersion >= WithRestoration && ReadRow(sql, Words) is { AwaitsAcceptance: true } copy ? copy.CopiedMs : 0;
+
     /// <summary>How many records are still limited to one attempt, because they had no Confirm since the restore.</summary>
     /// <remarks>
     /// The query looks for the placeholder attempts that RestoreRule adds. Their digest and time are forty zero bytes in a row, which no

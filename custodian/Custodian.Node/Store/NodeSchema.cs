@@ -177,13 +177,7 @@ internal static class NodeSchema
     ];
 
     /// <summary>The schema of this program. Its application_id is "CUST".</summary>
-    internal static Schema Current { get; } =
-        new(
-            0x43555354,
-            Migrations,
-            "is not the database of a node, or is damaged; check that it is the right file, or put a backup in place "
-                + "with 'custodian restore --from FILE --replace'"
-        );
+    internal static Schema Current { get; } = new(0x43555354, Migrations, "is not the database of a node, or is damaged");
 
     /// <summary>Upgrades a database to the newest schema.</summary>
     /// <param name="first">The list of keys for a database that has none yet. It is written in the same step as its table.</param>

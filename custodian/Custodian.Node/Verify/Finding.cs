@@ -43,7 +43,14 @@ internal sealed class VerificationReport
     /// <summary>How many sealed parts the HSM opened. 0 if it was not asked.</summary>
     internal long SealedParts { get; set; }
 
+    /// <summary>Whether another database than the node's own was checked, such as a backup.</summary>
+    internal bool IsOfCopy { get; set; }
+
     internal IReadOnlyList<Finding> Findings => _findings;
+
+    /// <summary>The findings as the operator gets them. The usual advice would change a healthy node because of a damaged copy.</summary>
+    internal IEnumerable<Finding> Advised =>
+        IsOfCopy ? _findings.Select(finding => finding with { Next = FindingAdvice.ForCopy(finding.Next) }) : _findings;
 
     /// <summary>The number of all findings, also of those that are not listed.</summary>
     internal long FindingCount { get; private set; }
@@ -105,4 +112,13 @@ internal static class FindingAdvice
 
     internal const string Stray =
         "the node does not use it; keep a copy of the database for the investigation, and ask who could write to this file";
+
+    internal static string ForCopy(string advice) =>
+        advice switch
+        {
+            Unused => Unused,
+            Key => "if this key was retired on purpose, use a newer copy; otherwise restore the key from the HSM's backup, or import a "
+                + "TPM's newest clone file",
+            _ => StorageException.AdviceForCopy,
+        };
 }

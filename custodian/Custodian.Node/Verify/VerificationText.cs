@@ -18,7 +18,7 @@ internal static class VerificationText
             text.WriteLine($"and {report.FindingCount - report.Findings.Count} more");
         }
 
-        foreach (string next in report.Findings.Select(f => f.Next).Distinct())
+        foreach (string next in report.Advised.Select(f => f.Next).Distinct())
         {
             text.WriteLine($"next: {next}");
         }

@@ -74,9 +74,11 @@ internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migra
         {
             throw new StorageException(
                 StorageFault.NewerSchema,
-                $"the database {sql.Name} has schema {found}, but this program knows only schemas up to {known}; "
-                    + "run the newer program again, or restore the backup that was made before it was installed"
-            );
+                $"the database {sql.Name} has schema {found}, but this program knows only schemas up to {known}; run the newer program again"
+            )
+            {
+                Restore = (sql.Name, "to go back instead, restore the backup that was made before it was installed"),
+            };
         }
     }
 

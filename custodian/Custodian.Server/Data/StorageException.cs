@@ -39,7 +39,18 @@ internal sealed record DriverFailure(int Code, string Message)
 /// </summary>
 internal sealed class StorageException(StorageFault fault, string message, Exception? inner = null) : Exception(message, inner)
 {
+    /// <summary>Replaces all advice to restore, because a restore of a healthy server loses its newest data.</summary>
+    internal const string AdviceForCopy =
+        "this is a copy, not the server's own database, which 'verify' without options checks; make the copy again, or use another one";
+
     internal StorageFault Fault { get; } = fault;
+
+    /// <summary>The failed database, and advice to restore that is right only if it is the server's own. Null without such advice.</summary>
+    internal (string Database, string Advice)? Restore { get; init; }
+
+    public override string Message => Restore is { } restore ? $"{base.Message}; {restore.Advice}" : base.Message;
+
+    internal string MessageForCopy => Restore is null ? Message : $"{base.Message}; {AdviceForCopy}";
 
     /// <summary>Whether the same call may succeed later without any repair.</summary>
     internal bool IsTransient => Fault is StorageFault.Unavailable or StorageFault.Busy;

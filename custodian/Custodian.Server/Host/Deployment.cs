@@ -14,6 +14,9 @@ internal sealed record Deployment(string Path, DeploymentFile? Content, IReadOnl
 {
     internal const string Setting = "deployment";
 
+    /// <summary>The header of <c>/readyz</c> with the SHA-256 of the file that the server was started with, or <c>none</c>.</summary>
+    internal const string Header = "x-deployment-sha256";
+
     private const string Source = "'custody deployment make' makes it from the cards of all servers";
     private const string NodeLife = "login_life_s";
     private const string VaultLife = "vault_login_life_s";

@@ -9,7 +9,14 @@ namespace Custodian.Server.Host;
 /// <param name="Text">The answer, or why there is none.</param>
 /// <param name="IsReady">Null if the node could not be asked.</param>
 /// <param name="Warning">Why the node's certificate could not be compared with the configured files. Null if it could.</param>
-internal sealed record ReadyAnswer(string Text, bool? IsReady, string? Warning = null);
+internal sealed record ReadyAnswer(string Text, bool? IsReady, string? Warning = null)
+{
+    /// <summary>Whether the server was started with another <c>servers.json</c> than the installed one, or without one.</summary>
+    internal bool NeedsRestart { get; init; }
+
+    internal IEnumerable<string> Warnings =>
+        new[] { Warning, NeedsRestart ? "the running server does not use this servers.json yet; restart it" : null }.OfType<string>();
+}
 
 /// <summary>
 /// Asks the running node whether it is ready. Trusts only the configured certificate. If its files cannot be loaded, for example during a
@@ -69,7 +76,11 @@ internal static class ReadyProbe
             using HttpResponseMessage response = await http.GetAsync(AddressOf(server), cancellation);
             string text = (await response.Content.ReadAsStringAsync(cancellation)).Trim();
             bool isReady = response.IsSuccessStatusCode;
-            return warning is null ? new(text, isReady) : new(isReady ? "ready" : "not ready", isReady, warning);
+            ReadyAnswer answer = warning is null ? new(text, isReady) : new(isReady ? "ready" : "not ready", isReady, warning);
+
+            // Servers before 1.6 do not send the header.
+            string? inUse = response.Headers.TryGetValues(Deployment.Header, out IEnumerable<string>? values) ? values.First() : null;
+            return answer with { NeedsRestart = inUse is not null && server.Deployment?.Content is { } file && file.Sha256 != inUse };
         }
         catch (HttpRequestException) when (isOtherServer)
         {

@@ -143,6 +143,7 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
         failure switch
         {
             OperatorException worded => worded,
+            StorageException { Restore.Database: { } name } ofCopy when !configuration.IsOwnDatabase(name) => new(ofCopy.MessageForCopy),
             StorageException => new(failure.Message),
             IOException or UnauthorizedAccessException => new(FileFailure.Describe(failure)),
             _ => null,

@@ -16,6 +16,8 @@ namespace Custodian.Server.Host;
 /// <summary>The settings that node and vault share. Each adds its own.</summary>
 internal abstract record ServerSettings
 {
+    internal const string BackupMaxAge = "backup:max_age_days";
+
     /// <summary>The time in which a call finishes its writes after its wait, even on a slow disk.</summary>
     protected static readonly TimeSpan Commits = TimeSpan.FromSeconds(5);
 
@@ -40,6 +42,9 @@ internal abstract record ServerSettings
 
     /// <summary>How many calls may wait for the database's writer.</summary>
     internal required int DatabaseQueue { get; init; }
+
+    /// <summary>How old the last backup may be before <c>status</c> and <c>doctor</c> fail; 0 if they only warn.</summary>
+    internal int BackupMaxAgeDays { get; init; }
 
     internal required TlsSettings Tls { get; init; }
 
@@ -84,6 +89,8 @@ internal abstract record ServerSettings
         Postgres is null
             ? $"restore a backup with '{ProgramName} restore --from'"
             : $"check {PostgresSettings.Section}:schema, or restore a backup";
+
+    internal bool IsOwnDatabase(string name) => name == DatabaseFile || name == Database.Name;
 
     /// <exception cref="OperatorException">There is no database.</exception>
     internal void RequireDatabase()
@@ -130,4 +137,8 @@ internal abstract record ServerSettings
 
     /// <setting name="database:queue">How many calls may wait for the database's writer.</setting>
     protected static int ReadDatabaseQueue(SettingsReader settings) => settings.Number("database:queue", 1024, 1, 1_000_000);
+
+    /// <setting name="backup:max_age_days">If the last backup is older, <c>status</c> and <c>doctor</c> exit with status 5. With 0, they
+    /// only warn, after 2 days. <c>custodian init</c> writes 2 into a new node's settings. It has no effect on PostgreSQL.</setting>
+    protected static int ReadBackupMaxAge(SettingsReader settings) => settings.Number(BackupMaxAge, 0, 0, 3650);
 }

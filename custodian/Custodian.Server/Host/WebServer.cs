@@ -37,7 +37,7 @@ internal static class WebServer
         runtime.Map(app);
         app.MapLog();
         app.MapCheck();
-        app.MapProbes(runtime.Readiness, runtime.Settings.Name);
+        app.MapProbes(runtime.Readiness, runtime.Settings.Name, runtime.Settings.Deployment);
         Measure(app, runtime);
         return app;
     }
@@ -65,13 +65,14 @@ internal static class WebServer
         return builder;
     }
 
-    /// <summary>Maps <c>/livez</c> and <c>/readyz</c>. The latter also tells the server's name.</summary>
-    internal static void MapProbes(this WebApplication app, Readiness readiness, string name)
+    /// <summary>Maps <c>/livez</c> and <c>/readyz</c>. The latter also tells the server's name, and which deployment it uses.</summary>
+    internal static void MapProbes(this WebApplication app, Readiness readiness, string name, Deployment? deployment = null)
     {
         app.MapGet("/livez", () => Results.Text("live\n"));
         app.MapGet(Probes.ReadyPath, (HttpResponse response) =>
         {
             response.Headers[Probes.NodeIdHeader] = name;
+            response.Headers[Deployment.Header] = deployment?.Content?.Sha256 ?? "none";
             return Ready(readiness.Current);
         });
     }

@@ -36,9 +36,9 @@ internal static class DoctorCommand
         var trials = new TrialOptions();
         return options.BuildDoctor(
             """
-            Checks whether this machine can run a vault: the data folder, its disk, the certificate, the issuers, and the settings of
-            notices. Run it before or after init. It writes a small file into the data folder, or into the folder above it, and
-            deletes the file again.
+            Checks whether this machine can run a vault: the data folder, its disk, the certificate, the issuers, the settings of
+            notices, and the age of the last backup. Run it before or after init. It writes a small file into the data folder, or into
+            the folder above it, and deletes the file again.
             For replicas, it also says what a crash or failover of PostgreSQL could forget, and tries the bucket with a small object.
             Exit status 5: at least one part is unfit.
             """,
@@ -53,7 +53,7 @@ internal static class DoctorCommand
                     PartOf(HybridTlsFinding.OfThisMachine()),
                     .. CheckDeployment(configuration),
                     .. await CheckIssuersAsync(configuration, cancellation),
-                    .. CheckDatabase(configuration.Database),
+                    .. CheckDatabase(configuration),
                     .. await CheckBucketAsync(configuration, cancellation),
                     .. await CheckBelongingAsync(configuration, cancellation),
                     .. (await NoticeExaminer.ExamineAsync(configuration.Notices, trial, cancellation)).Select(PartOf),
@@ -162,9 +162,10 @@ internal static class DoctorCommand
             .Select(f => new Part(f.Needed, f.Fitness != IssuerFitness.Unfit, f.Found, f.Fitness != IssuerFitness.Unsure));
     }
 
-    private static IEnumerable<Part> CheckDatabase(DatabaseOptions database) =>
+    private static IEnumerable<Part> CheckDatabase(VaultConfiguration configuration) =>
         DatabaseExaminer
-            .Examine(database, Loss)
+            .Examine(configuration.Database, Loss)
+            .Concat(BackupAge.Examine(configuration, sql => VaultDatabase.ReadIdentity(sql).CreatedMs))
             .Select(f => new Part(f.Needed, f.Fitness != DatabaseFitness.Unfit, f.Text) { IsWeaker = f.Fitness == DatabaseFitness.Weaker });
 
     internal static async Task<Part[]> CheckBucketAsync(VaultConfiguration configuration, CancellationToken cancellation)

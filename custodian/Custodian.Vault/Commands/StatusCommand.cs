@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Custodian.Server.Host;
 using Custodian.Server.Log;
+using Custodian.Server.Operating;
 using Custodian.Server.Replicas;
 using Custodian.Server.Restore;
 using Custodian.Server.Tls;
@@ -45,7 +46,7 @@ internal static class StatusCommand
             """
             Shows whether the vault answers and is ready, what it holds, when it was last backed up, when its certificate ends, whether its issuers
             have keys, whether nodes witness its log, and since when a restored database lacks changes.
-            Exit status 4: the vault does not answer or is not ready.
+            Exit status 4: the vault does not answer or is not ready. 5: the last backup is older than backup:max_age_days.
             """,
             [],
             (parsed, configuration, cancellation) =>
@@ -65,9 +66,13 @@ internal static class StatusCommand
         IssuerKeyProbe[] issuers = await Task.WhenAll(
             configuration.Issuers.Select(issuer => IssuerKeyProbe.TakeAsync(issuer, cancellation))
         );
-        Status status = Read(configuration, serving, [.. startProblems.Prepend(serving.Warning).OfType<string>()], issuers);
-        Terminal.Print(json, status, text => Write(status, text));
-        return serving.IsReady == true ? ExitCode.Done : ExitCode.NotReady;
+        var backup = BackupAge.Of(configuration, configuration.Database.Read(VaultDatabase.ReadIdentity).CreatedMs);
+        string[] warnings = [.. serving.Warnings, .. startProblems.Append(backup?.Warning).OfType<string>()];
+        Status status = Read(configuration, serving, warnings, issuers);
+        Terminal.Print(json, status, text => Write(status, serving, backup, text));
+        return serving.IsReady != true ? ExitCode.NotReady
+            : backup is { Fails: true } ? ExitCode.Findings
+            : ExitCode.Done;
     }
 
     private static Status Read(
@@ -110,7 +115,7 @@ internal static class StatusCommand
         );
     }
 
-    private static void Write(Status status, TextWriter text)
+    private static void Write(Status status, ReadyAnswer serving, BackupAge? backup, TextWriter text)
     {
         bool isShared = status.Replicas is not null;
         text.WriteLine($"vault     {status.VaultId}");
@@ -123,7 +128,7 @@ internal static class StatusCommand
 
         if (status.Deployment is { Sha256: not null } deployment)
         {
-            deployment.Write(text, "takes     ");
+            deployment.Write(text, serving.NeedsRestart ? "pending   " : "takes     ");
         }
 
         text.WriteLine($"accounts  {status.Accounts}, with {status.Versions} versions of {status.ContentBytes} bytes");
@@ -132,11 +137,7 @@ internal static class StatusCommand
         text.WriteLine($"log       {status.LogEntries} entries");
         text.WriteLine($"witnessed {status.Witnesses.Text}");
         text.WriteLine($"database  {status.DatabaseBytes} bytes; {(isShared ? "this replica's" : "the")} disk has {status.FreeBytes} free");
-        text.WriteLine(
-            isShared ? "backup    unknown: the tools of PostgreSQL make it"
-            : status.LastBackup is { } last ? $"backup    {last:u}"
-            : "backup    none yet: run 'custodian-vault backup'"
-        );
+        text.WriteLine($"backup    {backup?.Text ?? "unknown: the tools of PostgreSQL make it"}");
         text.WriteLine(
             status.CertificateEnds is { } end
                 ? $"tls       the certificate ends at {end:u}"

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Custodian.Server.Host;
+using Custodian.Server.Operating;
 using Custodian.Vault.Service.Contents;
 using Custodian.Vault.Service.Verify;
 
@@ -15,6 +16,7 @@ internal static class VerifyCommand
         {
             Description = "another folder to check, such as a backup (default: the vault's data)",
         };
+        Option<int?> age = BackupAge.LimitOption();
         return options.Build(
             "verify",
             """
@@ -22,7 +24,7 @@ internal static class VerifyCommand
             The vault may be serving or stopped. It reads every content, so it takes as long as a first backup.
             Exit status 5: there are findings. 1: the database could not be read.
             """,
-            [folder],
+            [folder, age],
             async (parsed, configuration, cancellation) =>
             {
                 DatabaseOptions database = parsed.GetValue(folder) is { } other
@@ -35,6 +37,7 @@ internal static class VerifyCommand
                 Terminal.Print(parsed.GetValue(options.Json), report, text =>
                     Write(report, isBackup: parsed.GetValue(folder) is not null, text)
                 );
+                BackupAge.CheckCopy(database.Read(VaultDatabase.ReadIdentity).CopiedMs, parsed.GetValue(age));
                 return report.IsSound ? ExitCode.Done : ExitCode.Findings;
             }
         );

@@ -77,6 +77,7 @@ internal sealed record VaultConfiguration : ServerSettings
             Witnesses = WitnessSettings.Read(settings, witness: null, vault.Value, deployment?.Content),
             Notices = NoticeSettings.ReadOfVault(settings, vault.Value),
             DatabaseQueue = ReadDatabaseQueue(settings),
+            BackupMaxAgeDays = ReadBackupMaxAge(settings),
             Postgres = PostgresSettings.Read(settings, usualSchema: "custodian_vault"),
         };
         if ((configuration.S3 is null) != (configuration.Postgres is null))

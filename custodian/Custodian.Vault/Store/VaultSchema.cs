@@ -288,12 +288,7 @@ internal static class VaultSchema
     ];
 
     /// <summary>The schema of this program. Its application_id is "CUSV".</summary>
-    internal static Schema Current { get; } =
-        new(
-            0x43555356,
-            Migrations,
-            "is a database of another program, or is damaged; check that it is the right file, or put a backup in place"
-        );
+    internal static Schema Current { get; } = new(0x43555356, Migrations, "is a database of another program, or is damaged");
 
     /// <summary>Upgrades a database to the newest schema. The grants that it has get their events in the same transaction.</summary>
     /// <exception cref="StorageException">The database has a newer schema than this program.</exception>

@@ -6,6 +6,9 @@ namespace Custodian.Server.Data.Sqlite;
 /// <summary>Translates SQLite's result codes. The messages fit the commands of a node and of a vault.</summary>
 internal static class SqliteFaults
 {
+    private const string RestoreAdvice =
+        "find the newest backup that the command 'verify' calls sound, keep the damaged file, and put the backup in place with 'restore --from'";
+
     /// <summary>Translates the failure. The message has the result code and the path, but no data of a row.</summary>
     internal static StorageException Translate(SqliteException failure, string path) =>
         new(failure.SqliteErrorCode == raw.SQLITE_FULL ? StorageFault.Full : StorageFault.Unavailable, Describe(failure, path), failure)
@@ -15,6 +18,7 @@ internal static class SqliteFaults
                 IsDamage = failure.SqliteErrorCode == raw.SQLITE_CORRUPT,
                 IsHeld = failure.SqliteErrorCode is raw.SQLITE_BUSY or raw.SQLITE_LOCKED,
             },
+            Restore = failure.SqliteErrorCode is raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB ? (path, RestoreAdvice) : null,
         };
 
     private static string Describe(SqliteException failure, string path) =>
@@ -23,9 +27,7 @@ internal static class SqliteFaults
             raw.SQLITE_FULL => $"the database {path} cannot grow: the disk is full, or its page limit is reached",
             raw.SQLITE_CANTOPEN => $"the database {path} cannot be opened; is it there, and readable and writable for this user?",
             raw.SQLITE_BUSY or raw.SQLITE_LOCKED => $"the database {path} is held by another process, or its file system has no locks",
-            raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB =>
-                $"the database {path} is damaged (SQLite result {failure.SqliteExtendedErrorCode}); find the newest backup that the command 'verify' calls "
-                    + "sound, keep the damaged file, and put the backup in place with 'restore --from'",
+            raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB => $"the database {path} is damaged (SQLite result {failure.SqliteExtendedErrorCode})",
             raw.SQLITE_READONLY => $"the database {path} cannot be written; is its file system mounted read-only, or is it another user's?",
             raw.SQLITE_IOERR =>
                 $"reading or writing the database {path} failed (SQLite result {failure.SqliteExtendedErrorCode}); check the disk and the system's log",

@@ -162,6 +162,9 @@ internal sealed partial class SqliteFile
             // The exception below describes it.
         }
 
-        throw new StorageException(StorageFault.Unavailable, $"{Name} {schema.ForeignText}");
+        throw new StorageException(StorageFault.Unavailable, $"{Name} {schema.ForeignText}; check that it is the right file")
+        {
+            Restore = (Name, "if it is, put a backup in place with 'restore --from'"),
+        };
     }
 }

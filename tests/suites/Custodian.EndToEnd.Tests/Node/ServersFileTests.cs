@@ -52,6 +52,15 @@ public sealed partial class ServersFileTests : IAsyncLifetime, IDisposable
         Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(file))), (string?)status["deployment"]!["sha256"]);
         Assert.Equal(issuer.Name, (string?)status["issuers"]![0]!["issuer"]);
         Assert.Empty(status["warnings"]!.AsArray());
+        foreach (Server server in (Server[])[nodes[0], vault])
+        {
+            Expect.Says("takes     ", await server.RunAsync("status"));
+            File.WriteAllText(server["servers.json"], $"{file}\n");
+            ProcessOutcome beforeTheRestart = await server.RunAsync("status");
+            Expect.Says("the running server does not use", beforeTheRestart);
+            Assert.DoesNotContain("takes     ", beforeTheRestart.Output, StringComparison.Ordinal);
+        }
+
         using var preflight = new HttpRequestMessage(HttpMethod.Options, $"{nodes[0].Address}/custodian.v1.Custody/Describe");
         preflight.Headers.Add("Origin", Origin);
         preflight.Headers.Add("Access-Control-Request-Method", "POST");

@@ -31,6 +31,7 @@ public sealed class InitFromFlagsTests : IDisposable
               "node_id": "{{Host}}", "sets": ["acme"], "listen": "0.0.0.0:8443", "data": "data", "deployment": "servers.json",
               "tls": { "certificate": "tls/fullchain.pem", "key": "tls/privkey.pem" },
               "hsm": { "module": "{{SoftHsmDirectory.ModulePath}}", "token": "custodian", "pin_file": "pin" },
+              "backup": { "max_age_days": "2" },
               "metrics": { "listen": "127.0.0.1:9464" }
             }
             """

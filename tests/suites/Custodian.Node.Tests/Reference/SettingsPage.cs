@@ -16,7 +16,7 @@ internal static class SettingsPage
 
         ## Every server
 
-        @ listen data deployment web: database:queue metrics: otlp:
+        @ listen data deployment web: database:queue backup: metrics: otlp:
 
         ## Issuers
 

@@ -20,7 +20,11 @@ public sealed class SchemaTests : StoreTests
             StorageException refused = Assert.Throws<StorageException>(open);
             Assert.Equal(StorageFault.NewerSchema, refused.Fault);
             Assert.Contains("schema 99", refused.Message, StringComparison.Ordinal);
-            Assert.Contains("run the newer program again, or restore the backup", refused.Message, StringComparison.Ordinal);
+            Assert.Contains(
+                "run the newer program again; to go back instead, restore the backup",
+                refused.Message,
+                StringComparison.Ordinal
+            );
         }
 
         Assert.Equal(before, _folder.BytesOnDisk());

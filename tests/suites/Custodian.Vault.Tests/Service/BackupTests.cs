@@ -1,4 +1,5 @@
 using Custodian.EndToEnd.Tests.Harness;
+using Custodian.Server.Data;
 using Custodian.Vault.Service.Backup;
 using Microsoft.Extensions.Time.Testing;
 
@@ -198,6 +199,64 @@ public sealed class BackupTests : IDisposable
             [passed, new FileInfo(newest).LinkTarget, "newest"],
             Directory.GetFileSystemEntries(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal)
         );
+    }
+
+    [Fact]
+    [Trait("Stage", "vault")]
+    public async Task Commands_LastBackupIsAMonthOld_WarnAndFailOnlyWithALimit()
+    {
+        Assert.Equal(0, await _folder.RunAsync("init"));
+        await using VaultProcess vault = await VaultProcess.StartAsync(_folder);
+        string[] status = ["status", $"--override=listen={vault.Address.Authority}"];
+        const string Limit = "--override=backup:max_age_days=7";
+        DateTimeOffset made = TimeProvider.System.GetUtcNow().AddDays(-31);
+        await VaultBackup.WriteAsync(_folder.Data, Backup, new FakeTimeProvider(made), CancellationToken.None);
+        DataHistory.NoteBackup(_folder.Database.Path, made);
+
+        Expect.Says("backups are overdue", Expect.Success(await RunAsync(status)));
+        Expect.Says("31 days ago", Expect.ExitCode(5, await RunAsync([.. status, Limit])));
+        Assert.Matches("weaker +a recent backup", (await RunAsync("doctor")).Output);
+        Assert.Matches("UNFIT +a recent backup", Expect.ExitCode(5, await RunAsync("doctor", Limit)).Output);
+        Expect.Says("31 days ago", Expect.Success(await RunAsync("verify", "--folder", Backup)));
+        Assert.Equal(5, await _folder.RunAsync("verify", "--folder", Backup, "--max-age-days", "7"));
+        Expect.Success(await vault.StopAsync());
+    }
+
+    [Fact]
+    [Trait("Stage", "vault")]
+    public async Task Commands_DatabaseOfTheBackupIsEmpty_AdviseAnotherCopyAndNoRestore()
+    {
+        Assert.Equal(0, await _folder.RunAsync("init"));
+        Assert.Equal(0, await _folder.RunAsync("backup", "--to", Backup));
+        await File.WriteAllBytesAsync(Path.Combine(Backup, "vault.db"), []);
+
+        foreach (
+            string[] command in (string[][])
+                [
+                    ["verify", "--folder"],
+                    ["backup", "--to"],
+                    ["restore", "--from"],
+                ]
+        )
+        {
+            Expect.Says("not the server's own database", Expect.ExitCode(1, await RunAsync([.. command, Backup])));
+        }
+    }
+
+    /// <summary>The steps of docs/operators/runbook.md#at-a-vault.</summary>
+    [Fact]
+    [Trait("Stage", "vault")]
+    public async Task Restore_FromABackupOfAnotherMachinesDataFolder_KeepsTheNewestItemsUnderANewLogKey()
+    {
+        await BackUpOneAsync();
+        using var next = new VaultFolder();
+
+        Assert.Equal(0, await next.RunAsync("backup", "--override", $"data={_folder.Data}", "--to", next.At("rescued")));
+        Assert.Equal(0, await next.RunAsync("verify", "--folder", next.At("rescued")));
+        Assert.Equal(0, await next.RunAsync("restore", "--from", next.At("rescued")));
+
+        Assert.Equal(1, next.CountContents());
+        Assert.NotEqual(await File.ReadAllTextAsync(_folder.At("data/log.key")), await File.ReadAllTextAsync(next.At("data/log.key")));
     }
 
     private static void Damage(string file, bool keepsTime = false)
