@@ -8,6 +8,7 @@
 # The pod restarts until "init" has run. With SoftHSM, give "init" the option --make-token. Run other commands like this:
 #   kubectl exec custodian-0 -- custodian status --config /etc/custodian/node.json
 # The node reads a renewed certificate by itself. A changed node.json needs a restart of the pod.
+# The container "backup" makes a daily backup on the node's own volume. Copy it elsewhere: see docs/operators/backup.md#on-kubernetes.
 # The metrics are private only if the cluster's network enforces a NetworkPolicy.
 apiVersion: v1
 kind: ConfigMap
@@ -22,6 +23,7 @@ data:
       "tls": { "certificate": "/run/custodian/tls/tls.crt", "key": "/run/custodian/tls/tls.key" },
       "hsm": { "module": "/usr/lib/softhsm/libsofthsm2.so", "token": "custodian" },
       "issuers": [ { "issuer": "https://LOGIN.EXAMPLE", "client_ids": [ "CLIENT-ID" ] } ],
+      "backup": { "max_age_days": 2 },
       "metrics": { "listen": "0.0.0.0:9464" }
     }
   softhsm2.conf: |
@@ -75,23 +77,41 @@ spec:
       containers:
         - name: custodian
           image: REGISTRY/custodian:1.6.0
-          env:
+          env: &env
             - { name: CREDENTIALS_DIRECTORY, value: /run/custodian/pin }
             - { name: SOFTHSM2_CONF, value: /etc/custodian/softhsm2.conf }
           ports: [{ containerPort: 8443 }, { containerPort: 9464 }]
           resources: { requests: { cpu: 500m, memory: 512Mi }, limits: { memory: 2Gi } }
-          securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
+          securityContext: &restricted { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
           startupProbe: { httpGet: { path: /livez, port: 8443, scheme: HTTPS }, periodSeconds: 5, failureThreshold: 60 }
           # Checks only that the port opens. A node at its limit of connections refuses more, and a restart would not help.
           livenessProbe: { tcpSocket: { port: 8443 }, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 }
           readinessProbe: { httpGet: { path: /readyz, port: 8443, scheme: HTTPS }, periodSeconds: 5, timeoutSeconds: 5 }
-          volumeMounts:
+          volumeMounts: &mounts
             - { name: configuration, mountPath: /etc/custodian }
             - { name: pin, mountPath: /run/custodian/pin }
             - { name: tls, mountPath: /run/custodian/tls }
             - { name: data, mountPath: /var/lib/custodian }
             - { name: data, mountPath: /var/lib/tokens, subPath: tokens }
             - { name: temporary, mountPath: /tmp }
+        - name: backup
+          image: REGISTRY/custodian:1.6.0
+          # It looks once an hour, and backs up if the newest backup is a day old. So restarts of the pod do not push out older backups.
+          command:
+            - /bin/sh
+            - -c
+            - |
+              trap exit TERM
+              folder=/var/lib/custodian/backups
+              while true; do
+                sleep 1h & wait
+                find -H $folder/newest -mtime 0 2>/dev/null | grep -q . && continue
+                timeout -k 1m 6h /usr/lib/custodian/custodian backup --config /etc/custodian/node.json --to $folder --keep 7 & wait
+              done
+          env: *env
+          resources: { requests: { cpu: 10m, memory: 128Mi }, limits: { memory: 2Gi } }
+          securityContext: *restricted
+          volumeMounts: *mounts
       volumes:
         - { name: configuration, configMap: { name: custodian } }
         - { name: pin, secret: { secretName: custodian-pin, defaultMode: 0440 } }

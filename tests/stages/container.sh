@@ -114,6 +114,9 @@ make_pod single custodian kubernetes.yaml
 "${run[@]}" init --make-token "${configuration[@]}"
 serve
 doctor_sees_hybrid_tls
+# The manifest's second container has the same files, and runs this command.
+read -ra backup < <(grep -o 'backup --config .* --keep 7' "$deploy/kubernetes.yaml" | sed 's#[$]folder#/var/lib/custodian/backups#')
+"${run[@]}" "${backup[@]}"
 
 echo "starting two replicas of a node"
 # One SoftHSM token stands for an HSM that all replicas reach. This node has no peers that could witness it.

@@ -126,6 +126,8 @@ printf '[Timer]\nOnActiveSec=1\nAccuracySec=1\nRandomizedDelaySec=0\n' |
   install -D -m 0644 /dev/stdin "$work/birch/etc/systemd/system/custodian-backup.timer.d/now.conf"
 on birch sh -c 'systemctl daemon-reload && systemctl restart custodian-backup.timer'
 until_true on birch test -f /var/backups/custodian/scheduled/newest || fail "$(on birch journalctl -u custodian-backup)"
+on birch touch -d '3 days ago' /var/backups/custodian/scheduled/newest
+! follow admin backup 'Copy them off the machine' 1 2>/dev/null || fail "a stale backup was copied under today's date"
 back_up
 bring_clone
 bring_backup
@@ -203,7 +205,7 @@ expect_said 'do not close this node yet'
 renew
 on fir custodian status >"$work/said"
 expect_said 'this node may close'
-on fir systemctl disable --now custodian custodian-backup.timer
+follow fir custodians-leave 'Close it' 1
 sed -i 's#"retired"#"gone"#' "$desk/deployment.json"
 publish
 until_true run_block 7 || run_block 7
