@@ -47,7 +47,6 @@ internal static class VerifyCommand
     {
         using NodeSecrets secrets = await NodeRuntime.OpenSecretsAsync(configuration, options, hsm);
         VerificationReport report = new DatabaseVerifier(options, secrets, VerificationText.Progress).Run(cancellation);
-        report.IsOfCopy = !configuration.IsOwnDatabase(options.Name);
         await KeyVersionCheck.RunAsync(options, secrets, () => hsm.RefreshKeysAsync(), report);
         return report;
     }
@@ -67,6 +66,7 @@ internal static class VerifyCommand
         using HsmPin pin = configuration.Hsm.ReadPin();
         await using LocalHsm hsm = await LocalHsm.OpenAsync(configuration.Hsm.Options(pin, NodeMode.Claimed(options)), cancellation);
         VerificationReport report = await CheckAsync(configuration, options, hsm, cancellation);
+        report.IsOfCopy = !configuration.IsOwnDatabase(options.Name);
         if (deep)
         {
             await new SealedPartCheck(configuration.NodeId, hsm).RunAsync(options, report, VerificationText.Progress, cancellation);

@@ -87,8 +87,8 @@ internal sealed record Deployment(string Path, DeploymentFile? Content, IReadOnl
         if (listed.Length > 0 && !listed.Intersect(own).Any())
         {
             return $"{Setting}: {Path} has only log keys for {server} that are not this server's; if 'init' ran here by mistake, stop the "
-                + "server, move all files out of its data folder, and restore it; if the former keys are lost, make a new card, "
-                + "and from it a new file for all servers";
+                + "server, move all files out of its data folder, and restore it; a restored vault needs your copy of log.key; "
+                + "if the former keys are lost or replaced, make a new card, and from it a new file for all servers";
         }
 
         string? difference =

@@ -39,11 +39,16 @@ internal static class BackupCommand
                 CopiedVault copied = parsed.GetValue(keep) is { } count
                     ? await AddToSeriesAsync(configuration, folder, count, cancellation)
                     : await VaultBackup.WriteAsync(configuration.DataFolder, folder, TimeProvider.System, cancellation);
-                DataHistory.NoteBackup(configuration.DatabaseFile, started);
                 Terminal.Print(parsed.GetValue(options.Json), copied, text =>
                     text.WriteLine($"{copied.Folder}  {copied.Contents} contents of {copied.Bytes} bytes, {copied.Copied} of them new")
                 );
-                return ReportDamage(copied);
+                int status = ReportDamage(copied);
+                if (status == ExitCode.Done)
+                {
+                    DataHistory.NoteBackup(configuration.DatabaseFile, started);
+                }
+
+                return status;
             }
         );
     }
