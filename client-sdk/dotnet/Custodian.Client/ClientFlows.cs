@@ -131,6 +131,7 @@ internal sealed class ClientFlows(ClientCore core)
             );
         }
 
+        key.Options = key.Options with { IsRenewal = true };
         return await ReplaceAsync(recovered, owners, key, new SecretBytes((unmarked ?? given).Span), progress, cancellation)
             .ConfigureAwait(false);
     }

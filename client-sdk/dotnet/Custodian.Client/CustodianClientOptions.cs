@@ -99,6 +99,13 @@ public sealed class CustodianClientOptions
     public bool TryOlderRecords { get; set; }
 
     /// <summary>
+    /// Whether the set may be false, as after a change of it that nobody has confirmed. Such a set could make a record that is still needed
+    /// look redundant. So recoveries, changes and <see cref="CustodianClient.RetireAsync"/> then destroy no record, and former secrets keep
+    /// working. A deletion works as usual. Default false.
+    /// </summary>
+    public bool IsSetUnconfirmed { get; set; }
+
+    /// <summary>
     /// Whether a new record may have a secret that is hard to type again or easy to guess. Default true, since an app may have rules of
     /// its own. With false, <see cref="SecretAdvice.ThrowIfWeak"/> says what enrolments and changes refuse. Set it to false where people
     /// choose their secret. The secret of a record that exists is never refused for this.
@@ -147,6 +154,12 @@ public sealed class CustodianClientOptions
 
     /// <summary>Gets each new record, and the present nodes that have not stored it.</summary>
     internal Action<RecordId, ImmutableArray<NodeId>>? OnStored { get; set; }
+
+    /// <summary>
+    /// Gets the record that a change replaces, and the nodes that may hold it under a former secret: before the Deposits, and again at the
+    /// end. A renewal names no nodes, because the record's secret stays in use.
+    /// </summary>
+    internal Action<RecordId, IEnumerable<NodeId>>? OnReplacing { get; set; }
 
     /// <summary>The user whom the tokens of all operations must name; null if each operation may have another.</summary>
     internal Access.SingleUser? User { get; set; }

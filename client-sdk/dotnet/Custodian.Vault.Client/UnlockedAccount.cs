@@ -126,6 +126,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                     StepToNewSecret = await StepToNewSecretAsync(kept, cancellation).ConfigureAwait(false),
                     Custodians = Device.Servers.Custodians?.Custodians.Nodes ?? [],
                     Missed = Device.Notes.Read().Missed,
+                    WithFormerSecret = Device.Notes.UpdateHolders(kept),
                     IsRenewalUnchecked = _beforeRenewal is not null && _recovered is null,
                     SameKey = [.. (settled?.Leftovers ?? []).Where(o => o.Reason == LeftoverReason.SameKey).Select(o => o.Record.Id)],
                     ForeignAttempts = attempts.SelectMany(counts => counts?.Values ?? []).Append(0).Max(),

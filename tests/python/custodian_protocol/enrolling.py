@@ -143,11 +143,23 @@ class Enrolment:
         if len(stored) + len(last) == len(self.nodes):
             stored.update(self._each(last, deposit))
         self._require(stored, "stored", stored=list(prepared))
+        if self.replacing:
+            self._require_not_deleted(list(stored))
         activated = self._each(stored, self._activate)
         if self.change:
             calls = by_node(decide(replace(self.change, active=frozenset(activated), stored=frozenset(stored))).calls)
             self._each(calls, lambda node: send(self.client.call, self.account, calls[node], self._signer))
         return self.failed
+
+    def _require_not_deleted(self, stored: List[str]) -> None:
+        """Asks again, and withdraws the new record unless a threshold of nodes rule out a deletion."""
+        former, now = self.replacing.held.header, self.client.describe()
+        keeping = [node for node in now.shown
+                   if now.find(node, former.record_id)
+                   or any(s.record_id == self.record_id for s in now.in_state(node, ACTIVE, SUPERSEDED))]
+        if len(keeping) < former.threshold:
+            self.client.each(stored, self._delete_pending)
+            raise CustodyError("too few nodes still have the former record; nothing has changed", now.failed)
 
     def _sign(self, key: SigningKey, purpose: str, node: str, body: bytes) -> bytes:
         return key.sign(signed_message(purpose, node, self.account, self.record_id, body))

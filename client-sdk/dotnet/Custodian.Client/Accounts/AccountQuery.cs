@@ -35,9 +35,9 @@ internal sealed class AccountQuery : IDisposable
     internal static AccountQuery Start(Operation operation) =>
         new(operation, [.. operation.Set.Nodes.Select(n => n.Id)], operation.Progress);
 
-    /// <summary>Asks one node, and reports no progress.</summary>
-    internal static AccountQuery StartAt(Operation operation, NodeId node) =>
-        new(operation, [node], new GuardedProgress(progress: null, operation.Core.Log));
+    /// <summary>Asks only these nodes, and reports no progress.</summary>
+    internal static AccountQuery StartAt(Operation operation, params NodeId[] nodes) =>
+        new(operation, nodes, new GuardedProgress(progress: null, operation.Core.Log));
 
     /// <summary>Asks every node of the set, and waits for all of them: see <see cref="JudgeAsync"/>.</summary>
     internal static async Task<AccountView> AskAllAsync(Operation operation, CancellationToken cancellation)
@@ -58,7 +58,11 @@ internal sealed class AccountQuery : IDisposable
     }
 
     /// <summary>The answers so far. Reading them changes nothing.</summary>
-    internal AccountView View() => AccountView.Of(_operation.Set, _views, _outcomes);
+    internal AccountView View() =>
+        AccountView.Of(_operation.Set, _views, _outcomes) with
+        {
+            IsSetUnconfirmed = _operation.Core.Options.IsSetUnconfirmed,
+        };
 
     /// <summary>Waits for every node to answer or fail, which the timeouts of the calls bound.</summary>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>

@@ -26,6 +26,9 @@ internal sealed record AccountView
     /// <summary>The nodes that the records in <see cref="Nodes"/> name as participants, and that are missing from the set file.</summary>
     internal ImmutableArray<NodeId> Unknown => [.. RecordChoice.Shown(Nodes).SelectMany(r => UnknownIn(r.Header)).Distinct().Order()];
 
+    /// <summary>Whether the set may be false, and with it <see cref="Gone"/> and the answers of nodes that it has moved.</summary>
+    internal bool IsSetUnconfirmed { get; init; }
+
     /// <summary>Whether enough nodes could hold a record that is not in the view.</summary>
     internal bool CouldHideWholeRecord => Outcomes.Keys.Count(node => IsSilent(node) || IsStray(node)) >= MinThreshold;
 

@@ -27,6 +27,13 @@ internal static class ChangeRule
     }
 
     /// <summary>
+    /// Whether a node's answer after the Deposits shows that no deletion has reached it. The node still has the replaced record, or another
+    /// device's recovery has activated the new record there, and may have retired the replaced record.
+    /// </summary>
+    internal static bool RulesOutDeletion(NodeView node, Header replaced, Header next) =>
+        node.Live.Any(s => s.Header.IsSameAs(replaced) || (s.Header.IsSameAs(next) && s.State != Protocol.Wire.RecordState.Pending));
+
+    /// <summary>
     /// The nodes that hold a foreign record which blocks changes, and which only their operator can remove. A thief of the login can enrol
     /// such a record at any node where the user has no record.
     /// </summary>

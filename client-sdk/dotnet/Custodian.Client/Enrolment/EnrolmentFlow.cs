@@ -46,7 +46,14 @@ internal sealed class EnrolmentFlow
         _nodes = [.. operation.Set.Participants.Select(n => n.Id)];
         foreach (NodeId node in _nodes)
         {
-            _outcomes.Set(node, HasUnknownOwner(node) ? OtherOwner : view.Outcomes[node]);
+            // A Deposit destroys the node's PENDING record, which may be in effect at nodes that a false set hides.
+            bool keepsPending = view.IsSetUnconfirmed && view.At(node)?.InState(WireState.Pending) is not null;
+            _outcomes.Set(
+                node,
+                HasUnknownOwner(node) ? OtherOwner
+                    : keepsPending ? PendingHold.Unconfirmed
+                    : view.Outcomes[node]
+            );
         }
     }
 
@@ -89,9 +96,12 @@ internal sealed class EnrolmentFlow
         try
         {
             using NewRecord record = MakeRecord(plan, key);
+            ReportFormerSecret(key, _owners.Replaced?.Participants.Select(p => p.Node) ?? []);
 
             // The task is tracked, so that the client's DisposeAsync waits for a change that has begun to store its record.
-            return await _operation.Core.Track(StoreAsync(record, prepared, cancellation)).ConfigureAwait(false);
+            EnrollResult result = await _operation.Core.Track(StoreAsync(record, prepared, cancellation)).ConfigureAwait(false);
+            ReportFormerSecret(key, result.StillHoldingOld);
+            return result;
         }
         finally
         {
@@ -121,6 +131,14 @@ internal sealed class EnrolmentFlow
             StillHoldingOld = left,
             Nodes = _outcomes.Snapshot(),
         };
+    }
+
+    private void ReportFormerSecret(KeyMaterial key, IEnumerable<NodeId> nodes)
+    {
+        if (_change is { Goal: RetirementGoal.Change })
+        {
+            _options.OnReplacing?.Invoke(_change.Present.RecordId, key.Options.IsRenewal ? [] : nodes);
+        }
     }
 
     private HeaderFields Plan(KeyMaterial key) =>
@@ -202,6 +220,10 @@ internal sealed class EnrolmentFlow
         try
         {
             ImmutableArray<NodeId> stored = await _deposits.StoreAsync(record, prepared, Needed, cancellation).ConfigureAwait(false);
+            if (stored.Length >= Needed && _owners.Replaced is { } replaced)
+            {
+                await RequireNotDeletedAsync(replaced, record.Header, cancellation).ConfigureAwait(false);
+            }
 
             // This is the last point at which the caller can cancel. After it, the new record is activated even if the caller cancels.
             cancellation.ThrowIfCancellationRequested();
@@ -214,6 +236,30 @@ internal sealed class EnrolmentFlow
             await _deposits.UndoAsync(record, prepared).ConfigureAwait(false);
             throw;
         }
+    }
+
+    /// <summary>
+    /// Throws unless a threshold of nodes still have the replaced record. An empty node accepts any Deposit, so the change would otherwise
+    /// undo a deletion that another device has made meanwhile. A crash before the withdrawal leaves the key in the PENDING record.
+    /// </summary>
+    private async Task RequireNotDeletedAsync(Header replaced, Header next, CancellationToken cancellation)
+    {
+        NodeId[] holders = [.. _view.Nodes.Where(node => node.Live.Any(s => s.Header.IsSameAs(replaced))).Select(node => node.Node)];
+        using AccountQuery query = AccountQuery.StartAt(_operation, holders);
+        await query.CompleteAsync(cancellation).ConfigureAwait(false);
+        AccountView now = query.View();
+        int keeping = now.Nodes.Count(node => ChangeRule.RulesOutDeletion(node, replaced, next));
+        if (keeping >= replaced.Threshold)
+        {
+            return;
+        }
+
+        var outcomes = _outcomes.Snapshot().SetItems(now.Outcomes.IntersectBy(holders, at => at.Key));
+        bool mayBeKept = keeping + holders.Count(now.IsSilent) >= replaced.Threshold;
+        bool hasSuccessor = now.Choice.Chosen is { IsActiveSomewhere: true };
+        throw mayBeKept ? new EnrollmentRefusedException(Needed, keeping, retryAfter: null, outcomes)
+        : hasSuccessor ? new OwnerKeyRejectedException(outcomes)
+        : new RecordNotFoundException([], outcomes);
     }
 
     /// <summary>

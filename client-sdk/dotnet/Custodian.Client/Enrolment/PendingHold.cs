@@ -10,6 +10,10 @@ internal static class PendingHold
     internal static NodeOutcome LeftAlone { get; } =
         NodeOutcome.NotAsked("has another enrolment, which was not replaced because other nodes refused the new one");
 
+    /// <summary>The outcome of a node that was not asked to displace its PENDING record, because the set may be false.</summary>
+    internal static NodeOutcome Unconfirmed { get; } =
+        NodeOutcome.NotAsked("has another enrolment, which stays until the set is confirmed");
+
     /// <summary>
     /// Finds an existing record that a first enrolment must not replace; null if there is none. A record is protected if a threshold of
     /// nodes hold it. For a PENDING record that the enrolment would displace, silent nodes are assumed to hold it, because it may be the

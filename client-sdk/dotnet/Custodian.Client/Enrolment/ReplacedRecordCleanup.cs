@@ -44,7 +44,7 @@ internal sealed class ReplacedRecordCleanup(Operation operation, AccountView vie
                 .RunAsync(operation, verdict?.At(node) ?? [], call => Signer(record, call), operation.Core.Closing)
                 .ConfigureAwait(false);
             bool holdsOld = MayHoldOld(node, sent.Done);
-            bool isMeant = active.Contains(node) || change?.Goal == RetirementGoal.ChangeKeepingFormer;
+            bool isMeant = active.Contains(node) || view.IsSetUnconfirmed || change?.Goal == RetirementGoal.ChangeKeepingFormer;
             NodeOutcome outcome =
                 holdsOld && !isMeant && sent.Outcome.Condition == NodeCondition.Answered ? WhyLeft(node, stored) : sent.Outcome;
             if (outcome.Condition != NodeCondition.Answered)

@@ -55,6 +55,9 @@ public sealed record EnrollOptions
     /// </summary>
     public bool KeepFormerRecord { get; init; }
 
+    /// <summary>Whether the change keeps both the key and the secret.</summary>
+    internal bool IsRenewal { get; init; }
+
     /// <summary>A copy that has these in the place of a label or a content type that is not set.</summary>
     internal EnrollOptions CompletedFrom(string label, string contentType) =>
         this with

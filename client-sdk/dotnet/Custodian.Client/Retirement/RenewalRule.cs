@@ -86,10 +86,18 @@ internal static class RenewalRule
         // renewal.
         bool destroysWhatGoneNodesComplete = others.Any(r => view.CouldBeHeldWithGone(r) && !r.IsOnlyPending);
         bool leavesNodeOut = ChangeRule.Hindrance(set, view, presentNodes.Length) is not null;
-        bool isCrowded = !hasSetChanged && view.Nodes.Count(node => node.Live.Length >= MostRecordsForNodeReports) >= set.Threshold;
+        bool isCrowded = !hasSetChanged && IsCrowded(set, view);
         bool needsRequest = destroysWhatGoneNodesComplete || leavesNodeOut || isCrowded || IsLargeChange(set, present);
         return new(needsRequest ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
     }
+
+    /// <summary>
+    /// Whether the nodes hold too many records for another automatic renewal. Lying nodes can hide theirs, so the n-t+1 nodes that are
+    /// certainly honest must be enough, also if they are fewer than the threshold.
+    /// </summary>
+    private static bool IsCrowded(CustodianSet set, AccountView view) =>
+        view.Nodes.Count(node => node.Live.Length >= MostRecordsForNodeReports)
+        >= Math.Min(set.Threshold, set.Participants.Length - set.Threshold + 1);
 
     /// <summary>
     /// Whether the set lowers the threshold, or has so many new nodes that they alone could guess the secret offline. The user must agree

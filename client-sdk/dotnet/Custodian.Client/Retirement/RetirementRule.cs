@@ -29,6 +29,12 @@ internal static class RetirementRule
             return new Verdict(kept, IsRefused: true, Calls: []);
         }
 
+        // A false set can hide the nodes that have only a former record, or add nodes that only pretend to keep the present record.
+        if (now.View.IsSetUnconfirmed)
+        {
+            return new Verdict(kept, IsRefused: false, Calls: []);
+        }
+
         if (now.Goal == RetirementGoal.Recovery)
         {
             return new Verdict(kept, IsRefused: false, [.. CallsOfRecovery(now)]);

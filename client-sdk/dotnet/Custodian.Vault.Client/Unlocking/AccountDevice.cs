@@ -215,6 +215,7 @@ internal sealed class AccountDevice : IAsyncDisposable
         options.IsOfAccount = true;
         options.AllowWeakSecret = _allowsWeakSecret;
         options.User = _user;
+        options.OnReplacing = (record, nodes) => Notes.NoteHolders($"{record}", nodes);
         options.OnStored = (record, missed) =>
             Notes.Change(notes => notes with { Missed = missed.IsEmpty ? null : new($"{record}", [.. missed.Select(node => node.Value)]) });
     }

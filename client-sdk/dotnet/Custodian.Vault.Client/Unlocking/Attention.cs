@@ -85,6 +85,12 @@ public enum AttentionKind
     /// can be lost while the key stays recoverable.
     /// </summary>
     SmallMargin,
+
+    /// <summary>
+    /// This device has changed the secret, and the <see cref="Attention.Custodians"/> may still hold the former record. So the former
+    /// secret may still give the key.
+    /// </summary>
+    FormerSecret,
 }
 
 /// <summary>The action that resolves a warning. More may be added.</summary>

@@ -30,6 +30,9 @@ internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool Is
 
     internal MissedDeposit? Missed { get; init; }
 
+    /// <summary>The nodes that may hold a record whose secret this device has changed.</summary>
+    internal IReadOnlyList<NodeId> WithFormerSecret { get; init; } = [];
+
     internal bool IsRenewalUnchecked { get; init; }
 
     /// <summary>
@@ -76,6 +79,7 @@ internal static class AttentionRule
         [
             walk,
             found.Custody is { } kept ? OfCustody(found, kept, isWalking: walk is not null) : null,
+            found.Custody is not null && walk is null ? OfFormerSecret(found, found.Custody) : null,
             found.IsRenewalUnchecked ? new(RenewalUnchecked, NextStep.Confirm) : null,
             found is { Level: RootHolder.Custodians, Custody: { BlockedAt: [_, ..] blocked, UnknownNodes: [] } }
                 ? new(ForeignRecord, NextStep.TellOperator, Nodes: blocked) { Custodians = Named(found, blocked) }
@@ -106,6 +110,7 @@ internal static class AttentionRule
         kind switch
         {
             RenewalUnchecked => KeyNotKept,
+            FormerSecret => Leftover,
             ForeignRecord => OutdatedSet,
             SmallMargin => RenewalDue,
             _ => kind,
@@ -156,6 +161,25 @@ internal static class AttentionRule
             },
             _ => OfMissedNodes(found, kept, kept.Record!),
         };
+    }
+
+    /// <summary>
+    /// Warns while nodes may hold a record under a former secret. A recovery removes that record at the nodes that have the present record.
+    /// The other nodes need a renewal, or their operator if they have a warning of their own.
+    /// </summary>
+    private static Attention? OfFormerSecret(AccountFindings found, AccountDescription kept)
+    {
+        NodeId[] nodes = [.. found.WithFormerSecret.Except(kept.BlockedAt)];
+        if (nodes is [] || kept.Record is not { } record)
+        {
+            return null;
+        }
+
+        NextStep next =
+            nodes.Any(node => !kept.Nodes[node].HasAnswered) ? NextStep.AskAgain
+            : nodes.Any(node => kept.MissingAt.Contains(node) || !record.Participants.Contains(node)) ? NextStep.Renew
+            : NextStep.Confirm;
+        return new(FormerSecret, next, Nodes: nodes) { Custodians = Named(found, nodes) };
     }
 
     private static Attention? OfMissedNodes(AccountFindings found, AccountDescription kept, RecordSummary record)

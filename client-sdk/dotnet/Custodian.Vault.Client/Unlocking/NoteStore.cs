@@ -14,6 +14,7 @@ namespace Custodian.Vault.Unlocking;
 /// <param name="DeclinedNodes">The custodians to which the user has declined to give their email addresses.</param>
 /// <param name="LoginsToEnd">The nodes that failed to end the logins after a theft, and may still accept the thief's login.</param>
 /// <param name="Missed">The nodes that failed to store the last record that this device made; null if all stored it.</param>
+/// <param name="FormerSecrets">Each record whose secret this device has changed, with the nodes that may still hold it.</param>
 internal sealed record DeviceNotes(
     RootHolder? Level = null,
     int? Start = null,
@@ -21,7 +22,8 @@ internal sealed record DeviceNotes(
     KeptKey? Kept = null,
     string[]? DeclinedNodes = null,
     string[]? LoginsToEnd = null,
-    MissedDeposit? Missed = null
+    MissedDeposit? Missed = null,
+    FormerRecord?[]? FormerSecrets = null
 );
 
 /// <summary>A record, and the fingerprint of the key that it holds.</summary>
@@ -29,6 +31,9 @@ internal sealed record KeptKey(string? Record, string? Fingerprint);
 
 /// <summary>A record, the nodes that have not stored it, and whether this device has tried a renewal for them.</summary>
 internal sealed record MissedDeposit(string? Record, string[]? Nodes, bool IsTried = false);
+
+/// <summary>A record that a change of the secret has replaced, and the nodes that may still hold it.</summary>
+internal sealed record FormerRecord(string? Record, string[]? Nodes);
 
 [JsonSerializable(typeof(DeviceNotes))]
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]

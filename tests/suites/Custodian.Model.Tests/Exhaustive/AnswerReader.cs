@@ -1,3 +1,4 @@
+using Custodian.Client.Accounts;
 using RecordState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Model.Tests.Exhaustive;
@@ -20,6 +21,11 @@ internal sealed class AnswerReader(World world)
         };
         return call.Kind switch
         {
+            CallKind.Describe when stage.Step == Step.AskingAgain => heard with
+            {
+                Last = memory.Last,
+                Keeps = isAnswer && ChangeRule.RulesOutDeletion(world.View(reply!.Shown, 0), stage.Given!.Header, stage.Mine!.Header),
+            },
             CallKind.Describe => heard with { View = isAnswer ? reply!.Shown : null },
             CallKind.Deposit => heard with { Took = isAnswer && reply!.State is RecordState.Pending or RecordState.Active },
             CallKind.Evaluate => heard with { Sequence = isAnswer ? reply!.Sequence : 0 },
@@ -52,6 +58,7 @@ internal sealed class AnswerReader(World world)
             Step.RetiringAfterRecovery when stage.Operation == Operation.Unlock => bare with { View = states },
             Step.Preparing => bare with { View = m.View, Last = m.Last },
             Step.Depositing or Step.Displacing => bare with { View = states, Last = m.Last, Prepared = m.Prepared, Took = m.Took },
+            Step.AskingAgain => bare with { View = states, Last = m.Last, Prepared = m.Prepared, Took = m.Took, Keeps = m.Keeps },
             Step.Activating when m.Active => bare with
             {
                 View = states,

@@ -130,7 +130,8 @@ internal static class BrowserRules
         bool destroysWhatGoneNodesComplete = others.Any(r => view.CouldBeHeldWithGone(r) && !BrowserView.IsOnlyPending(r));
         bool leavesNodeOut = view.Takers.Count() < all;
         int crowded = view.Nodes.Count(node => node.Live.Length >= RenewalRule.MostRecordsForNodeReports);
-        bool isCrowded = changed.Length == 0 && crowded >= view.Set.Threshold;
+        bool isCrowded =
+            changed.Length == 0 && crowded >= Math.Min(view.Set.Threshold, view.Set.Participants.Length - view.Set.Threshold + 1);
         bool isLargeChange = view.Set.Threshold < present.Threshold || view.Present.Except(participants).Count() >= view.Set.Threshold;
         return (
             destroysWhatGoneNodesComplete || leavesNodeOut || isCrowded || isLargeChange ? RenewalTime.OnRequest : RenewalTime.Now,

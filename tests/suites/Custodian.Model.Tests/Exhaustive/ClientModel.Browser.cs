@@ -46,7 +46,7 @@ internal sealed partial class ClientModel
             Step.AccountQuery or Step.SecondQuery => QueriedInBrowser(stage, at),
             Step.BringingForward => (stage with { Step = Step.SecondQuery }, DescribeAll()),
             Step.Preparing => PreparedInBrowser(stage, at),
-            Step.Depositing or Step.Displacing => DepositedInBrowser(stage, at),
+            Step.Depositing or Step.Displacing or Step.AskingAgain => DepositedInBrowser(stage, at),
             Step.Activating => ActivatedInBrowser(stage, at),
             Step.ReplacedRecordCleanup or Step.Removing => (stage with { Step = Step.Succeeded }, at),
             Step.Undoing => Fail(stage, at),
@@ -175,7 +175,12 @@ internal sealed partial class ClientModel
             return missing > occupied ? UndoInBrowser(stage, at, isOccupied => !isOccupied) : DepositInBrowser(stage, at, Step.Displacing);
         }
 
-        return missing > 0
+        if (stage.Step == Step.Displacing && missing <= 0)
+        {
+            return AskAgain(stage, at);
+        }
+
+        return missing > 0 || IsWithdrawn(stage, at)
             ? UndoInBrowser(stage, at, isOccupied => isOccupied || free >= Threshold)
             : Round(stage with { Step = Step.Activating }, at, (m, _) => m.Took ? [new Call(CallKind.Activate, stage.Mine)] : []);
     }

@@ -186,11 +186,20 @@ internal sealed partial class ClientModel
     private bool IsHeld(Memory m, int i) => Live(m, i).Any(s => s.State == RecordState.Pending);
 
     private (Stage Stage, Memory[] At) Deposited(Stage stage, Memory[] at) =>
-        at.Count(m => m.Took) >= Needed(stage)
-            ? Round(stage with { Step = Step.Activating }, at, (m, _) =>
-                m.Took || MayHaveStored(m) ? [new Call(CallKind.Activate, stage.Mine)] : []
-            )
-            : Undo(stage, at);
+        at.Count(m => m.Took) >= Needed(stage) ? AskAgain(stage, at) : Undo(stage, at);
+
+    /// <summary>Mirrors EnrolmentFlow.RequireNotDeletedAsync, and the same step in enrolment.ts. A first enrolment asks no node.</summary>
+    private (Stage Stage, Memory[] At) AskAgain(Stage stage, Memory[] at) =>
+        Round(stage with { Step = Step.AskingAgain }, at, (m, i) =>
+            Live(m, i).Any(s => Of(s) == stage.Given) ? [new Call(CallKind.Describe)] : []
+        );
+
+    private bool IsWithdrawn(Stage stage, Memory[] at) => stage.Given is not null && at.Count(m => m.Keeps) < Threshold;
+
+    private (Stage Stage, Memory[] At) Activate(Stage stage, Memory[] at) =>
+        Round(stage with { Step = Step.Activating }, at, (m, _) =>
+            m.Took || MayHaveStored(m) ? [new Call(CallKind.Activate, stage.Mine)] : []
+        );
 
     private (Stage Stage, Memory[] At) Undo(Stage stage, Memory[] at)
     {

@@ -145,6 +145,7 @@ internal sealed partial class ClientModel(World world, ClientRules rules, int er
             Step.Preparing => Deposit(stage, at),
             Step.Depositing => Displace(stage, at),
             Step.Displacing => Deposited(stage, at),
+            Step.AskingAgain => IsWithdrawn(stage, at) ? Undo(stage, at) : Activate(stage, at),
             Step.Activating => Activated(stage, at),
             Step.ReplacedRecordCleanup when stage.Operation == Operation.Delete => DeleteMine(stage),
             Step.ReplacedRecordCleanup or Step.Removing => (stage with { Step = Step.Succeeded }, at),

@@ -28,6 +28,9 @@ internal sealed record Memory
     /// <summary>Whether the node answered the Deposit.</summary>
     internal bool Took { get; init; }
 
+    /// <summary>Whether the node's answer after the Deposits rules out a deletion.</summary>
+    internal bool Keeps { get; init; }
+
     /// <summary>Whether the node answered the Activate, or answered the Confirm with the record in effect.</summary>
     internal bool Active { get; init; }
 
@@ -42,7 +45,8 @@ internal sealed record Memory
     /// <summary>Whether this device still has a charge to confirm.</summary>
     internal bool Claims => Sequence > 0 || !Charged.IsEmpty || Todo.Any(c => c.Kind == CallKind.Confirm);
 
-    internal string Key => $"{View} {Last} {Prepared} {Took} {Active} {Sequence} {string.Join(',', Charged)} {string.Join("; ", Todo)}";
+    internal string Key =>
+        $"{View} {Last} {Prepared} {Took} {Keeps} {Active} {Sequence} {string.Join(',', Charged)} {string.Join("; ", Todo)}";
 }
 
 /// <summary>The operation that a client runs.</summary>
@@ -103,6 +107,7 @@ internal enum Step
     Preparing,
     Depositing,
     Displacing,
+    AskingAgain,
     Undoing,
     Activating,
     ReplacedRecordCleanup,

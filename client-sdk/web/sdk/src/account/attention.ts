@@ -33,6 +33,8 @@ const KINDS = [
   "unknownAttempts",
   /** The custodians keep a second record. Whoever knows its secret can replace or delete the present key. */
   "leftover",
+  /** This device has changed the secret, and the `custodians` may still hold the former record. So the former secret may still work. */
+  "formerSecret",
   /** The custodians still keep a key, although the user has switched to a key file that only they keep. */
   "formerKey",
   /** These `nodes` gave false answers. */
@@ -126,6 +128,8 @@ export interface Findings {
   /** The present and retired nodes of the set. */
   readonly custodians: readonly CustodianNode[];
   readonly missed?: AccountNotes["missed"];
+  /** The nodes that may hold a record whose secret this device has changed. */
+  readonly withFormerSecret?: readonly NodeId[];
   readonly isRenewalUnchecked: boolean;
   /** The step that makes the key recoverable by a secret again. Undefined if no step is needed, or if servers did not answer. */
   readonly stepToNewSecret?: NextStep;
@@ -167,6 +171,7 @@ export function attentionOf(found: Findings): Attention[] {
   const all: (Attention | false | undefined)[] = [
     walk,
     ofCustody(found, walk !== undefined),
+    custody && !walk && ofFormerSecret(found, custody),
     found.isRenewalUnchecked && { kind: "renewalUnchecked", next: "confirm" },
     ofBlockedNodes(found),
     ...found.sheets.flatMap(ofSheet),
@@ -241,6 +246,21 @@ function ofBlockedNodes({ level, custody, custodians, isRenewing }: Findings): A
   const nodes = level === "custodians" && !isRenewing && custody?.unknownNodes.length === 0 ? custody.blockedAt : [];
   const named = custodians.filter(({ id }) => nodes.includes(id));
   return nodes.length > 0 ? { kind: "foreignRecord", next: "tellOperator", nodes, custodians: named } : undefined;
+}
+
+/**
+ * Warns while nodes may hold a record under a former secret. A recovery removes that record at the nodes that have the present record. The
+ * other nodes need a renewal, or their operator if they have a warning of their own.
+ */
+function ofFormerSecret({ withFormerSecret = [], custodians }: Findings, custody: AccountDescription): Attention | undefined {
+  const nodes = withFormerSecret.filter((node) => !custody.blockedAt.includes(node));
+  if (nodes.length === 0) {
+    return undefined;
+  }
+  const isSilent = nodes.some((node) => custody.nodes.get(node)?.condition !== "answered");
+  const needsRenewal = nodes.some((node) => custody.missingAt.includes(node) || !custody.record?.participants.includes(node));
+  const step = needsRenewal ? "renew" : "confirm";
+  return { kind: "formerSecret", next: isSilent ? "askAgain" : step, nodes, custodians: custodians.filter(({ id }) => nodes.includes(id)) };
 }
 
 /** Warns if nodes failed to store the record that this device made, and may still lack it. */

@@ -83,6 +83,7 @@ export class Context {
     const first = client.with({
       allowPartial: client.settings.allowPartial ?? true,
       onStored: async (record, nodes) => (nodes.length > 0 ? this.note({ missed: { record, nodes } }) : undefined),
+      onReplacing: async (record, nodes) => this.noteHolders(record, nodes).catch(() => undefined),
     });
     return start ? first.forRestart(start) : first;
   }
@@ -100,6 +101,12 @@ export class Context {
   /** Stores notes on the device. It ignores a failure, because a full or broken storage must not block the user. */
   async note(notes: AccountNotes): Promise<void> {
     return this.notes.note(notes).catch(() => undefined);
+  }
+
+  /** Notes which nodes may hold a record whose secret this device has changed. Without nodes, the record is forgotten. */
+  async noteHolders(record: string, nodes: readonly string[]): Promise<void> {
+    const all = Object.entries({ ...(await this.notes.read()).formerSecrets, [record]: nodes });
+    return this.note({ formerSecrets: Object.fromEntries(all.filter(([, holders]) => holders.length > 0)) });
   }
 
   async starts(): Promise<Starts> {

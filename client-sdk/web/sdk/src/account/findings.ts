@@ -1,5 +1,6 @@
 /** Asks the servers for the facts from which `attentionOf` computes the user's warnings. It costs no attempt. */
 import type { AccountDescription } from "../custody/results.js";
+import type { NodeId } from "../custody/set.js";
 import { listSheets } from "../sheets/listing.js";
 import type { Findings, NextStep } from "./attention.js";
 import type { HeldKey } from "./held-key.js";
@@ -41,6 +42,7 @@ export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: Acco
     sameKey: recovered?.facts.sameKey ?? [],
     custodians: custodians?.custodians.nodes ?? [],
     missed: (await held.context.notes.read()).missed,
+    withFormerSecret: found?.record ? await updateHolders(held, found) : [],
     isRenewalUnchecked: beforeRenewal !== undefined && recovered === undefined,
     foreignAttempts: attempts.flatMap((report) => [...(report?.foreignAttempts.values() ?? [])]),
     faulty: [...new Set([beforeRenewal, settled].flatMap((report) => report?.faulty ?? []))],
@@ -62,6 +64,23 @@ export async function findingsOf(held: HeldKey, renewals: Renewals, sheets: Acco
 async function describe(held: HeldKey): Promise<AccountDescription> {
   const found = await held.custodians.describeAfter(held.recovered);
   return found.record || !held.beforeRenewal ? found : held.custodians.describeAfter(held.recovered);
+}
+
+/**
+ * Returns the nodes that show a record whose secret this device has changed, or are silent and may have it. It forgets the other nodes, so
+ * that their later outages cause no warning. A noted record that is still the present one stays noted, as its change may yet take effect.
+ */
+async function updateHolders({ context }: HeldKey, { record, leftovers, nodes }: AccountDescription): Promise<NodeId[]> {
+  const noted = Object.entries((await context.notes.read()).formerSecrets ?? {});
+  const silent = [...nodes].filter(([, { condition }]) => condition !== "answered").map(([node]) => node);
+  const all = new Set<NodeId>();
+  for (const [former, names] of noted.filter(([id]) => id !== record?.id)) {
+    const showing = leftovers.find((other) => other.record.id === former)?.nodes ?? [];
+    const holders = names.filter((node) => showing.includes(node) || silent.includes(node));
+    await context.noteHolders(former, holders);
+    holders.forEach((node) => all.add(node));
+  }
+  return [...all].sort();
 }
 
 async function stepToNewSecret(held: HeldKey, found: AccountDescription): Promise<NextStep | undefined> {

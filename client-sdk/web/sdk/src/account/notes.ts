@@ -18,6 +18,8 @@ export interface AccountNotes {
   readonly loginsToEnd?: readonly string[];
   /** The last record that this device could not store at every node, the nodes that missed it, and whether a renewal was tried for them. */
   readonly missed?: { readonly record: string; readonly nodes: readonly string[]; readonly isTried?: boolean };
+  /** The id of each record whose secret this device has changed, with the nodes that may still hold that record. */
+  readonly formerSecrets?: Readonly<Record<string, readonly string[]>>;
 }
 
 /** Keeps one user's notes on this device. */

@@ -144,7 +144,7 @@ export class CustodianClient {
         if (!opened.wasOpenedBy(typed)) {
           throw new RangeError("secret should be the one that recovered the record; replace takes another");
         }
-        return this.#change(opened, opened.payload.secret, typed, options);
+        return this.#change(opened, opened.payload.secret, typed, options, true);
       }),
     );
   }
@@ -270,13 +270,20 @@ export class CustodianClient {
     return using(await this.recover(secret, options), work);
   }
 
-  async #change(former: OpenedRecord, key: Uint8Array, secret: TypedSecret, options: ReplaceOptions): Promise<EnrollResult> {
+  async #change(
+    former: OpenedRecord,
+    key: Uint8Array,
+    secret: TypedSecret,
+    options: ReplaceOptions,
+    isRenewal = false,
+  ): Promise<EnrollResult> {
     const payload = payloadFor(key, options, former.payload);
     const operation = this.begin(options);
     const view = await stateForChange(operation, former, options.giveUp);
     return Enrolment.run(operation, view, withFormerRecords(payload, former, view), secret, {
       record: former,
       isKept: options.keepFormerRecord ?? false,
+      isRenewal,
     });
   }
 

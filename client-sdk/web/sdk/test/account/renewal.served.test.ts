@@ -55,6 +55,37 @@ test("Dispose_WhileTheAccountRenews_StoresTheTrueKey", async () => {
   expect([again.key, again.record?.generation]).toEqual([key, 2n]);
 });
 
+test.each(["Prepare", "Deposit"])("DeleteEverything_WhileAnotherDevicesRenewalWaitsAt%s_StaysDeleted", async (method) => {
+  const { player, key } = await dueForRenewal();
+  const laptop = new Player();
+  laptop.user = player.user;
+  await laptop.newDevice();
+  const held = reaching(player, method);
+  const unlocked = await player.account.unlock(SECRET);
+  const release = await held;
+
+  await (await laptop.account.unlock(SECRET)).deleteEverything();
+  release();
+  await unlocked.idle();
+
+  const { record, leftovers } = await laptop.account.servers.custodians!.describe();
+  expect([record, leftovers, unlocked.key]).toEqual([undefined, [], key]);
+});
+
+test("ChangeSecret_TwoLiarsDenyTheRecordAfterTheDeposits_GoesOn", async () => {
+  const player = new Player({ servers: ["custodians"] });
+  await player.newDevice();
+  const unlocked = await player.account.create(SECRET);
+  const depositing = reaching(player, "Deposit");
+  const changing = unlocked.changeSecret(NEW_SECRET);
+  const release = await depositing;
+
+  player.line.lie(NODES.slice(0, 2), "Describe", ({ records }) => records.splice(0));
+  release();
+
+  expect([await changing, unlocked.record?.generation]).toEqual([true, 2n]);
+});
+
 test("Unlock_WhenTheSecretChangesBeforeTheAppsLockIsFree_DoesNotRenewWithTheFormerOne", async () => {
   const { player } = await dueForRenewal();
   let free!: () => void;

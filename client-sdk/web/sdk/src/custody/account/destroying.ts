@@ -3,12 +3,12 @@
  * record is one of the {@link obstacles}. And until the present record is ACTIVE at all its nodes, a recovery retires only
  * {@link redundantRecords}.
  */
-import { type Header, nodesOf } from "../../cryptography/header.js";
+import { type Header, isSameRecord, nodesOf } from "../../cryptography/header.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import type { NodeOutcomes, RecordId } from "../results.js";
 import type { NodeId } from "../set.js";
 import type { AccountView, Destruction, ShownRecord } from "./account-view.js";
-import { hasLowThreshold, MOST_LIVE_RECORDS, type Report } from "./node-view.js";
+import { hasLowThreshold, MOST_LIVE_RECORDS, type NodeView, type Report } from "./node-view.js";
 
 export interface RetirementFacts {
   readonly view: AccountView;
@@ -21,6 +21,14 @@ export interface RetirementFacts {
 /** The quorum of n nodes with threshold t: any two groups of this size have t nodes in common. It is at least t + 1, unless t is n. */
 export function quorumOf({ participants, threshold }: { participants: readonly unknown[]; threshold: number }): number {
   return Math.ceil((participants.length + threshold) / 2);
+}
+
+/**
+ * Whether a node's answer after the Deposits shows that no deletion has reached it. The node still has the replaced record, or another
+ * device's recovery has activated the new record there, and may have retired the replaced record.
+ */
+export function rulesOutDeletion({ live }: NodeView, replaced: Header, next: Header): boolean {
+  return live.some(({ header, state }) => isSameRecord(header, replaced) || (isSameRecord(header, next) && state !== RecordState.PENDING));
 }
 
 /**

@@ -65,8 +65,9 @@ export function renewalOf(view: AccountView, present: Header, sameKey: readonly 
   // are exempt: an interrupted renewal leaves them, and they must not block the next renewal.
   const destroysWhatGoneNodesComplete = others.some((record) => record.couldBeHeldWithGone && !record.isOnlyPending);
   const leavesNodeOut = view.takers.length < set.participants.length;
-  const hasTooManyRecords =
-    !hasSetChanged && view.nodes.filter(({ live }) => live.length >= RECORD_LIMIT_FOR_RENEWAL).length >= set.threshold;
+  // Lying nodes can hide their records. So the n-t+1 nodes that are certainly honest must be enough, also if they are fewer than t.
+  const crowded = view.nodes.filter(({ live }) => live.length >= RECORD_LIMIT_FOR_RENEWAL);
+  const hasTooManyRecords = !hasSetChanged && crowded.length >= Math.min(set.threshold, set.participants.length - set.threshold + 1);
   // A large change of the set needs the user's request, because the set file may be wrong. After it, fewer nodes than before, or the new
   // nodes alone, could guess the secret offline.
   const isLargeChange = set.threshold < present.threshold || joined.length >= set.threshold;

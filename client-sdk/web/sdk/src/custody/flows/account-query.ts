@@ -13,7 +13,7 @@ export class AccountQuery {
 
   constructor(private readonly operation: Operation) {
     const nodes = operation.set.nodes.map(({ id }) => id);
-    this.#answers = new Arrivals(operation.begin("describing", nodes, (node) => this.#describe(node)));
+    this.#answers = new Arrivals(operation.begin("describing", nodes, (node) => describeAt(operation, node, operation.signal)));
   }
 
   get view(): AccountView {
@@ -37,21 +37,21 @@ export class AccountQuery {
     await this.#answers.all();
     return this.view;
   }
+}
 
-  async #describe(node: NodeId): Promise<NodeView | undefined> {
-    const { operation } = this;
-    const answer = await operation.call(node, Custody.method.describe, {}, operation.signal);
-    const read = answer && readDescription(answer, node, operation.set, operation.accountId);
-    if (read && "condition" in read) {
-      operation.note(node, read);
-      return undefined;
-    }
-    const trouble = read && troubleIn(read, operation.set);
-    if (trouble) {
-      operation.note(node, trouble);
-    }
-    return read;
+/** Asks one node what it holds. Undefined if it gives no usable answer. */
+export async function describeAt(operation: Operation, node: NodeId, signal?: AbortSignal): Promise<NodeView | undefined> {
+  const answer = await operation.call(node, Custody.method.describe, {}, signal);
+  const read = answer && readDescription(answer, node, operation.set, operation.accountId);
+  if (read && "condition" in read) {
+    operation.note(node, read);
+    return undefined;
   }
+  const trouble = read && troubleIn(read, operation.set);
+  if (trouble) {
+    operation.note(node, trouble);
+  }
+  return read;
 }
 
 /** The digests of this device's attempts. If the store fails, the set is empty, and the attempts are reported as another device's. */

@@ -4,11 +4,12 @@ import { RecordState, type SecretPayload } from "../../generated/custodian/v1/me
 import { isTokenTrouble } from "../../transport/outcome.js";
 import type { AccountView } from "../account/account-view.js";
 import { summaryOf } from "../account/description.js";
-import { afterChange } from "../account/destroying.js";
-import { type CustodyError, EnrollmentRefusedError, TokenRejectedError } from "../errors.js";
+import { afterChange, rulesOutDeletion } from "../account/destroying.js";
+import { type CustodyError, EnrollmentRefusedError, RecordChangedError, TokenRejectedError } from "../errors.js";
 import type { EnrollResult } from "../results.js";
 import type { TypedSecret } from "../secrets/typed-secret.js";
 import type { NodeId } from "../set.js";
+import { describeAt } from "./account-query.js";
 import { destroy } from "./destruction.js";
 import { NewRecord } from "./new-record.js";
 import type { OpenedRecord } from "./opened-record.js";
@@ -20,6 +21,8 @@ import { activate } from "./usual-state.js";
 export interface ReplacedRecord {
   readonly record: OpenedRecord;
   readonly isKept: boolean;
+  /** Whether the change keeps both the key and the secret. */
+  readonly isRenewal: boolean;
 }
 
 /** Stores a new record at the nodes, and activates it only if enough of them have stored it (protocol.md, section 14, "Enrol"). */
@@ -50,10 +53,15 @@ export class Enrolment {
       // A crash during Prepare leaves nothing at the nodes.
       const deposits = await prepare(operation, record, secret, view.takers, operation.needed);
       const enrolment = new Enrolment(operation, view, record, deposits, replaced);
+      await enrolment.#reportFormerSecret(replaced ? nodesOf(replaced.record.header) : []);
       // A crash here leaves a PENDING record. If t nodes have it, its secret recovers it. Else the next enrolment displaces it.
       const stored = await enrolment.#deposit();
+      // A crash before a withdrawal leaves the key in the PENDING record, even if another device has deleted the replaced record.
+      await enrolment.#withdrawIfDeleted();
       // From the first Activate on, nothing is rolled back. After a crash, the next recovery with the new secret finishes the change.
-      return await enrolment.#putIntoEffect(stored);
+      const result = await enrolment.#putIntoEffect(stored);
+      await enrolment.#reportFormerSecret(result.stillHoldingOld);
+      return result;
     } finally {
       record.dispose();
     }
@@ -73,13 +81,33 @@ export class Enrolment {
     }
     stored.push(...(await this.#depositAt(occupied)));
     if (stored.length < needed) {
-      // Roll back. The other enrolment's record was PENDING at fewer than t nodes, or its key is given up. If fewer than t nodes were free,
-      // the new record stays there to block them. Otherwise the other enrolment could become ACTIVE at those few nodes alone, where nobody
-      // could recover or replace it.
-      const staysAtFree = free.length < this.operation.set.threshold;
-      throw await this.#undo(staysAtFree ? occupied : this.#nodes);
+      throw await this.#undoAfterDisplacing();
     }
     return this.#nodes.filter((node) => stored.includes(node));
+  }
+
+  /**
+   * Withdraws the new record unless a threshold of nodes still have the replaced record. An empty node accepts any Deposit, so the change
+   * would otherwise undo a deletion that another device has made meanwhile.
+   */
+  async #withdrawIfDeleted(): Promise<void> {
+    const { operation, replaced } = this;
+    if (!replaced) {
+      return;
+    }
+    const { header } = replaced.record;
+    const holders = this.view.find(header)?.reports ?? [];
+    // The question has an operation of its own, so that the result still says why a node has missed its Deposit.
+    const question = operation.in(operation.set.id);
+    const answers = await Promise.all(holders.map(({ node }) => describeAt(question, node)));
+    const keeping = answers.filter((answer) => answer && rulesOutDeletion(answer, header, this.record.header)).length;
+    if (keeping >= header.threshold) {
+      return;
+    }
+    const mayBeKept = keeping + answers.filter((answer) => !answer).length >= header.threshold;
+    question.outcomes.forEach((outcome, node) => operation.note(node, outcome));
+    const refusal = await this.#undoAfterDisplacing();
+    throw mayBeKept ? refusal : new RecordChangedError(operation.outcomes);
   }
 
   async #depositAt(nodes: readonly NodeId[]): Promise<NodeId[]> {
@@ -106,6 +134,17 @@ export class Enrolment {
       replacesRecordId: owner?.recordId,
       replaceSignature: owner?.key.sign({ purpose: "replace", node, header: this.record.header }),
     };
+  }
+
+  /**
+   * Rolls back after both rounds of Deposits. A displaced record was PENDING at fewer than t nodes, or its key is given up. If fewer than t
+   * nodes were free, the new record stays there to block them. Otherwise the other enrolment could become ACTIVE at those few nodes alone,
+   * where nobody could recover or replace it.
+   */
+  async #undoAfterDisplacing(): Promise<CustodyError> {
+    const occupied = this.#nodes.filter((node) => this.#pendingAt(node));
+    const staysAtFree = this.#nodes.length - occupied.length < this.operation.set.threshold;
+    return this.#undo(staysAtFree ? occupied : this.#nodes);
   }
 
   /** Rolls the enrolment back: it deletes the new PENDING record, also at nodes whose answer was lost. Returns the error to throw. */
@@ -159,6 +198,13 @@ export class Enrolment {
       stillHoldingOld: [...new Set([...old.map(({ node }) => node), ...unasked])].sort(),
       nodes: operation.outcomes,
     };
+  }
+
+  async #reportFormerSecret(nodes: readonly NodeId[]): Promise<void> {
+    const { operation, replaced } = this;
+    if (replaced && !replaced.isKept) {
+      await operation.settings.onReplacing?.(replaced.record.header.id, replaced.isRenewal ? [] : nodes);
+    }
   }
 
   #pendingAt(node: NodeId): Header | undefined {

@@ -23,6 +23,11 @@ export interface Settings extends CustodianClientOptions {
   readonly unasked?: { readonly sawDepositFail: boolean };
   /** Called after an enrolment or a change, with the new record and the present nodes that have not stored it. */
   readonly onStored?: (record: RecordId, missed: NodeId[]) => Promise<void>;
+  /**
+   * Called with the record that a change replaces, and the nodes that may hold it under a former secret: before the Deposits, and again at
+   * the end. A renewal names no nodes, because the record's secret stays in use.
+   */
+  readonly onReplacing?: (record: RecordId, nodes: readonly NodeId[]) => Promise<void>;
   /** If set, it remembers the user of the first token, and all later operations refuse the tokens of any other user. */
   readonly login?: { user?: User };
   readonly tokenCache?: TokenCache;
