@@ -7,11 +7,13 @@ import { LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { Region } from "../../ui/region.js";
 
-/** Names the custodians that lack the key, and says what helps. */
+/** Names the custodians that lack the key or keep it under a former secret, and says what helps. */
 export function CustodianBanners(): ReactNode {
   const { custodianBanners: t, protection } = useTexts();
   const blocked = useWarning("foreignRecord");
   const missed = useWarning("smallMargin");
+  const former = useWarning("formerSecret");
+  const renew = <LinkButton href="#/protection/renew">{protection.renew}</LinkButton>;
   const canRenew = missed?.next === "renew";
   return (
     <>
@@ -20,8 +22,13 @@ export function CustodianBanners(): ReactNode {
           {t.blockedWhy(namesIn(blocked))}
         </Notice>
       )}
+      {former && (
+        <Notice tone="warning" title={t.formerSecret} actions={former.next !== "askAgain" && renew}>
+          {t.formerSecretWhy(namesIn(former))} {former.next === "askAgain" && t.unlockLater}
+        </Notice>
+      )}
       {missed && (
-        <Notice title={t.missed} actions={canRenew && <LinkButton href="#/protection/renew">{protection.renew}</LinkButton>}>
+        <Notice title={t.missed} actions={canRenew && renew}>
           {!canRenew && t.unlockLater} {t.missedWhy(namesIn(missed), missed.count ?? 0)}
         </Notice>
       )}

@@ -69,6 +69,8 @@ export const custodianBanners: typeof english.custodianBanners = {
       Vielleicht hat jemand Ihre Anmeldung benutzt. Ändern Sie deshalb auch deren Passwort.
     </>
   ),
+  formerSecret: "Ihr altes Geheimnis gilt vielleicht noch",
+  formerSecretWhy: (names) => <>Bei {names} liegt vielleicht noch ein Teil Ihres Schlüssels unter Ihrem alten Geheimnis.</>,
   missed: "Noch nicht jeder Verwahrer hat Ihren Schlüssel",
   unlockLater: "Entsperren Sie an einem anderen Tag noch einmal in diesem Browser, mit Ihrem Geheimnis.",
   missedWhy: (names, margin) => (

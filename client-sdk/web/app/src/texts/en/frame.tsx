@@ -66,6 +66,8 @@ export const custodianBanners = {
       sign-in, so also change its password.
     </>
   ),
+  formerSecret: "Your old secret may still work",
+  formerSecretWhy: (names: ReactNode) => <>{names} may still keep a part of your key under your old secret.</>,
   missed: "Not every custodian has your key yet",
   unlockLater: "Unlock with your secret in this browser again on another day.",
   missedWhy: (names: ReactNode, margin: number) => (
