@@ -8,6 +8,7 @@ namespace Custodian.Client.Tests.Cli;
 public sealed class SetVoteTests : DeviceWithVaultTests
 {
     private const string DefaultNo = "type yes, or press Enter for no: ";
+    private const string Kept = "former versions of your key stay";
 
     private ScriptedSet Nodes => Device.Custodians.Set;
 
@@ -150,6 +151,98 @@ public sealed class SetVoteTests : DeviceWithVaultTests
         await Device.DoAsync("", "setup", Next);
 
         AssertSays(ExitCode.Failed, "nobody has confirmed the last change", await Device.PersonAsync(["renew"], (DefaultNo, "")));
+    }
+
+    [Fact]
+    public async Task Setup_SetStaysUnconfirmed_DoesNotPrintTheFingerprintThatWouldConfirmIt()
+    {
+        PublishNewPins(1);
+
+        var ran = await Device.ScriptAsync("", "setup", Next);
+
+        Assert.DoesNotContain(Fingerprint, ran.Output + ran.Messages, StringComparison.Ordinal);
+        AssertSays(ExitCode.Done, "\"fingerprint\":null", await Device.ScriptAsync("", "setup", Next, "--json"));
+        AssertSays(ExitCode.Done, Fingerprint, await Device.ScriptAsync("", "setup", Next, "--fingerprint", Fingerprint));
+    }
+
+    /// <summary>The two nodes that the set calls gone have only the former record. Without it, the key would need all the others.</summary>
+    [Fact]
+    public async Task Recover_UnconfirmedSetCallsNodesGone_KeepsTheFormerRecordUntilItIsConfirmed()
+    {
+        await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
+        Nodes.DieAt("Deposit", 3);
+        await Device.ScriptAsync("secret\n", "renew");
+        Nodes.Heal();
+        Publish(nodes =>
+        {
+            foreach (JsonNode? node in nodes.Skip(3))
+            {
+                node!["retired"] = true;
+                node["address"] = $"https://gone-{node.GetElementIndex()}.invalid:443";
+            }
+        });
+        await Device.DoAsync("", "setup", Next);
+
+        string said = await Device.DoAsync("secret\n", "recover", Device.Folder["again"]);
+        await Device.DoAsync("secret\n", "check");
+
+        Assert.Equal(0, Nodes.Nodes.Sum(node => node.Script.Count("Retire")));
+        Assert.Contains(Kept, said, StringComparison.Ordinal);
+        await Device.DoAsync("", "setup", "--fingerprint", Fingerprint);
+        await Device.DoAsync("secret\n", "check");
+        Assert.Equal(1, Nodes[0].Script.Count("Retire"));
+    }
+
+    [Theory]
+    [InlineData("secret\n", "renew")]
+    [InlineData("secret\nharbour thistle marble fiddle\n", "change-secret")]
+    public async Task Change_UnconfirmedSet_DestroysNoRecordAndSaysSo(string secrets, string command)
+    {
+        await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
+        Publish(nodes => nodes[4]!["retired"] = true);
+        await Device.DoAsync("", "setup", Next);
+
+        string said = await Device.DoAsync(secrets, command);
+
+        Assert.Equal(0, Nodes.Nodes.Sum(node => node.Script.Count("Retire") + node.Script.Count("Delete")));
+        Assert.Contains(Kept, said, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Stolen_UnconfirmedSet_KeepsTheFormerKeyAndSaysWhy()
+    {
+        await Device.BeginVaultAsync();
+        PublishNewPins(1);
+        await Device.DoAsync("", "setup", Next);
+
+        var ran = await Device.ScriptAsync(Theft.Secrets, "stolen");
+
+        Assert.Equal(0, Nodes.Nodes.Sum(node => node.Script.Count("Retire")));
+        AssertSays(ExitCode.TooFewNodes, Kept, ran);
+    }
+
+    [Fact]
+    public async Task Renew_UnconfirmedSet_DisplacesNoPendingRecord()
+    {
+        await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
+        Nodes.DieAt("Deposit", 2);
+        await Device.ScriptAsync("secret\n", "renew");
+        Nodes.Heal();
+        Nodes.OutwaitPending();
+        PublishNewPins(1);
+        await Device.DoAsync("", "setup", Next);
+
+        AssertSays(ExitCode.TooFewNodes, "until the set is confirmed", await Device.ScriptAsync("secret\n", "renew"));
+    }
+
+    [Fact]
+    public async Task Delete_UnconfirmedSet_DeletesAsTheUserAsks()
+    {
+        await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
+        PublishNewPins(1);
+        await Device.DoAsync("", "setup", Next);
+
+        AssertSays(ExitCode.Done, "deleted at 5", await Device.ScriptAsync("secret\n", "delete", "--yes", "--without-vault"));
     }
 
     [Fact]

@@ -18,7 +18,7 @@ internal static class SetupCommand
         If the list has changed, your former custodians are asked. If enough of them have installed it, it needs no fingerprint.
 
         With --json, files names the files for your vault and your history that this device has. unconfirmed names the new
-        custodians that nobody has confirmed.
+        custodians that nobody has confirmed. fingerprint is null until the list is confirmed.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -178,7 +178,10 @@ internal static class SetupCommand
     {
         CustodianSet set = setup.Current.Parse().Set;
         CompanionFiles files = setup.Current.CompanionsOrNone;
-        string fingerprint = setup.Current.Fingerprint().OfAll;
+
+        // The fingerprint of an unconfirmed set is not shown, because the person could type it back in place of asking a custodian.
+        string? fingerprint = setup.IsConfirmed() ? setup.Current.Fingerprint().OfAll : null;
+        string standing = fingerprint is null ? "nobody has confirmed their last change" : $"their fingerprint is {fingerprint}";
         reporter.Result(
             new JsonObject
             {
@@ -198,7 +201,7 @@ internal static class SetupCommand
                 ["vault_id"] = files.Place?.Id.Value,
                 ["files"] = new JsonArray([.. files.Names.Select(name => (JsonNode)name)]),
             },
-            $"this device knows your custodians{(files.Vault is null ? "" : " and their vault")} now; their fingerprint is {fingerprint}\n"
+            $"this device knows your custodians{(files.Vault is null ? "" : " and their vault")} now; {standing}\n"
         );
     }
 }

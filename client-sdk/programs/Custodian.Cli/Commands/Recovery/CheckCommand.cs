@@ -40,6 +40,7 @@ internal static class CheckCommand
 
         sheets.Tell();
         call.Note(recovered);
+        call.WarnOfKeptRecords(!session.Account.Leftovers.IsEmpty);
         WarnOfBareRoot(call, recovered.PrivateKey);
         await SheetPassRepair.AfterAsync(call, sheets, recovered, cancellation);
         await OwnerKeyInVault.KeepAsync(call, recovered.PrivateKey, recovered.Record.Id, recovered.OwnerKey, cancellation);

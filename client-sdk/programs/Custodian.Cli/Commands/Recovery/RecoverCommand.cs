@@ -92,6 +92,7 @@ internal static class RecoverCommand
         JsonArray others = OtherKeys.Write(call, output.Path, recovered);
         call.State?.Keep(call.Reporter, recovered);
         call.Note(recovered);
+        call.WarnOfKeptRecords(!session.Account.Leftovers.IsEmpty);
         if (call.State is not null && output.Path is { } file && recovered is { IsOlderRecord: false, OtherKeys.IsEmpty: true })
         {
             SavedKeyFile.Offer(call.Environment, file);

@@ -29,6 +29,7 @@ internal sealed record ClientInput(
             Token = Tokens.GetAsync,
             TimeProvider = environment.Time,
             TryByteOrderMark = new ByteOrderMarkQuestion(environment, reporter).AskAsync,
+            IsSetUnconfirmed = Setup?.IsConfirmed() == false,
         };
         Login?.ApplyTo(options);
         environment.Timeouts.ApplyTo(options);

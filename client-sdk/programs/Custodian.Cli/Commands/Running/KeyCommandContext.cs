@@ -169,6 +169,18 @@ internal sealed class KeyCommandContext : IAsyncDisposable
         }
     }
 
+    /// <summary>Warns that the command destroys no former record, if nobody has confirmed the set.</summary>
+    internal void WarnOfKeptRecords(bool hasFormerRecords)
+    {
+        if (hasFormerRecords && _input.Setup?.IsConfirmed() == false)
+        {
+            Reporter.Warn(
+                "former versions of your key stay, and their secrets still work, until the last change of your custodians is confirmed",
+                $"{SavedSetup.HowToConfirm}; then run custody check"
+            );
+        }
+    }
+
     /// <summary>If no secret can be tried now, says so before one is asked for.</summary>
     internal void RefuseLocked(RecoverySession session)
     {
@@ -237,6 +249,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
         State?.Keeper.Finish(made);
         string? forgotten = State?.Keeper.IsKept == true ? StoredOwnerKey.ChangeCommand(State.IsLoggedIn) : null;
         RecordReport.Enrolled(Reporter, made, cause, path, forgotten, freshStart, State?.IsLoggedIn == true, keptFile);
+        WarnOfKeptRecords(!made.StillHoldingOld.IsEmpty);
     }
 
     public async ValueTask DisposeAsync()

@@ -72,6 +72,7 @@ internal static class StolenCommand
             call.RequireDistinctFiles([newKey], key.File);
             if (!parsed.GetValue(loginsOnly))
             {
+                call.WarnOfKeptRecords(hasFormerRecords: true);
                 await call.AllowDepositAsync(cancellation);
             }
 
