@@ -68,8 +68,10 @@ public sealed class BackupSeriesTests : IDisposable
         }
 
         Assert.Equal(ExitCode.Findings, (await node.RunAsync(backup)).Status);
-        Assert.Equal(ExitCode.Findings, (await node.RunAsync(backup)).Status);
+        (int status, string said) = await node.RunAsync(backup);
 
+        Assert.Equal(ExitCode.Findings, status);
+        Assert.DoesNotContain("this is a copy", said, StringComparison.Ordinal);
         Assert.Equal(3, sound.Length);
         Assert.Equal([.. sound, Assert.Single(Directory.GetFiles(Folder, "unchecked-*"))], List());
         Assert.Equal(Monday.AddYears(-1), DataHistory.LastBackup(node.Database.Path));
