@@ -39,7 +39,7 @@ public sealed partial class UnlockedAccount
                 NewKeyOptions walk = options.For(
                     Level,
                     Key,
-                    Device.OwnerKeys,
+                    Device.OwnerKeys is { } ownerKeys ? ownerKeys.SaveAsync : null,
                     lockOut => Device.NoteLoginsToEnd(lockOut.Nodes),
                     (at, steps) =>
                     {

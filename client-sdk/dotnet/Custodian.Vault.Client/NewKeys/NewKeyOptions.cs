@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Custodian.Client;
-using Custodian.Vault.NewKeys;
 
 namespace Custodian.Vault;
 
@@ -110,8 +109,11 @@ public sealed class NewKeyOptions
     /// <summary>Called when a step begins, with its index and all steps of this key replacement. To stop the replacement, throw.</summary>
     public Action<int, ImmutableArray<NewKeyStep>>? OnStep { get; init; }
 
-    /// <summary>For an app without a vault: stores the new record's owner key at the end of the replacement.</summary>
-    internal AppOwnerKeys? OwnerKeys { get; private init; }
+    /// <summary>
+    /// For an app without a vault: stores the new record's owner key at the end of the replacement. The second argument says whether all
+    /// other records were destroyed.
+    /// </summary>
+    internal Func<RecoverResult, bool, Task>? KeepOwnerKey { get; private init; }
 
     /// <summary>
     /// Copies the app's options for an <see cref="UnlockedAccount"/>, which fills in the present key and who keeps it. The account's
@@ -120,7 +122,7 @@ public sealed class NewKeyOptions
     internal NewKeyOptions For(
         RootHolder holder,
         SecretBytes root,
-        AppOwnerKeys? ownerKeys,
+        Func<RecoverResult, bool, Task>? keepOwnerKey,
         Action<LockOut> onLockOut,
         Action<int, ImmutableArray<NewKeyStep>> onStep
     ) =>
@@ -131,7 +133,7 @@ public sealed class NewKeyOptions
             Holder = holder,
             NewHolder = NewHolder,
             Root = root,
-            OwnerKeys = ownerKeys,
+            KeepOwnerKey = keepOwnerKey,
             NewKey = NewKey,
             MayExtendNewKey = MayExtendNewKey,
             Enroll = Enroll,

@@ -69,7 +69,7 @@ internal sealed class Walk : IDisposable
         {
             bool isAlone = _options.Goal is NewKeyGoal.Theft or NewKeyGoal.Move;
             Task? storing = _session is null
-                ? _options.OwnerKeys?.SaveAsync(recovered, isAlone)
+                ? _options.KeepOwnerKey?.Invoke(recovered, isAlone)
                 : OwnerKeySlot.StoreAsync(_session, recovered, isAlone, cancellation);
 
             // A failure to store the owner key is ignored. The key is already replaced, and the next recovery stores the owner key.

@@ -4,7 +4,6 @@ using Custodian.Client;
 using Custodian.Client.Access;
 using Custodian.Client.Retirement;
 using Custodian.Client.Secrets;
-using Custodian.Vault.NewKeys;
 using Custodian.Vault.Transport;
 
 namespace Custodian.Vault.Unlocking;

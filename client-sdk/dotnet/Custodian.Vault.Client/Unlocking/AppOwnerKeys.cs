@@ -1,7 +1,7 @@
 using Custodian.Client;
-using Custodian.Vault.Unlocking;
+using Custodian.Vault.NewKeys;
 
-namespace Custodian.Vault.NewKeys;
+namespace Custodian.Vault.Unlocking;
 
 /// <summary>
 /// What an account without a vault keeps about its key: a fingerprint on the device, and the record's sealed owner key in the app's store.
