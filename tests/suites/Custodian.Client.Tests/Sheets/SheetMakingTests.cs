@@ -55,7 +55,9 @@ public sealed class SheetMakingTests
         await using ScriptedSet set = await ThreeNodesAsync();
         CustodianClient owner = set.NewClient();
         async Task<string> WhyAsync(SheetOptions options, int size = 32) =>
-            (await Assert.ThrowsAsync<ArgumentException>(() => owner.BeginSheetAsync(new byte[size], options))).Message;
+            (
+                await Assert.ThrowsAsync<ArgumentException>(() => owner.BeginSheetAsync(RandomNumberGenerator.GetBytes(size), options))
+            ).Message;
 
         Assert.Contains("KeyIsRandom", await WhyAsync(Options() with { KeyIsRandom = false }), StringComparison.Ordinal);
         Assert.Contains("at least 32 bytes", await WhyAsync(Options(), size: 31), StringComparison.Ordinal);
