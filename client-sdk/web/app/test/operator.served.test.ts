@@ -46,3 +46,25 @@ test("Operator_SuspendsResumesAndErases_TheAppSaysSo_AndThePersonBeginsAgain", a
   expect(await tab.page.getByText(/^The operator /).count()).toBe(4);
   await tab.inspect("activity-of-operator");
 });
+
+test("ClosingDate_WestOfGreenwich_ShowsThatDayBeforeAndAfterUnlocking_AndLeadsToTheDownload", async () => {
+  app.settings.closing_date = "2040-12-31";
+  const notice = "Acme Vault closes on 31 December 2040";
+  const tab = await app.newDevice({ timezoneId: "America/Los_Angeles" });
+
+  await tab.visit();
+  await tab.sees(notice);
+  await tab.inspect("closing-sign-in");
+  await tab.signIn(new Person());
+  await tab.seesHeading("Choose your secret");
+  await tab.sees(notice);
+  await tab.chooseSecret(SECRET, "Create my vault");
+  await tab.seesHeading("My items");
+  await tab.sees(notice);
+  await tab.inspect("closing-vault");
+  await tab.press("Download everything");
+  await tab.control("Save the documents").waitFor();
+  await tab.press("Lock");
+  await tab.seesHeading("Unlock your vault");
+  await tab.sees(notice);
+});

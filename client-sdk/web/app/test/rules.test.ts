@@ -14,6 +14,8 @@ test.each<[object, string]>([
   [{ name: " " }, "name should be a text"],
   [{ name: undefined }, "name should be"],
   [{ accent: "blue" }, "accent should be a colour"],
+  [{ closing_date: "2040-02-30" }, "closing_date should be a date such as 2040-12-31"],
+  [{ closing_date: "2040-13-01" }, "closing_date should be a date"],
   [{ contact: " " }, "contact should be one line"],
   [{ contact: "Acme\nLondon" }, "contact should be one line"],
   [{ contact: "a".repeat(121) }, "contact should be one line of 1 to 120 characters"],

@@ -33,6 +33,7 @@ beforeAll(async () => {
     name: 'Åcme 🔑 "<&>\\\u2028\u00a0+',
     accent: "#AA00ff",
     contact: "help@acme.example, +41 44 000 00 00, Zürich",
+    closing_date: "2040-02-29",
     help: "https://acme.example/help?a=1&b",
     setup: "https://acme.example/custodians.json",
     extension: { firefox: "https://store.example/acme" },

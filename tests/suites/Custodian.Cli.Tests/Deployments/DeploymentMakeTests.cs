@@ -114,6 +114,8 @@ public sealed class DeploymentMakeTests : IDisposable
     [InlineData("app.contact", "' '", "app.contact should be one line of 1 to 120 characters")]
     [InlineData("app.contact", "'Acme\\nLondon'", "app.contact should be one line")]
     [InlineData("app.contact", "{ 'email': 'help@acme.example' }", "app.contact should be one line")]
+    [InlineData("app.closing_date", "'2040-02-30'", "app.closing_date should be a date such as 2040-12-31")]
+    [InlineData("app.closing_date", "'01/02/2040'", "app.closing_date should be a date")]
     [InlineData("app.help", "'javascript:x'", "app.help should be")]
     [InlineData("app.levels", "['service']", "app.service should be there")]
     [InlineData("app.service", "{ 'nodes': ['node-4.json'] }", "app.service.set_id should be another")]
@@ -161,6 +163,24 @@ public sealed class DeploymentMakeTests : IDisposable
 
         Assert.Equal("help@acme.example", (string?)_desk.MadeJson("site/public/settings.json")["contact"]);
         Assert.Equal("help@acme.example", (string?)_desk.MadeJson("published/app.json")["contact"]);
+    }
+
+    [Fact]
+    public async Task Make_WithAClosingDate_GivesItOnlyToAnAppThatAcceptsIt()
+    {
+        string[] unchanged = ["servers.json", "published/custodians.json", "published/login.json", "published/vault.json"];
+        _desk.WriteExtension("1.5.0");
+        await _desk.MustMakeAsync();
+        string[] before = [.. unchanged.Select(name => _desk.MadeJson(name).ToJsonString())];
+        _desk.Set("app.closing_date", "'2040-12-31'");
+        await _desk.MustRefuseAsync("app.closing_date should be left out");
+        _desk.WriteExtension("1.6.0");
+
+        await _desk.MustMakeAsync();
+
+        Assert.Equal("2040-12-31", (string?)_desk.MadeJson("site/public/settings.json")["closing_date"]);
+        Assert.Equal("2040-12-31", (string?)_desk.MadeJson("published/app.json")["closing_date"]);
+        Assert.Equal(before, unchanged.Select(name => _desk.MadeJson(name).ToJsonString()));
     }
 
     [Fact]

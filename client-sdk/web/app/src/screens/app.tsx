@@ -9,6 +9,7 @@ import { isForOtherTab } from "../page/login.js";
 import { useBackgroundPolling } from "../page/polling.js";
 import { isForSheet } from "../page/sheet-route.js";
 import { useSite } from "../page/site.js";
+import { ClosingNotice } from "../ui/closing-notice.js";
 import { GateBanners } from "../ui/gate.js";
 import { KeyEndangered } from "./entrance/key-endangered.js";
 import { ChooseStart, FirstAddress, FirstTime, OpenWithKeyFile, OpenWithService } from "./entrance/lazy.js";
@@ -30,17 +31,19 @@ export function App({ isAnswered, refusal }: AppProps): ReactNode {
   const hasSheet = useSyncExternalStore(isForSheet.subscribe, isForSheet.get);
   return (
     <I18nProvider locale={useLocale()}>
-      {isForOtherTab() ? (
-        <SignInForOtherTab isAnswered={isAnswered} refusal={refusal} />
-      ) : hasSheet ? (
-        <Suspense fallback={<LookingForKey />}>
-          <WithSheet />
-        </Suspense>
-      ) : user ? (
-        <SignedIn refusal={refusal} />
-      ) : (
-        <SignIn refusal={refusal} />
-      )}
+      <GateBanners value={<ClosingNotice />}>
+        {isForOtherTab() ? (
+          <SignInForOtherTab isAnswered={isAnswered} refusal={refusal} />
+        ) : hasSheet ? (
+          <Suspense fallback={<LookingForKey />}>
+            <WithSheet />
+          </Suspense>
+        ) : user ? (
+          <SignedIn refusal={refusal} />
+        ) : (
+          <SignIn refusal={refusal} />
+        )}
+      </GateBanners>
       <Suspense>{useSyncExternalStore(mayNotBeSaved.subscribe, mayNotBeSaved.get) && <NotSaved />}</Suspense>
     </I18nProvider>
   );
@@ -79,11 +82,10 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   return (
     <GateBanners
       value={
-        hasSheets && (
-          <Suspense>
-            <SheetClaims />
-          </Suspense>
-        )
+        <>
+          <Suspense>{hasSheets && <SheetClaims />}</Suspense>
+          <ClosingNotice />
+        </>
       }
     >
       {hasKey || stage.name === "endangered" ? screen : <OrPasskey onAsking={warmUp}>{screen}</OrPasskey>}

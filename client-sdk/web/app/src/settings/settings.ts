@@ -13,6 +13,8 @@ const text = (isRight: (text: string) => boolean, expected: string): v.GenericSc
   v.custom((value) => typeof value === "string" && isRight(value), expected);
 const isHttps = (address: string): boolean => v.is(v.pipe(v.string(), v.url()), address) && new URL(address).protocol === "https:";
 const isContact = (line: string): boolean => line.trim() !== "" && line.length <= 120 && !/\p{Cc}/u.test(line);
+/** `Date` reads 30 February as a day in March, so the text must survive a round trip. */
+const isDay = (day: string): boolean => /^\d{4}-\d\d-\d\d$/.test(day) && new Date(day).toJSON() === `${day}T00:00:00.000Z`;
 
 const Address = text(isHttps, "an https address");
 
@@ -26,6 +28,7 @@ const Settings = v.strictObject({
     "#2f5fd0",
   ),
   contact: v.optional(text(isContact, "one line of 1 to 120 characters")),
+  closing_date: v.optional(text(isDay, "a date such as 2040-12-31")),
   help: v.optional(Address),
   setup: v.optional(Address),
   extension: v.optional(v.strictObject({ chromium: v.optional(Address), firefox: v.optional(Address) })),

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using Custodian.Protocol.Sets;
 
@@ -8,7 +9,7 @@ namespace Custodian.Cli.Commands.Deployments.Making;
 internal sealed record AppDescription(WebHost Host, ImmutableArray<FormerAddress> Former, JsonObject Settings, SetDescription? Service)
 {
     internal static ImmutableArray<string> SettingNames { get; } =
-    ["name", "accent", "contact", "help", "setup", "extension", "levels", "login_origins", "stretching", "timeout_s"];
+    ["name", "accent", "contact", "help", "setup", "extension", "levels", "login_origins", "stretching", "timeout_s", "closing_date"];
 
     /// <inheritdoc cref="AppFile.FirefoxId"/>
     internal string? FirefoxId { get; private init; }
@@ -59,6 +60,9 @@ internal sealed record AppDescription(WebHost Host, ImmutableArray<FormerAddress
             line.Length <= 120 && !IsBlank(line) && !line.Any(char.IsControl)
         );
         app.Text("accent", "a colour such as #2f5fd0", text => text is ['#', .. { Length: 6 } digits] && digits.All(char.IsAsciiHexDigit));
+        app.Text("closing_date", "a date such as 2040-12-31", text =>
+            DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _)
+        );
         app.Text("help", WebOrigin.Form, text => WebOrigin.Of(text) is not null);
         app.Text("setup", WebOrigin.Form, text => WebOrigin.Of(text) is not null);
         app.Texts("login_origins", WebOrigin.Form, text => WebOrigin.Of(text) is not null);

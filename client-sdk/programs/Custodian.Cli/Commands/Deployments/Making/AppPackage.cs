@@ -25,6 +25,9 @@ internal sealed partial record AppPackage(Dictionary<string, byte[]> Site, Dicti
     /// <summary>An app before 1.5 does not start with the setting <c>contact</c>. Only its extension names its release.</summary>
     internal bool AcceptsContact => Extension is not null && Extension["chromium.json"].AsSpan().IndexOf("Custodian 1.4."u8) < 0;
 
+    /// <summary>An app before 1.6 does not start with the setting <c>closing_date</c>.</summary>
+    internal bool AcceptsClosingDate => AcceptsContact && Extension!["chromium.json"].AsSpan().IndexOf("Custodian 1.5."u8) < 0;
+
     /// <summary>The option that names the package.</summary>
     internal static Option<string> NewOption() =>
         new("--app") { Description = $"the web app, as a folder or a .tar.gz; default {Installed}", HelpName = "PATH" };

@@ -24,6 +24,11 @@ internal sealed record MadeApp(PublishedApp Published, bool HasNewExtension)
             throw description.Root.Wrong("app.contact", "left out: an app before 1.5 does not start with it", "install a newer app");
         }
 
+        if (!package.AcceptsClosingDate && app.Settings.ContainsKey("closing_date"))
+        {
+            throw description.Root.Wrong("app.closing_date", "left out: an app before 1.6 does not start with it", "install a newer app");
+        }
+
         var former = AppFile.Newest(output, description.From);
         PublishedApp published = await PublishedApp.ReadAsync(AppFile.Of(app, former), ReadPublished, CancellationToken.None);
         ImmutableArray<string> servers = published.Origins(description.Root.File);

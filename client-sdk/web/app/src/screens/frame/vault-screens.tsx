@@ -4,6 +4,7 @@ import { StayOffer } from "../../parts/logins/stay-choice.js";
 import { useStayUnlocked } from "../../parts/logins/stay-unlocked.js";
 import { SafetyReminder } from "../../parts/safety/card.js";
 import { CustodianBanners } from "../../parts/secret/custodian-banners.js";
+import { ClosingNotice } from "../../ui/closing-notice.js";
 import { GateBanners } from "../../ui/gate.js";
 import { Toast } from "../../ui/toast.js";
 import { Request } from "../request/request.js";
@@ -29,6 +30,7 @@ export function VaultScreens(): ReactNode {
   const banners = (
     <>
       <SheetBanners />
+      {!isAtTask && <ClosingNotice download={isRequest(fragment) ? undefined : "#/protection/export"} />}
       <LevelLine href={isRequest(fragment) ? undefined : "#/protection/key"} />
       <Banners />
       <UnfinishedBanner />

@@ -6,6 +6,7 @@ import { useRoute } from "../../page/route.js";
 import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import "../../parts/tasks/task.css";
 import { Brand, LanguageChoice } from "../../ui/brand.js";
+import { ClosingNotice } from "../../ui/closing-notice.js";
 import { Notice } from "../../ui/notice.js";
 import { Screen, Section } from "../../ui/screen.js";
 import { Toast } from "../../ui/toast.js";
@@ -49,6 +50,7 @@ function ReadOnlyVault(): ReactNode {
         </header>
         <main className="stack">
           <Notice title={t.readOnly}>{t.why}</Notice>
+          {!isExport && <ClosingNotice download={`${SHEET_ROUTE}/export`} />}
           {isExport ? (
             <Screen title={t.export} lead={t.exportLead}>
               <div className="card stack task">

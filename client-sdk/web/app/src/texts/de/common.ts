@@ -49,3 +49,10 @@ export const broken: typeof english.broken = {
   lead: "Was Sie gespeichert haben, ist sicher. Prüfen Sie Ihre Verbindung und erlauben Sie dieser Website, Daten zu speichern. Hilft Neuladen nicht, senden Sie dies an den Support:",
   reload: "Neu laden",
 };
+
+export const closing: typeof english.closing = {
+  title: (name, date) => `${name} wird am ${date} eingestellt`,
+  vault: "Danach können Sie hier keinen Tresor mehr öffnen. Laden Sie vorher alles herunter.",
+  key: "Danach erhalten Sie hier keinen Schlüssel mehr zurück. Laden Sie Ihren vorher herunter.",
+  download: "Alles herunterladen",
+};

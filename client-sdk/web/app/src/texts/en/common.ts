@@ -42,3 +42,10 @@ export const unfitBrowser = {
 };
 
 export const broken = BUILT_IN.broken;
+
+export const closing = {
+  title: (name: string, date: string) => `${name} closes on ${date}`,
+  vault: "After that day, you can no longer open a vault here. Download everything before then.",
+  key: "After that day, you can no longer get a key back here. Download yours before then.",
+  download: "Download everything",
+};
