@@ -98,6 +98,8 @@ test.each(["with", "without"])("Sheet_InABrowserThatAddsItsOwnMargins_PrintsOnOn
   const margin = { top: "20mm", right: "20mm", bottom: "20mm", left: "20mm" };
   await page.locator(".language select").selectOption("de");
   await page.locator("html[lang=de]").waitFor();
+  // Real host names are longer than 127.0.0.1.
+  await page.locator(".sheet-fallback li").evaluateAll((custodians) => custodians.forEach((one) => one.append(".custodian.example")));
 
   for (const format of ["A4", "Letter"]) {
     const path = process.env.SCREENSHOTS && join(process.env.SCREENSHOTS, `sheet.${format}.margins.pdf`);
@@ -162,6 +164,8 @@ test("MakeSheet_AfterTheFirstItem_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGrou
     "Never tell them the code",
     realm.set.set_id,
     `--from ${APP}/setup/custodians.json`,
+    `Elm University (Region 5), ${new URL(ELM).hostname}`,
+    "If that address is gone, ask a custodian",
   ]) {
     expect(paper).toContain(words);
   }

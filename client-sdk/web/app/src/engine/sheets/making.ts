@@ -23,7 +23,8 @@ export interface Draft extends Omit<SheetRequest, "language"> {
   /** The name of the custodians' set. */
   readonly set: string;
   readonly threshold: number;
-  readonly custodians: readonly { readonly operator: string; readonly region: string }[];
+  /** An operator's name alone may be hard to find in ten years. The host of its node shows its domain. */
+  readonly custodians: readonly { readonly operator: string; readonly region: string; readonly host: string }[];
   /** The operators of the custodians that will not tell the person of a claim. */
   readonly notTelling: readonly string[];
   /** Whether one of them would, if it had an address. */
@@ -65,7 +66,7 @@ export class SheetMaking {
       const { number, label, created, code, notTelling, notices } = draft;
       return {
         ...{ ...wish, number, label, created, set, threshold, code: code.format(), link: code.link(wish.address) },
-        custodians: participants.map(({ operator, region }) => ({ operator, region })),
+        custodians: participants.map(({ operator, region, address }) => ({ operator, region, host: new URL(address).hostname })),
         notTelling: operatorsOf(notTelling, participants),
         lacksAddress: notices.servers.some(({ name, sendsMail }) => sendsMail && notTelling.some((id) => id === name)),
       };

@@ -183,6 +183,7 @@ export const sheetPage: typeof english.sheetPage = {
   command: (set, threshold, all) =>
     `Das Blatt braucht ${threshold} der ${all} Verwahrer der Gruppe „${set}“. Dieser Befehl arbeitet ohne die App. ` +
     "Geben Sie ihm den Code, und drücken Sie bei anderen Fragen die Eingabetaste.",
+  otherSource: "Gibt es diese Adresse nicht mehr, nennt Ihnen ein Verwahrer eine neue, und wo Sie das Programm finden.",
   safe: "Hüten Sie diese Seite wie einen Schlüssel. Schicken Sie den Code niemandem.",
 };
 

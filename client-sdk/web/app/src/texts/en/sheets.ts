@@ -176,6 +176,7 @@ export const sheetPage = {
   command: (set: string, threshold: number, all: number) =>
     `The sheet needs ${threshold} of the ${all} custodians of the set “${set}”. This command works without the app. ` +
     "Give it the code, and press Enter at any other question.",
+  otherSource: "If that address is gone, ask a custodian for a new one, and where to get the program.",
   safe: "Keep this page as safe as a key. Never send the code to anybody.",
 };
 

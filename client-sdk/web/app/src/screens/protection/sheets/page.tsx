@@ -74,9 +74,10 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
         <strong>{t.neverTell}</strong>
         <p>{t.custodians}</p>
         <ul>
-          {custodians.map(({ operator, region }, at) => (
+          {custodians.map(({ operator, region, host }, at) => (
             <li key={at}>
-              <bdi>{operator}</bdi> (<Region name={region} />)
+              <bdi>{operator}</bdi> (<Region name={region} />
+              ), {host}
             </li>
           ))}
         </ul>
@@ -88,6 +89,8 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
         <span className="code" translate="no">
           custody sheet claim recovered --from {setupAddressOf(settings, address)}
         </span>
+        <br />
+        {t.otherSource}
       </p>
     </article>
   );
