@@ -5,6 +5,7 @@ import { makeRoot } from "../../sdk/src/entries/new-key.js";
 import { VaultClient } from "../../sdk/src/entries/vault.js";
 import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
+import { APP } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import type { Tab } from "./harness/tab.js";
@@ -54,6 +55,36 @@ test("Protection_RenewalSecretAndSpareKey_KeepTheSameKey", async () => {
   await tab.inspect("spare-key");
   expect(new Uint8Array(await readFile(await downloaded(tab, () => tab.trySecret(NEW_SECRET, "Download my key"))))).toEqual(root);
   await expect(person.recover(SECRET)).rejects.toMatchObject({ name: "WrongSecretError" });
+});
+
+test("CalendarReminder_FromAnEmptyVaultAndFromProtection_IsTheSameEvent", async () => {
+  const person = new Person();
+  await person.settleIn();
+  const tab = await (await app.newDevice()).enter(person);
+  const save = async () => readFile(await downloaded(tab, () => tab.press("Download a calendar entry")), "utf8");
+  const event = `UID:practice@${new URL(APP).host}\r\nRRULE:`;
+
+  await tab.press("Get calendar reminders");
+  expect(await save()).toContain(event);
+  await tab.inspect("calendar-reminder");
+  await tab.openTopic("Get calendar reminders");
+  expect(await save()).toContain(event);
+});
+
+test("Reminder_AfterASpareKey_StillRecommendsASheetAndSaysWhy", async () => {
+  const person = new Person();
+  await (await person.settleIn(makeRoot("custodians"))).put("Old Street 1", { name: "Address" });
+  const tab = await (await app.newDevice()).enter(person);
+
+  await tab.press("Keep a spare key");
+  await downloaded(tab, () => tab.trySecret(SECRET, "Download my key"));
+  await tab.seesHeading("Protection");
+  await tab.inspect("protection-without-sheet");
+  await tab.press("My items");
+
+  await tab.sees("Your spare key needs your sign-in");
+  expect(await tab.page.getByRole("region", { name: "Reminder" }).getByRole("link").allInnerTexts()).toEqual(["Print a recovery sheet"]);
+  await tab.inspect("sheet-offer-after-spare-key");
 });
 
 test("ExportAndDelete_WithBreaks_GiveEverythingAndLeaveNothing", async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { hasChores, isHidden, stepsOf } from "../src/bridge/safety.js";
+import { hasChores, hasSpareKey, isHidden, stepsOf } from "../src/bridge/safety.js";
 import { DAY_MS } from "../src/bridge/sheets.js";
 
 const day = (number: number) => Date.UTC(2030, 0) + number * DAY_MS;
@@ -21,4 +21,10 @@ test.each([
   ["the new key is a month old", { keyReplaced: day(0) }, 30, false, false],
 ])("Card_When %s_IsHiddenAndHasChoresAsPromised", (_, notes, today, hidden, chores) => {
   expect([isHidden(notes, day(today)), hasChores(notes, day(today))]).toEqual([hidden, chores]);
+});
+
+test("SpareKey_FromBeforeANewKey_IsIgnored", () => {
+  const notes = [{}, { spareKeySaved: day(1) }, { spareKeySaved: day(1), keyReplaced: day(2) }];
+
+  expect(notes.map(hasSpareKey)).toEqual([false, true, false]);
 });

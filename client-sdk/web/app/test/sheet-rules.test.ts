@@ -5,7 +5,7 @@ import { headerOf, keyOf, ownerAnswers, setOf } from "../../sdk/test/sheets/made
 import { bannerOf, DAY_MS, firstWait, needsCare, waitsFrom } from "../src/bridge/sheets.js";
 import { entriesOf, withSheets } from "../src/engine/activity/entries.js";
 import { overviewOf, sheetsLeftOf, withUnanswered } from "../src/engine/sheets/overview.js";
-import { calendarOf } from "../src/screens/sheet-holder/calendar.js";
+import { calendarOf, quarterlyCalendarOf } from "../src/page/calendar.js";
 
 const NODES: any[] = ["Alder", "Birch", "Cedar"].map((operator) => ({ id: operator[0], operator }));
 
@@ -151,4 +151,14 @@ test("Calendar_WithMarkupAndLongText_HasOneEventInLinesOf75Bytes", () => {
   );
   expect(lines.slice(-3)).toEqual(["END:VEVENT", "END:VCALENDAR", ""]);
   expect(Math.max(...file.split("\r\n").map((line) => Buffer.byteLength(line)))).toBeLessThanOrEqual(75);
+});
+
+test.each([
+  ["2030-01-15", "20300415"],
+  ["2030-11-30", "20310228"],
+  ["2030-05-31", "20300828"],
+])("QuarterlyCalendar_MadeOn %s_BeginsInThreeMonthsOnADayThatEveryMonthHas", (today, first) => {
+  const lines = quarterlyCalendarOf("title", "description", "id@acme.example", new Date(`${today}T10:00Z`)).split("\r\n");
+
+  expect(lines).toEqual(expect.arrayContaining(["UID:id@acme.example", "RRULE:FREQ=MONTHLY;INTERVAL=3", `DTSTART:${first}T100000Z`]));
 });

@@ -11,6 +11,7 @@ export interface SafetyNotes {
   /** When a walk to a new key ended here. */
   readonly keyReplaced?: number;
   readonly safetyHidden?: number;
+  readonly spareKeySaved?: number;
 }
 
 /** The most urgent step comes first. */
@@ -30,4 +31,9 @@ export function hasChores({ keyReplaced = 0, safetyHidden = 0 }: SafetyNotes, no
 /** The card comes back after a month, and with a new key. */
 export function isHidden({ keyReplaced = 0, safetyHidden = 0 }: SafetyNotes, now: number): boolean {
   return safetyHidden > Math.max(keyReplaced, now - MONTH_MS);
+}
+
+/** A spare key from before a new key no longer opens the vault. */
+export function hasSpareKey({ keyReplaced = 0, spareKeySaved = 0 }: SafetyNotes): boolean {
+  return spareKeySaved > keyReplaced;
 }

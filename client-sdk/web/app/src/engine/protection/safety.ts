@@ -1,5 +1,5 @@
 import { madeFor } from "@custodian/client/new-key";
-import { hasChores, isHidden, type SafetyStatus } from "../../bridge/safety.js";
+import { hasChores, hasSpareKey, isHidden, type SafetyStatus } from "../../bridge/safety.js";
 import type { Session } from "../account/session.js";
 
 /** The part of a person's standing that their vault shows. The custodians know of sheets and addresses. */
@@ -21,6 +21,14 @@ export class Safety {
 
   async hideCard(): Promise<void> {
     return this.session.account.device.note({ safetyHidden: Date.now() });
+  }
+
+  async hasSpareKey(): Promise<boolean> {
+    return hasSpareKey(await this.session.account.device.read());
+  }
+
+  async noteSpareKey(): Promise<void> {
+    return this.session.account.device.note({ spareKeySaved: Date.now() });
   }
 
   async #chores(): Promise<SafetyStatus> {

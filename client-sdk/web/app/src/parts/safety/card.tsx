@@ -14,20 +14,21 @@ export function SafetyReminder({ isShown }: { isShown: boolean }): ReactNode {
   return isDue && <SafetyCard isShown={isShown} onHide={() => run(() => engine().safety.hideCard().then(retry))} />;
 }
 
-/** Offers the most urgent step. A spare key meets the same need as a sheet, and needs no printer. */
+/** Offers the most urgent step. A spare key needs no printer, but does not replace a sheet, because it works only with the login. */
 function SafetyCard({ isShown, onHide }: { isShown: boolean; onHide: () => void }): ReactNode {
   const { safety: t, protection } = useTexts();
   const level = useTopic("level");
   const next = useSteps().find(({ isDone }) => !isDone)?.name;
+  const { data: hasSpareKey } = useQuery(() => engine().safety.hasSpareKey());
   if (!isShown || !next) {
     return null;
   }
   return (
     <section className="safety" aria-label={t.label}>
-      <strong>{t.steps[next].title}</strong>
+      <strong>{next === "sheet" && hasSpareKey ? t.onlySpareKey : t.steps[next].title}</strong>
       <div className="actions">
         <LinkButton href={STEP_ROUTES[next]}>{t.steps[next].action}</LinkButton>
-        {next === "sheet" && level !== "own" && <LinkButton href="#/protection/spare">{protection.spare}</LinkButton>}
+        {next === "sheet" && level !== "own" && !hasSpareKey && <LinkButton href="#/protection/spare">{protection.spare}</LinkButton>}
       </div>
       <IconButton icon={X} label={t.hide} onPress={onHide} />
     </section>

@@ -1,11 +1,12 @@
 import type { VaultQuota } from "@custodian/client/vault";
-import { ChevronRight, FolderInput, FolderLock, Pencil, Trash2, Upload } from "lucide-react";
+import { CalendarClock, ChevronRight, FolderInput, FolderLock, Pencil, Trash2, Upload } from "lucide-react";
 import { type ReactNode, use, useMemo, useState } from "react";
 import type { Listing } from "../../engine/items/filing.js";
+import { useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import type { Query } from "../../page/work.js";
-import { Button, IconButton } from "../../ui/button.js";
+import { Button, IconButton, LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { Empty, Screen } from "../../ui/screen.js";
@@ -43,9 +44,12 @@ export function Overview({ query, folderId, ...looking }: OverviewProps): ReactN
     <AddMenu look={hasAny ? "primary" : "plain"} {...{ into, pick, onFiles, onFolder }} onFact={() => setIsAdding(true)} />
   );
   const firstStep = !isReadOnly && (
-    <Button look="primary" icon={Upload} onPress={onFiles}>
-      {t.addFiles}
-    </Button>
+    <>
+      <Button look="primary" icon={Upload} onPress={onFiles}>
+        {t.addFiles}
+      </Button>
+      <CalendarOffer />
+    </>
   );
   return (
     <div className="stack tight overview">
@@ -72,6 +76,18 @@ export function Overview({ query, folderId, ...looking }: OverviewProps): ReactN
         {isAdding && <AddFactDialog items={listing?.items ?? []} into={into} onClose={() => setIsAdding(false)} />}
       </Screen>
     </div>
+  );
+}
+
+/** The empty vault is the first screen after sign-up, so an offer there adds no step. */
+function CalendarOffer(): ReactNode {
+  const t = useTexts().calendarReminder;
+  return (
+    useTopic("level") === "custodians" && (
+      <LinkButton look="quiet" icon={CalendarClock} href="#/protection/calendar">
+        {t.title}
+      </LinkButton>
+    )
   );
 }
 

@@ -1,5 +1,6 @@
 import {
   AppWindow,
+  CalendarClock,
   FileArchive,
   FileKey,
   FileText,
@@ -30,7 +31,7 @@ import { RescueByPasskey } from "./passkeys/list.js";
 
 /** Mails send people to rows "under Protection": sheets, alerts, the emergencies and the download. So these must stay on this screen. */
 export function Overview(): ReactNode {
-  const { protection: t, levelSection, passkeys, email, lockOut, sheets, importAll } = useTexts();
+  const { protection: t, levelSection, passkeys, email, lockOut, sheets, importAll, calendarReminder } = useTexts();
   const { settings } = useSite();
   const level = useTopic("level");
   const steps = useSteps();
@@ -59,6 +60,7 @@ export function Overview(): ReactNode {
           {mail?.isOffered && <Row icon={Mail} title={email.title} {...statusOf("address")} href="#/protection/email" />}
           {level !== "own" && <Row icon={FileKey} title={t.spare} href="#/protection/spare" />}
           {level === "custodians" && <Row icon={RectangleEllipsis} title={t.secret} href="#/protection/secret" />}
+          {level === "custodians" && <Row icon={CalendarClock} title={calendarReminder.title} href="#/protection/calendar" />}
           <Row icon={LEVEL_ICONS[level]} title={levelSection.title} href="#/protection/key" />
           {hasBrowserPage && <Row icon={AppWindow} title={t.browser} href="#/protection/browser" />}
         </Rows>

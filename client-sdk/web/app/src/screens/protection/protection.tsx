@@ -14,6 +14,7 @@ import { Button, LinkButton } from "../../ui/button.js";
 import { toast } from "../../ui/toast.js";
 import { LeaveCustodians, Move } from "../new-key/move.js";
 import { Stolen } from "../new-key/stolen.js";
+import { CalendarReminder } from "./calendar-reminder.js";
 import { DeleteAll } from "./delete-all.js";
 import { DownloadKey } from "./download-key.js";
 import { EmailScreen } from "./email-alerts.js";
@@ -31,9 +32,9 @@ import { MakeSheet } from "./sheets/make.js";
 
 /** The tasks that make no sense at a level. */
 const LACKING: Record<Level, readonly string[]> = {
-  service: ["secret", "renew", "leave", "practise", "forgot", "lost-file", "passkeys"],
+  service: ["secret", "renew", "leave", "practise", "calendar", "forgot", "lost-file", "passkeys"],
   custodians: ["leave", "lost-file"],
-  own: ["secret", "renew", "spare", "practise"],
+  own: ["secret", "renew", "spare", "practise", "calendar"],
 };
 
 export function Protection(): ReactNode {
@@ -45,6 +46,13 @@ export function Protection(): ReactNode {
   function end(message: string): void {
     toast(message);
     leaveTask();
+  }
+  function endSpare(): void {
+    // The note only chooses the reminder's words, so its failure is not worth a message.
+    engine()
+      .safety.noteSpareKey()
+      .catch(() => undefined);
+    end(t.downloaded);
   }
   async function renew(secret: string): Promise<void> {
     await engine().key.renew(secret);
@@ -60,7 +68,7 @@ export function Protection(): ReactNode {
     case "spare":
       return (
         <Task key={task} title={t.spare} lead={t.spareWhy}>
-          <DownloadKey onDone={() => end(t.downloaded)} />
+          <DownloadKey onDone={endSpare} />
         </Task>
       );
     case "renew":
@@ -112,6 +120,8 @@ export function Protection(): ReactNode {
           <ExtensionSection />
         </Task>
       );
+    case "calendar":
+      return <CalendarReminder />;
     case "email":
       return <EmailScreen />;
     case "sheets":

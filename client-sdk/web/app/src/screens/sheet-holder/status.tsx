@@ -3,6 +3,7 @@ import { BellRing, CalendarPlus, CircleCheck, DoorOpen, Eye, Hourglass, MonitorO
 import { type ReactNode, useEffect, useState } from "react";
 import type { HeldSheetStatus } from "../../bridge/held-sheet.js";
 import { type Problem, problemOf } from "../../bridge/problem.js";
+import { calendarOf } from "../../page/calendar.js";
 import { download } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
@@ -15,7 +16,6 @@ import { Gate, Points } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { LeaveButton, ActionButton } from "./buttons.js";
-import { calendarOf } from "./calendar.js";
 import { SignInFirst } from "./sign-in-first.js";
 
 /** The shortest and the longest pause between two looks at a waiting sheet. */

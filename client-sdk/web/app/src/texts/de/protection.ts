@@ -66,6 +66,17 @@ export const task: typeof english.task = { back: "Schutz" };
 
 export const confirmKeyFile: typeof english.confirmKeyFile = { show: "Zeigen Sie zuerst, dass Sie Ihre jetzige Schlüsseldatei haben." };
 
+export const calendarReminder: typeof english.calendarReminder = {
+  title: "Im Kalender erinnern",
+  why: "Ein Geheimnis, das man nie eingibt, vergisst man leicht.",
+  how: "Öffnen Sie diese Datei mit Ihrem Kalender. Er erinnert Sie dann alle drei Monate daran, Ihren Tresor zu entsperren. Die Datei enthält nichts Geheimes.",
+  download: "Termin herunterladen",
+  file: "Quartalserinnerung.ics",
+  event: (name) => `${name} mit dem Geheimnis entsperren`,
+  eventAdvice: (address) =>
+    `Wer sein Geheimnis eingibt, behält es besser. Schreiben Sie es nie in diesen Kalender. Öffnen Sie die App wie gewohnt, unter ${address}`,
+};
+
 export const downloadKey: typeof english.downloadKey = {
   warning: "Wer diese Datei hat, braucht kein Geheimnis",
   keep: "Legen Sie sie auf einem USB-Stick an einen sicheren Ort. Löschen Sie sie dann von diesem Gerät. Senden Sie sie niemandem, auch nicht dem Support.",

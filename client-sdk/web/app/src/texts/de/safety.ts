@@ -6,6 +6,7 @@ export const safety: typeof english.safety = {
   hide: "Ausblenden",
   done: "Erledigt:",
   open: "Offen:",
+  onlySpareKey: "Ihr Ersatzschlüssel braucht Ihre Anmeldung, und ungenutzte Konten werden oft gelöscht.",
   steps: {
     contacts: {
       title: "Bestätigen Sie Ihre Kontakte, um wieder zu teilen",

@@ -65,6 +65,17 @@ export const task = { back: "Protection" };
 
 export const confirmKeyFile = { show: "First show that you have your present key file." };
 
+export const calendarReminder = {
+  title: "Get calendar reminders",
+  why: "It is easy to forget a secret that you never type.",
+  how: "Open this file with your calendar. It then reminds you every three months to unlock your vault. The file contains nothing secret.",
+  download: "Download a calendar entry",
+  file: "quarterly-reminder.ics",
+  event: (name: string) => `Unlock ${name} with your secret`,
+  eventAdvice: (address: string) =>
+    `Typing your secret helps you remember it. Never write it into this calendar. Open the app as you usually do, at ${address}`,
+};
+
 export const downloadKey = {
   warning: "Whoever has this file needs no secret",
   keep: "Put it on a USB stick in a safe place. Then delete it from this device. Never send it to anybody, not even to support.",

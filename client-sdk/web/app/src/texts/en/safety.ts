@@ -6,6 +6,7 @@ export const safety = {
   hide: "Hide",
   done: "Done:",
   open: "To do:",
+  onlySpareKey: "Your spare key needs your sign-in, which may be deleted if you stay away.",
   steps: {
     contacts: {
       title: "Confirm your contacts, so that you can share again",
