@@ -3,6 +3,9 @@ namespace Custodian.Core;
 /// <summary>The delays between attempts at a record until the next Confirm (protocol.md section 11).</summary>
 internal sealed record AttemptPolicy
 {
+    /// <summary>The delay before an attempt that replaces a restore's placeholder. It is no setting, because clients announce it.</summary>
+    internal static readonly TimeSpan PlaceholderDelay = TimeSpan.FromDays(1);
+
     /// <summary>Attempts without a delay. Default 3.</summary>
     internal int FreeAttempts { get; init; } = Limits.UndelayedAttempts;
 
@@ -23,7 +26,8 @@ internal sealed record AttemptPolicy
 
         // A charge in the future counts as now, so that a clock that was set back makes no delay longer.
         long lastMs = Math.Min(record.Charges.Max(c => c.ChargedMs), nowMs);
-        TimeSpan left = DelayBefore(used + 1) - TimeSpan.FromMilliseconds(nowMs - lastMs);
+        TimeSpan delay = record.PlaceholderToReplace is null ? DelayBefore(used + 1) : PlaceholderDelay;
+        TimeSpan left = delay - TimeSpan.FromMilliseconds(nowMs - lastMs);
         return left > TimeSpan.Zero ? left : TimeSpan.Zero;
     }
 

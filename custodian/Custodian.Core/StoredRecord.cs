@@ -63,10 +63,22 @@ internal sealed record StoredRecord
 
     internal RecordId Id => Header.RecordId;
 
-    internal uint AttemptsUsed => (uint)Charges.Length;
+    /// <summary>The charges of attempts that somebody really made. They never lapse.</summary>
+    internal IEnumerable<Charge> RealCharges => Charges.Where(c => !c.IsOfRestore);
+
+    /// <summary>
+    /// The placeholder of a restore that the next attempt replaces. Null if the record has room for another charge, or has only real ones.
+    /// </summary>
+    internal Charge? PlaceholderToReplace => Charges.Length < Header.MaxAttempts ? null : Charges.FirstOrDefault(c => c.IsOfRestore);
+
+    /// <summary>The placeholder to replace does not count, because clients take a record without an attempt as locked for good.</summary>
+    internal uint AttemptsUsed => (uint)(PlaceholderToReplace is null ? Charges.Length : Charges.Length - 1);
 
     /// <summary>How many attempts are left. Also 0 if more were used than the limit allows.</summary>
-    internal uint AttemptsRemaining => (uint)Math.Max(Header.MaxAttempts - Charges.Length, 0);
+    internal uint AttemptsRemaining => (uint)Math.Max(Header.MaxAttempts - AttemptsUsed, 0);
+
+    /// <summary>How many attempts follow the remaining ones, one a day. There is one for each placeholder that still counts.</summary>
+    internal uint AttemptsLater => AttemptsUsed - (uint)RealCharges.Count();
 
     internal Charge? FindCharge(AttemptId attempt) => Charges.FirstOrDefault(c => c.Attempt == attempt);
 }

@@ -29,6 +29,17 @@ internal sealed class ClientFlows(ClientCore core)
     internal Task<AccountHistory> ReadHistoryAsync(GuardedProgress progress, CancellationToken cancellation) =>
         new HistoryFlow(new Operation(core, progress)).RunAsync(cancellation);
 
+    internal async Task<(AccountDescription, AccountHistory)> DescribeWithHistoryAsync(
+        GuardedProgress progress,
+        CancellationToken cancellation
+    )
+    {
+        Operation operation = new(core, progress);
+        Task<AccountView> view = AccountQuery.AskAllAsync(operation, cancellation);
+        AccountHistory history = await new HistoryFlow(operation).RunAsync(cancellation).ConfigureAwait(false);
+        return (AccountReading.Describe(operation, await view.ConfigureAwait(false)), history);
+    }
+
     internal async Task<DeleteResult> DeleteOwnedAsync(SecretBytes ownerKey, GuardedProgress progress, CancellationToken cancellation)
     {
         using SecretBytes owned = ownerKey;

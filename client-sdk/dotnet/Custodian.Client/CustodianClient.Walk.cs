@@ -25,6 +25,10 @@ public sealed partial class CustodianClient
     internal Task<AccountDescription> DescribeAfterAsync(RecoverResult? recovered, CancellationToken cancellation) =>
         CallAsync(progress: null, told => _flows.DescribeAsync(recovered, told, cancellation));
 
+    /// <summary>Asks for the records and the history at once, with one token for each node.</summary>
+    internal Task<(AccountDescription, AccountHistory)> DescribeWithHistoryAsync(CancellationToken cancellation) =>
+        CallAsync(progress: null, told => _flows.DescribeWithHistoryAsync(told, cancellation));
+
     /// <summary>
     /// Renews a record without the user's request, if the renewal rule allows that. It asks the nodes again before it decides.
     /// </summary>

@@ -54,6 +54,9 @@ public sealed class RecoverySession : IDisposable
     /// </summary>
     public int AttemptsLeft => _query.View().Next?.AttemptsLeft ?? 0;
 
+    /// <inheritdoc cref="RecordAttempts.AttemptsLater"/>
+    public int AttemptsLater => _query.View().Next?.AttemptsLater ?? 0;
+
     /// <summary>
     /// How long the next attempt has to wait; zero if it can be made now. Null if no record has attempts left at enough of the nodes that
     /// answered. <see cref="RecordAttempts.IsExhausted"/> then says whether that holds whatever the silent nodes have.

@@ -31,9 +31,10 @@ internal static class DescribeRule
             State = record.State,
             AttemptsUsed = record.AttemptsUsed,
             AttemptsRemaining = record.AttemptsRemaining,
+            AttemptsLater = record.AttemptsLater,
             RetryAfterMs = (long)Math.Ceiling(policy.WaitFor(record, nowMs).TotalMilliseconds),
             DepositSignature = UnsafeByteOperations.UnsafeWrap(record.DepositSignature),
-            Attempts = { record.Charges.Where(c => !c.IsOfRestore).Select(c => UnsafeByteOperations.UnsafeWrap(c.BlindedDigest)) },
+            Attempts = { record.RealCharges.Select(c => UnsafeByteOperations.UnsafeWrap(c.BlindedDigest)) },
             Restored = record.Charges.Any(c => c.IsOfRestore),
             Sheet = record.Sheet is null ? null : SheetStatusOf(record, nowMs),
         };

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Security.Cryptography;
 
 namespace Custodian.Core.Rules;
@@ -84,7 +85,8 @@ internal static class EvaluateRule
     {
         ulong sequence = record.LastSequence + 1;
         var charge = new Charge(call.Attempt, call.BlindedDigest, nowMs, sequence, Evaluations: 1);
-        StoredRecord charged = record with { Charges = record.Charges.Add(charge), LastSequence = sequence };
+        ImmutableArray<Charge> kept = record.PlaceholderToReplace is { } placeholder ? record.Charges.Remove(placeholder) : record.Charges;
+        StoredRecord charged = record with { Charges = kept.Add(charge), LastSequence = sequence };
         return Grant(account, charged, charge, AuditKind.Charged);
     }
 

@@ -2,8 +2,9 @@ namespace Custodian.Core.Rules;
 
 /// <summary>
 /// Restricts an account after the node's database was restored from a backup (protocol.md section 11). The backup lacks the attempts that
-/// were made since, so each record gets at most one attempt until its next Confirm. A recovery sheet has no attempts. Its running claim is
-/// cancelled, because the backup may lack the owner's Stop.
+/// were made since, so placeholders fill all attempts of each record but one. Until the next Confirm, <see cref="EvaluateRule"/> replaces
+/// one placeholder a day, so that a typo cannot lock the key. A recovery sheet has no attempts. Its running claim is cancelled, because
+/// the backup may lack the owner's Stop.
 /// </summary>
 internal static class RestoreRule
 {
@@ -12,7 +13,7 @@ internal static class RestoreRule
     /// </summary>
     internal const ulong SequenceLeap = 1UL << 32;
 
-    /// <summary>Limits every record to at most one attempt. Applying the rule twice gives no record more attempts.</summary>
+    /// <summary>Limits every record to one attempt a day. Applying the rule twice gives no record more attempts.</summary>
     internal static Decision<StateAnswer> Decide(Account account)
     {
         if (account.Records.IsEmpty)

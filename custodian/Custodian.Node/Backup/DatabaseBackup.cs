@@ -5,7 +5,7 @@ namespace Custodian.Node.Backup;
 
 /// <summary>Writes a consistent snapshot of a node's database while the node serves.</summary>
 /// <remarks>
-/// The backup works only with the node's HSM. It is flagged as a copy: a node that opens it limits each record to one attempt, because the
+/// The backup works only with the node's HSM. It is flagged as a copy: a node that opens it limits each record's attempts, because the
 /// backup lacks later attempts (see <see cref="NodeRestore"/>). Records that users destroy later stay usable in the backup, until the HSM's
 /// wrap key that protects them is destroyed.
 /// </remarks>

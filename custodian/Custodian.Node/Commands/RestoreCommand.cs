@@ -44,8 +44,9 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
             """
             Restores a backup, after checks that it is of this node, that this HSM opens it, and that 'custodian verify' finds nothing in it.
             Stop the node first. A crash leaves either the old database or the new one.
-            The restored node has forgotten the attempts made since the backup. So every record has at most one attempt until its owner has recovered
-            once. You must accept that in words that the command shows. Until then a node on a restored copy is not ready and refuses Evaluate.
+            The restored node has forgotten the attempts made since the backup. So every record has at most one attempt a day until its owner has
+            recovered once. A guesser gets the forgotten attempts again at that pace, or all at once if the node's clock is false.
+            You must accept that in words that the command shows. Until then a node on a restored copy is not ready and refuses Evaluate.
             A backup of PostgreSQL is restored with PostgreSQL's own tools. Then run this command with --mark, before a replica starts.
             Exit status 5: the backup has findings.
             """,
@@ -302,7 +303,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         text.WriteLine($"restored  {restored.Database}, {Quantity.Of(restored.Accounts, "account")}");
         text.WriteLine($"behind    since {restored.BehindSince}{(restored.CopiedAt is { } at ? $", from a copy made at {at}" : "")}");
         text.WriteLine(
-            $"limited   {Quantity.Of(restored.LimitedRecords, "record")}: at most one attempt each, until the owner recovers once"
+            $"limited   {Quantity.Of(restored.LimitedRecords, "record")}: at most one attempt a day each, until the owner recovers once"
         );
         if (restored.SetAside is { } aside)
         {

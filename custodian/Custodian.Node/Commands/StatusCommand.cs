@@ -230,7 +230,7 @@ internal static class StatusCommand
         {
             text.WriteLine(
                 $"restored  {restored.Origin}, lacks attempts since {restored.BehindSince}, "
-                    + $"{Quantity.Of(restored.LimitedRecords ?? 0, "record")} with at most one attempt"
+                    + $"{Quantity.Of(restored.LimitedRecords ?? 0, "record")} with at most one attempt a day"
             );
             text.WriteLine($"          {restored.Acceptance}");
         }

@@ -12,7 +12,7 @@ internal static class KeyNoticeRule
     internal static NoticeKind[] Decide(Account before, Change change, bool isFreshStart) =>
         change.Event.Kind switch
         {
-            AuditKind.Charged => OfCharge(change.Next.Find(change.Event.Record)!),
+            AuditKind.Charged => OfCharge(before.Find(change.Event.Record)!, change.Next.Find(change.Event.Record)!),
             AuditKind.Activated => OfActivation(before, change.Next, isFreshStart),
             AuditKind.Confirmed => [NoticeKind.KeyRecovered, .. OfActivation(before, change.Next, isFreshStart)],
             AuditKind.Deleted when before.Active is not null && change.Next.Active is null => [NoticeKind.KeyDeleted],
@@ -20,9 +20,9 @@ internal static class KeyNoticeRule
             _ => [],
         };
 
-    private static NoticeKind[] OfCharge(StoredRecord charged) =>
+    private static NoticeKind[] OfCharge(StoredRecord before, StoredRecord charged) =>
         charged.AttemptsRemaining == 0 ? [NoticeKind.KeyLocked]
-        : charged.AttemptsUsed == FirstToldAttempt ? [NoticeKind.KeyAttempts]
+        : before.PlaceholderToReplace is not null || charged.RealCharges.Count() == FirstToldAttempt ? [NoticeKind.KeyAttempts]
         : [];
 
     private static NoticeKind[] OfActivation(Account before, Account after, bool isFreshStart) =>

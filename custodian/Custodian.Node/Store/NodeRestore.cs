@@ -4,8 +4,8 @@ namespace Custodian.Node.Store;
 
 /// <summary>
 /// A node's part of a restore (protocol.md section 11). A backup lacks the attempts that were made since, and a restore must not give a
-/// guesser those attempts back. So the node limits every record to one attempt when it first opens the copy. It refuses Evaluate until the
-/// operator has accepted the loss. Thread-safe.
+/// guesser those attempts back at once. So the node limits every record to one attempt a day when it first opens the copy. It refuses
+/// Evaluate until the operator has accepted the loss. Thread-safe.
 /// </summary>
 /// <remarks>
 /// The flag <c>node.is_copy</c> is 1 in a backup or a newly restored database, 2 once all records are limited, and 0 after the operator's
@@ -33,8 +33,8 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
     internal static RestorationWords Words { get; } =
         new(
             "attempts made",
-            "anybody who tried to guess a secret since then can try once more at this node",
-            "every record has at most one attempt until its next Confirm",
+            "anybody who tried to guess a secret since then gets those attempts again at this node, one a day, or all at once if its clock is false",
+            "every record has at most one attempt a day until its next Confirm",
             "node",
             "Evaluate",
             "custodian restore"
@@ -48,7 +48,7 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
     internal static long ReadCopiedMs(Sql sql) =>
         sql.SchemaVersion >= WithRestoration && ReadRow(sql, Words) is { AwaitsAcceptance: true } copy ? copy.CopiedMs : 0;
 
-    /// <summary>How many records are still limited to one attempt, because they had no Confirm since the restore.</summary>
+    /// <summary>How many records are still limited to one attempt a day, because they had no Confirm since the restore.</summary>
     /// <remarks>
     /// The query looks for the placeholder attempts that RestoreRule adds. Their digest and time are forty zero bytes in a row, which no
     /// real attempt has.
@@ -57,7 +57,7 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
         sql.Number($"SELECT count(*) FROM records WHERE {sql.Contains("charges", "?1")}", new byte[40]);
 
     /// <summary>
-    /// If the database is flagged as newly restored, limits every record to one attempt, and then advances the flag. A crash before the end
+    /// If the database is flagged as newly restored, limits every record's attempts, and then advances the flag. A crash before the end
     /// leaves the flag unchanged, so the next opening repeats the work. Another process may run this at the same time, and finish first.
     /// </summary>
     /// <param name="pageSize">How many accounts are queued for writing at once.</param>

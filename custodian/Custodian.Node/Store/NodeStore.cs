@@ -84,7 +84,7 @@ internal sealed class NodeStore : ServerStore
 
     /// <summary>
     /// Opens a node's database, and has the HSM open its secrets. Upgrades the schema if <see cref="DatabaseOptions.Migrate"/> allows it.
-    /// Limits the records of a restored copy to one attempt.
+    /// Limits the records of a restored copy to one attempt a day.
     /// </summary>
     /// <exception cref="StorageException">There is no such database, it has a newer schema, its secrets are not this HSM's, or it cannot be
     /// opened.</exception>

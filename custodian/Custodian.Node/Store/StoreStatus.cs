@@ -11,7 +11,7 @@ namespace Custodian.Node.Store;
 /// <param name="Refused">The accounts that were ever refused as tampered, the oldest first. At most 1000.</param>
 /// <param name="StillRefused">How many of them are still refused.</param>
 /// <param name="Restoration">The restore that the database comes from. Null if there was none.</param>
-/// <param name="LimitedRecords">How many records are limited to one attempt until their next Confirm, because of that restore.</param>
+/// <param name="LimitedRecords">How many records are limited to one attempt a day until their next Confirm, because of that restore.</param>
 /// <param name="DatabaseBytes">The size of the database without its log.</param>
 internal sealed record StoreStatus(
     int SchemaVersion,

@@ -4,7 +4,7 @@ namespace Custodian.Server.Restore;
 /// <param name="CopiedAt">When the copy was made; null if unknown.</param>
 /// <param name="BehindSince">The time after which all changes are lost.</param>
 /// <param name="AcceptedAt">When the operator accepted the loss; null until then.</param>
-/// <param name="LimitedRecords">How many records a node still limits to one attempt.</param>
+/// <param name="LimitedRecords">How many records a node still limits to one attempt a day.</param>
 /// <param name="Next">The instructions for accepting the loss; null once the operator has accepted it.</param>
 internal sealed record RestorationReport(string? CopiedAt, string BehindSince, string? AcceptedAt, long? LimitedRecords, string? Next)
 {

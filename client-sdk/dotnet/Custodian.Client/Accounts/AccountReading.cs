@@ -13,6 +13,7 @@ internal static class AccountReading
             Header = view.Choice.Chosen?.Header,
             Absence = view.Choice.Chosen is null ? MissingRecordReason.Explain(operation.Set, view) : null,
             AttemptsLeft = view.Choice.Chosen?.AttemptsLeft ?? 0,
+            AttemptsLater = view.Choice.Chosen?.AttemptsLater ?? 0,
             Delay = view.Choice.Chosen?.Wait,
             Attempts = Attempts(view),
             OtherRecords = [.. view.Choice.Others.Select(r => RecordSummary.Of(r.Header))],
@@ -29,6 +30,7 @@ internal static class AccountReading
         [
             .. view.ToTry.Select(r => new RecordAttempts(RecordSummary.Of(r.Header), r.AttemptsLeft, r.Wait, view.IsExhausted(r))
             {
+                AttemptsLater = r.AttemptsLater,
                 IsUnavailable = r.IsUnavailable,
             }),
         ];

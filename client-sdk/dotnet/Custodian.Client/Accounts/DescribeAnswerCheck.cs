@@ -80,6 +80,7 @@ internal static class DescribeAnswerCheck
             Header = header,
             State = status.State,
             AttemptsRemaining = (int)status.AttemptsRemaining,
+            AttemptsLater = (int)status.AttemptsLater,
             IsUnavailable = status.Unavailable,
             Wait = status.Unavailable
                 ? TimeSpan.Zero
@@ -114,9 +115,11 @@ internal static class DescribeAnswerCheck
     private static string? CheckAttempts(Header header, Wire.RecordStatus status)
     {
         long most = Math.Max(0, header.MaxAttempts - (long)status.AttemptsUsed);
+        long mostLater = status.AttemptsRemaining == 0 ? 0 : status.AttemptsUsed - status.Attempts.Count;
         return status.AttemptsRemaining > most ? "it shows more attempts left than the record allows"
             : status.RetryAfterMs < 0 ? "it shows a negative delay"
             : status.Attempts.Count > status.AttemptsUsed ? "it lists more attempts than it counts"
+            : status.AttemptsLater > mostLater ? "it shows more later attempts than the record allows"
             : status.Attempts.Any(a => a.Length != Limits.WordSize) ? "it lists an attempt that is no digest"
             : null;
     }

@@ -14,6 +14,10 @@ internal sealed record HeldRecord(Header Header, ImmutableArray<ReportedRecord> 
     /// </summary>
     internal int AttemptsLeft => Ranking.Highest(Reports.Select(s => s.AttemptsRemaining), Header.Threshold);
 
+    /// <summary>How many attempts t nodes still allow after <see cref="AttemptsLeft"/>, one a day.</summary>
+    internal int AttemptsLater =>
+        Ranking.Highest(Reports.Select(s => s.AttemptsRemaining + s.AttemptsLater), Header.Threshold) - AttemptsLeft;
+
     /// <summary>How many participants would evaluate an attempt now.</summary>
     internal int Free => Reports.Count(s => s.IsFree);
 

@@ -14,6 +14,9 @@ internal sealed record ReportedRecord
 
     internal int AttemptsRemaining { get; init; }
 
+    /// <summary>After a restore: how many attempts follow the remaining ones, one a day. Nodes before version 1.6 give none.</summary>
+    internal int AttemptsLater { get; init; }
+
     /// <summary>How many of this client's own attempts the node may have counted when it said so.</summary>
     internal int OwnAttempts { get; init; }
 

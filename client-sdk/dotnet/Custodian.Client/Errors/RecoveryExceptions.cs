@@ -21,6 +21,9 @@ public sealed class WrongSecretException : CustodyException
     /// <summary>How many more attempts there are, as the threshold-th highest count over the nodes says.</summary>
     public int AttemptsLeft { get; }
 
+    /// <inheritdoc cref="RecordAttempts.AttemptsLater"/>
+    public int AttemptsLater { get; internal init; }
+
     /// <summary>How long to wait before the next attempt; zero for not at all, null when no node said.</summary>
     public TimeSpan? Delay { get; }
 

@@ -75,6 +75,7 @@ internal sealed class RecoveryFailure(
     private WrongSecretException Wrong(FailedAttempt tried, ImmutableArray<Obstacle> obstacles) =>
         new(tried.AttemptsLeft, now.Find(tried.Record)?.Wait, IsCertain(), OutcomesOf(tried), obstacles.Any(o => o.Why is LockedException))
         {
+            AttemptsLater = now.Find(tried.Record)?.AttemptsLater ?? 0,
             Attempts = AccountReading.Attempts(now),
         };
 

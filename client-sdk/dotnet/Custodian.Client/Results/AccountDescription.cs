@@ -15,6 +15,9 @@ public sealed record AccountDescription
     /// <summary>How many attempts the record has left, as the threshold-th highest count over its nodes says; 0 without a record.</summary>
     public int AttemptsLeft { get; init; }
 
+    /// <inheritdoc cref="RecordAttempts.AttemptsLater"/>
+    public int AttemptsLater { get; init; }
+
     /// <summary>
     /// How long until a threshold of nodes takes an attempt; zero for now, null without a record or when too few of the nodes that answered
     /// have an attempt left. <see cref="RecordAttempts.IsExhausted"/> says whether the others could have one.

@@ -61,6 +61,12 @@ public sealed record RecordSummary(
 /// <param name="IsExhausted">Whether too few nodes can have an attempt left, even if those that did not answer have one.</param>
 public sealed record RecordAttempts(RecordSummary Record, int AttemptsLeft, TimeSpan? Delay, bool IsExhausted)
 {
+    /// <summary>
+    /// How many more attempts follow those that are left, one a day. It is 0 unless custodians have restored a backup. While it is above 0,
+    /// a wrong secret can cost a day, but does not lock the key.
+    /// </summary>
+    public int AttemptsLater { get; init; }
+
     /// <summary>Whether attempts are left, and too few nodes can evaluate one now. A recovery then spends none.</summary>
     public bool IsUnavailable { get; init; }
 }

@@ -49,7 +49,9 @@ internal static class RetirementRule
     /// record has another secret, each such try uses up an attempt permanently. So more than half of its attempts must be left, and more
     /// than one.
     /// </summary>
-    internal static bool HasAttemptsToSpare(HeldRecord record) => record.AttemptsLeft > Math.Max(1, record.Header.MaxAttempts / 2);
+    internal static bool HasAttemptsToSpare(HeldRecord record) => HasAttemptsToSpare(record.AttemptsLeft, record.Header.MaxAttempts);
+
+    internal static bool HasAttemptsToSpare(int attemptsLeft, int maxAttempts) => attemptsLeft > Math.Max(1, maxAttempts / 2);
 
     /// <summary>The nodes that show a record, and still have it after these calls.</summary>
     internal static ImmutableArray<NodeId> Remaining(HeldRecord record, ImmutableArray<DestructiveCall> calls) =>

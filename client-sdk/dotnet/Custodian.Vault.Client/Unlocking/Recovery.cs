@@ -59,7 +59,7 @@ internal sealed record Recovery(RecoverResult Result, bool IsEndangered)
             session.OnlyRecord = record;
             AccountDescription before = session.Account;
             RecoverResult result = await session.RecoverAsync(secret.Span, cancellation).ConfigureAwait(false);
-            bool wasLast = before.Attempts.Any(at => at.Record.Id == result.Record.Id && at.AttemptsLeft == 1);
+            bool wasLast = before.Attempts.Any(at => at.Record.Id == result.Record.Id && at.AttemptsLeft + at.AttemptsLater == 1);
             if (!wasLast)
             {
                 return new(result, IsEndangered: false);

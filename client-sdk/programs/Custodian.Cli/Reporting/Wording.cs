@@ -61,6 +61,12 @@ internal static class Wording
     internal static string Count(long number, string noun) =>
         string.Create(CultureInfo.InvariantCulture, $"{number} {noun}{(number == 1 ? "" : "s")}");
 
+    /// <summary>The attempts left, and those that follow them at custodians that have restored a backup.</summary>
+    internal static string AttemptsLeft(int left, int later) =>
+        later == 0
+            ? $"{Count(left, "attempt")} left"
+            : $"{Count(left + later, "attempt")} left (a custodian has restored a backup, so a wrong secret can cost a day)";
+
     /// <summary>A waiting time, rounded up, in its two largest units: <c>1 h 30 min</c>.</summary>
     internal static string Duration(TimeSpan time)
     {

@@ -37,7 +37,7 @@ internal sealed class ByteOrderMarkQuestion(CommandEnvironment environment, Repo
         {
             string answer = await terminal.AskAsync(
                 $"""
-                wrong secret: {Wording.Count(wrong.AttemptsLeft, "attempt")} left
+                wrong secret: {Wording.AttemptsLeft(wrong.AttemptsLeft, wrong.AttemptsLater)}
                 your secret began with an invisible character, a byte-order mark, which was left out
                 an earlier version of custody may have enrolled the key with it; trying that costs another attempt{Waiting(wrong)}
                 type "{Yes}" to try it: 

@@ -33,7 +33,7 @@ internal enum AuditKind : byte
     /// <summary>The operator destroyed the account's records.</summary>
     DestroyedByOperator = 10,
 
-    /// <summary>The database was restored from a copy: the account's records have at most one attempt until their next Confirm.</summary>
+    /// <summary>The database was restored from a copy: the account's records have one attempt a day until their next Confirm.</summary>
     Restored = 11,
 
     /// <summary>The node brought a record's sealed part under a newer key of its HSM. Nothing that a caller sees changed.</summary>

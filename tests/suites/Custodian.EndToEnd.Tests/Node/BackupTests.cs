@@ -43,7 +43,7 @@ public sealed class BackupTests(SingleNode one)
             WireRefusal second = await WireRefusal.OfAsync(there.EvaluateAsync(there.NewAttempt()));
             ConfirmResponse confirmed = await there.ConfirmAsync(attempt, answer.Sequence);
             Assert.Equal(record.Mask, attempt.Blinded.MaskOf(answer.Evaluated));
-            Assert.Equal("ATTEMPTS_EXHAUSTED", second.Reason);
+            Assert.Equal("DELAYED", second.Reason);
             Assert.Equal(100U, confirmed.AttemptsRemaining);
         }
     }

@@ -268,7 +268,7 @@ public sealed class RestoreTests
             SoloRecord.Attempt attempt = there.NewAttempt();
             EvaluateResponse answer = await there.EvaluateAsync(attempt);
             Assert.Equal(user.Record.Mask, attempt.Blinded.MaskOf(answer.Evaluated));
-            Assert.Equal("ATTEMPTS_EXHAUSTED", (await WireRefusal.OfAsync(there.EvaluateAsync(there.NewAttempt()))).Reason);
+            Assert.Equal("DELAYED", (await WireRefusal.OfAsync(there.EvaluateAsync(there.NewAttempt()))).Reason);
             Assert.Equal(10U, (await there.ConfirmAsync(attempt, answer.Sequence)).AttemptsRemaining);
         }
     }

@@ -42,6 +42,30 @@ public sealed class GuessModelTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [Trait("Stage", "model-rest")]
+    [InlineData(2, 1, 1, 1)]
+    [InlineData(2, 0, 2, 1)]
+    [InlineData(3, 0, 1, 1)]
+    [InlineData(2, 0, 1, 2)]
+    public void Thief_AtNodesThatRestoreBackups_ReachesTheBoundAndNeverExceedsIt(int maxAttempts, int recoveries, int atHsm, int restores)
+    {
+        var scenario = new Scenario(maxAttempts, recoveries, atHsm) { Restores = restores };
+
+        AssertBoundOfEverySet(scenario, Gains(scenario).Select(g => g.First));
+    }
+
+    [Fact]
+    [Trait("Stage", "model-rest")]
+    public void Search_RealChargesLapseLikePlaceholders_ShowsThePathToAnEvaluationTooMany()
+    {
+        var scenario = new Scenario(MaxAttempts: 2, Recoveries: 0, AtHsm: 1) { Restores = 1 };
+
+        string? broken = NodeSearch.Run(scenario, PlantedFaults.RulesWith(PlantedFault.RealChargesLapseToo)).Broken;
+
+        Assert.Contains("1 restores, the thief's runs have 5 evaluations", broken, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData(1, 1, 1, false)]
     [LongData(2, 1, 2, false)]
     [LongData(1, 1, 1, true)]
@@ -90,7 +114,7 @@ public sealed class GuessModelTests(ITestOutputHelper output)
     private static void AssertBoundOfEverySet(Scenario scenario, IEnumerable<Gain> gains)
     {
         int a = scenario.MaxAttempts;
-        Gain[] states = [.. gains.DistinctBy(g => (g.Confirms, g.Evaluations))];
+        Gain[] states = [.. gains.DistinctBy(g => (g.Confirms, g.Restores, g.Evaluations))];
         var sets =
             from n in Enumerable.Range(1, MostNodes)
             from t in Enumerable.Range(1, n)
@@ -99,16 +123,19 @@ public sealed class GuessModelTests(ITestOutputHelper output)
             select (Honest: n - corrupt, Needed: t - corrupt);
         foreach ((int honest, int needed) in sets.Distinct())
         {
-            // A recovery is one Confirm at each node, or at some of them.
-            foreach (IGrouping<int, Gain[]> worlds in Multisets(states, honest).GroupBy(nodes => nodes.Max(node => node.Confirms)))
+            // A recovery is one Confirm at each node, or at some of them. Restores are counted over all nodes.
+            foreach (var worlds in Multisets(states, honest).GroupBy(nodes => (nodes.Max(g => g.Confirms), nodes.Sum(g => g.Restores))))
             {
-                int recoveries = worlds.Key;
+                (int recoveries, int restores) = worlds.Key;
+                int bound = ((honest * (a + (recoveries * (a - 1)))) + (restores * a)) / needed;
                 int most = worlds.Max(nodes => Guesses(nodes.Select(node => node.Evaluations), needed));
-                Assert.Equal(honest * (a + (recoveries * (a - 1))) / needed, most);
+
+                // If only some nodes have restored, the others may have too few evaluations to complete the further guesses.
+                Assert.InRange(most, restores % honest == 0 ? bound : 0, bound);
             }
         }
 
-        Assert.Equal(scenario.Recoveries, states.Max(state => state.Confirms));
+        Assert.Equal((scenario.Recoveries, scenario.Restores), states.Max(state => (state.Confirms, state.Restores)));
     }
 
     /// <summary>

@@ -6,18 +6,17 @@ namespace Custodian.Model.Tests.Guesses;
 /// </summary>
 internal sealed record GuessRules
 {
-    /// <summary>The clock stands still, and no delay runs. A delay only refuses, and whoever sets a node's clock can end it.</summary>
-    private const long NowMs = 1_790_000_000_000;
+    private const long StartMs = 1_790_000_000_000;
 
     private const long HourMs = 3_600_000;
-
-    private static readonly AttemptPolicy s_withoutDelays = new() { FirstDelay = TimeSpan.Zero };
 
     /// <summary>Also returns the sequence of the charge, if the node goes on to its HSM.</summary>
     internal Func<Account, EvaluateCall, (Account Next, ulong? Sequence)> Evaluate { get; init; } =
         (account, call) =>
         {
-            Decision<EvaluateGrant> decision = EvaluateRule.Decide(account, call, s_withoutDelays, NowMs);
+            // Each call comes a day after the last charge. A delay only refuses, and whoever sets a node's clock can end it.
+            long nowMs = account.Records.SelectMany(r => r.Charges).Select(c => c.ChargedMs).Append(StartMs).Max() + (24 * HourMs);
+            Decision<EvaluateGrant> decision = EvaluateRule.Decide(account, call, new AttemptPolicy(), nowMs);
             return (After(account, decision), decision.Answer?.Sequence);
         };
 

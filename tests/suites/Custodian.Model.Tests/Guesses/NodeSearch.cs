@@ -4,7 +4,8 @@ namespace Custodian.Model.Tests.Guesses;
 /// <param name="Confirms">How many of the user's Confirms have reached the node. Replays do not count.</param>
 /// <param name="Earlier">The evaluations from before the user's last confirmed attempt.</param>
 /// <param name="Latest">The evaluations since then.</param>
-internal readonly record struct Gain(int Confirms, int Earlier, int Latest)
+/// <param name="Restores">How often the node has restored a backup.</param>
+internal readonly record struct Gain(int Confirms, int Earlier, int Latest, int Restores = 0)
 {
     internal int Evaluations => Earlier + Latest;
 }
@@ -26,12 +27,15 @@ internal sealed record NodeSearch(int States, HashSet<(Gain First, Gain Renewed)
         {
             (NodeState node, Trail? trail) = visit;
             (List<int> first, List<int> renewed) = (node.RunsAt(calls.First), node.RunsAt(calls.Renewed));
-            if ((BrokenBy(first, scenario.MaxAttempts) ?? BrokenBy(renewed, scenario.MaxAttempts)) is { } broken)
+            if (
+                (BrokenBy(first, scenario.MaxAttempts, node.Restores) ?? BrokenBy(renewed, scenario.MaxAttempts, node.Restores)) is
+                { } broken
+            )
             {
                 return new NodeSearch(seen.Count, gains, $"{broken}:{trail}");
             }
 
-            gains.Add((GainOf(first), GainOf(renewed)));
+            gains.Add((GainOf(first, node.Restores), GainOf(renewed, node.Restores)));
             foreach (NodeStep step in steps.From(node).Where(step => step.Next != node))
             {
                 NodeState next = step.Next.WithoutPast();
@@ -47,14 +51,18 @@ internal sealed record NodeSearch(int States, HashSet<(Gain First, Gain Renewed)
 
     /// <summary>
     /// The node's promise (protocol.md section 1): a run gives the thief at most max_attempts evaluations. A run that has ended gave one
-    /// less, because the user needed an attempt to end it.
+    /// less, because the user needed an attempt to end it. Each restore adds at most max_attempts, over all runs.
     /// </summary>
-    private static string? BrokenBy(List<int> runs, int maxAttempts) =>
-        runs[^1] <= maxAttempts && runs.SkipLast(1).All(run => run < maxAttempts)
+    private static string? BrokenBy(List<int> runs, int maxAttempts, int restores)
+    {
+        int excess = Math.Max(0, runs[^1] - maxAttempts) + runs.SkipLast(1).Sum(run => Math.Max(0, run - (maxAttempts - 1)));
+        return excess <= restores * maxAttempts
             ? null
-            : $"with {maxAttempts} attempts, the thief's runs have {string.Join(" and ", runs)} evaluations";
+            : $"with {maxAttempts} attempts and {restores} restores, the thief's runs have {string.Join(" and ", runs)} evaluations";
+    }
 
-    private static Gain GainOf(List<int> runs) => new(Confirms: runs.Count - 1, Earlier: runs.SkipLast(1).Sum(), Latest: runs[^1]);
+    private static Gain GainOf(List<int> runs, int restores) =>
+        new(Confirms: runs.Count - 1, Earlier: runs.SkipLast(1).Sum(), Latest: runs[^1], restores);
 
     private sealed record Trail(Trail? Before, string Step)
     {

@@ -7,6 +7,11 @@ namespace Custodian.Model.Tests.Guesses;
 /// <param name="Grants">The model's own list, oldest first. All counts come from here, and none from the rules' counters.</param>
 internal sealed record NodeState(Account Stored, ImmutableArray<Grant> Grants)
 {
+    /// <summary>The account in the backup that the operator may restore next.</summary>
+    internal Account? Backup { get; init; }
+
+    internal int Restores { get; init; }
+
     /// <summary>The grants that can still play a part. The others only count.</summary>
     internal IEnumerable<Grant> Open => Grants.Where(IsOpen);
 
@@ -51,7 +56,7 @@ internal sealed record NodeState(Account Stored, ImmutableArray<Grant> Grants)
     /// only by order. So the text numbers the former as they appear, and ranks the latter. This makes the states finite, although the thief
     /// may send requests, and the HSM may fail, without end.
     /// </summary>
-    internal string Shape(IEnumerable<ClientRecord> records) => string.Join('|', records.Select(r => ShapeAt(r.Id)));
+    internal string Shape(IEnumerable<ClientRecord> records) => $"{Restores}|{string.Join('|', records.Select(r => ShapeAt(r.Id)))}";
 
     private static int Number<T>(List<T> seen, T value)
     {
@@ -64,24 +69,35 @@ internal sealed record NodeState(Account Stored, ImmutableArray<Grant> Grants)
     }
 
     private bool IsOpen(Grant grant) =>
-        grant.AtHsm > 0 || grant.IsOfUser || Stored.Find(grant.Record.Id)?.FindCharge(grant.AttemptId)?.Sequence == grant.Sequence;
+        grant.AtHsm > 0 || grant.IsOfUser || CopiesOf(grant.Record.Id).Any(r => r?.FindCharge(grant.AttemptId)?.Sequence == grant.Sequence);
+
+    private StoredRecord?[] CopiesOf(RecordId id) => Backup is null ? [Stored.Find(id)] : [Stored.Find(id), Backup.Find(id)];
 
     private string ShapeAt(RecordId id)
     {
-        StoredRecord? record = Stored.Find(id);
         Grant[] grants = [.. Grants.Where(g => g.Record.Id == id)];
-        ImmutableArray<Charge> charges = record?.Charges ?? [];
-        (ulong last, ulong confirmed) = (record?.LastSequence ?? 0, record?.ConfirmedSequence ?? 0);
-        HashSet<ulong> sequences = [0, last, confirmed, .. charges.Select(c => c.Sequence), .. grants.Select(g => g.Sequence)];
-        (List<AttemptId?> attempts, List<byte> points) = ([null], []);
+        HashSet<ulong> sequences = [0, .. CopiesOf(id).SelectMany(SequencesOf), .. grants.Select(g => g.Sequence)];
+        (List<AttemptId?> attempts, List<byte> points) = ([null], [0]);
         IEnumerable<string> parts =
         [
-            $"{record?.Header.Generation} {record?.State} {Stored.FindTombstone(id)?.Generation}",
-            $"{Rank(last)} {Rank(confirmed)} {Number(attempts, record?.ConfirmedAttempt)}",
-            .. charges.Select(c => $"{Request(c.Attempt, c.BlindedDigest.Span[0], c.Sequence)} {c.Evaluations}"),
+            $"{Stored.FindTombstone(id)?.Generation} {Backup?.FindTombstone(id)?.Generation}",
+            .. CopiesOf(id).SelectMany(PartsOf),
             .. grants.Select(g => $"{Request(g.AttemptId, g.Point, g.Sequence)} {g.AtHsm} {g.Receiver}"),
         ];
         return string.Join(',', parts);
+
+        static IEnumerable<ulong> SequencesOf(StoredRecord? record) =>
+            record is null ? [] : [record.LastSequence, record.ConfirmedSequence, .. record.Charges.Select(c => c.Sequence)];
+
+        IEnumerable<string> PartsOf(StoredRecord? record) =>
+            record is null
+                ? ["none"]
+                :
+                [
+                    $"{record.Header.Generation} {record.State}",
+                    $"{Rank(record.LastSequence)} {Rank(record.ConfirmedSequence)} {Number(attempts, record.ConfirmedAttempt)}",
+                    .. record.Charges.Select(c => $"{Request(c.Attempt, c.BlindedDigest.Span[0], c.Sequence)} {c.Evaluations}"),
+                ];
 
         int Rank(ulong sequence) => sequences.Count(other => other < sequence);
 

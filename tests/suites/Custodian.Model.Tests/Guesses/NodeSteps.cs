@@ -22,7 +22,23 @@ internal sealed class NodeSteps(Scenario scenario, GuessRules rules, SignedCalls
             .. node.Grants.Where(g => g.AtHsm > 0).SelectMany(grant => LeaveHsm(node, grant)),
             .. node.Open.SelectMany(grant => Confirms(node, grant)),
             .. OwnerCalls(node),
+            .. BackUpOrRestore(node),
         ];
+
+    /// <summary>A backup can be made while requests are at the HSM. For a restore, the operator stops the node.</summary>
+    private IEnumerable<NodeStep> BackUpOrRestore(NodeState node)
+    {
+        if (node.Backup is null && node.Restores < scenario.Restores && node.Stored.Find(calls.First.Id) is not null)
+        {
+            yield return new("the operator makes a backup", node with { Backup = node.Stored });
+        }
+
+        if (node.Backup is { } backup && node.Grants.All(g => g.AtHsm == 0))
+        {
+            Account restored = GuessRules.After(backup, RestoreRule.Decide(backup));
+            yield return new("the operator restores the backup", new(restored, node.Grants) { Restores = node.Restores + 1 });
+        }
+    }
 
     /// <summary>A new attempt at each record, and each earlier attempt with its own point and with a new one.</summary>
     private IEnumerable<Grant> Requests(NodeState node) =>

@@ -11,6 +11,7 @@ internal enum PlantedFault
     ConfirmForAnotherNodeCounts,
     OwnerKeyConfirms,
     DestroyedRecordIsStoredAgain,
+    RealChargesLapseToo,
 }
 
 /// <summary>Wrong rules. Each calls the real rule, and changes its input or its result.</summary>
@@ -29,6 +30,7 @@ internal static class PlantedFaults
             PlantedFault.ReplayedConfirmClearsAgain => new() { Confirm = ClearAgain },
             PlantedFault.ConfirmForAnotherNodeCounts => new() { Confirm = OverlookNode },
             PlantedFault.OwnerKeyConfirms => new() { Confirm = AcceptOwnerKey },
+            PlantedFault.RealChargesLapseToo => new() { Evaluate = ReplaceRealCharge },
             _ => new() { Deposit = (account, deposit) => s_real.Deposit(account with { Tombstones = [] }, deposit) },
         };
 
@@ -42,6 +44,11 @@ internal static class PlantedFaults
         (Account next, ulong? sequence) = s_real.Evaluate(WithCharges(account, call.Record, charges => charges.Skip(1)), call);
         return (WithCharges(next, call.Record, charges => charges.Prepend(first)), sequence);
     }
+
+    private static (Account, ulong?) ReplaceRealCharge(Account account, EvaluateCall call) =>
+        account.Find(call.Record) is { PlaceholderToReplace: not null } record
+            ? s_real.Evaluate(account.With(record with { Charges = record.Charges.Remove(record.RealCharges.First()) }), call)
+            : s_real.Evaluate(account, call);
 
     private static (Account, ulong?) OverlookPoint(Account account, EvaluateCall call) =>
         s_real.Evaluate(account, call with { BlindedDigest = ChargeOf(account, call)?.BlindedDigest ?? call.BlindedDigest });

@@ -9,4 +9,7 @@ internal sealed record Scenario(int MaxAttempts, int Recoveries, int AtHsm, bool
 {
     /// <summary>Whether the thief also has the owner keys of the user's records.</summary>
     internal bool HasOwnerKey { get; init; }
+
+    /// <summary>How often the operator restores a backup, which can be of any earlier state that has the user's record.</summary>
+    internal int Restores { get; init; }
 }

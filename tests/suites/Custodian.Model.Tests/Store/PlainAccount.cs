@@ -23,7 +23,11 @@ internal sealed record PlainRecord(char Name, ulong Generation, int Allowed, boo
 
     internal ulong ConfirmedSequence { get; set; }
 
-    internal int Left => Math.Max(0, Allowed - Charges.Count);
+    internal bool IsFullWithPlaceholder => Charges.Count >= Allowed && Charges.Exists(c => c.Attempt < 0);
+
+    internal int Used => IsFullWithPlaceholder ? Allowed - 1 : Charges.Count;
+
+    internal int Left => Math.Max(0, Allowed - Used);
 }
 
 /// <summary>The account of one user in a <see cref="PlainNode"/>.</summary>

@@ -64,7 +64,7 @@ internal sealed class PlainNode(Flaw flaw = Flaw.None)
 
     internal void Backup() => _backup = ([.. _accounts.Select(a => a.Copy())], [.. _log]);
 
-    /// <summary>Until its next Confirm, every record has at most one attempt left.</summary>
+    /// <summary>Until its next Confirm, every record has at most one attempt a day.</summary>
     internal bool Restore()
     {
         if (_backup is not { } copy)
@@ -85,7 +85,11 @@ internal sealed class PlainNode(Flaw flaw = Flaw.None)
     internal long WaitMs(PlainRecord r)
     {
         int attempt = r.Charges.Count + 1;
-        long delay = attempt <= 3 ? 0 : (long)Math.Min(30_000 * Math.Pow(2, attempt - 4), 24 * 3600 * 1000);
+        const long day = 24 * 3600 * 1000;
+        long delay =
+            r.IsFullWithPlaceholder ? day
+            : attempt <= 3 ? 0
+            : (long)Math.Min(30_000 * Math.Pow(2, attempt - 4), day);
         return r.Charges.Count == 0 ? 0 : Math.Max(0, delay - (Now - Math.Min(Now, r.Charges.Max(c => c.Ms))));
     }
 
@@ -148,7 +152,7 @@ internal sealed class PlainNode(Flaw flaw = Flaw.None)
 
     private string Tell(string answer, string what, PlainRecord r, int attempt = -1)
     {
-        _log.Add($"{what} {r.Name} {r.Generation} {(attempt < 0 ? "-" : $"{attempt}")} {r.Charges.Count} at {Now}");
+        _log.Add($"{what} {r.Name} {r.Generation} {(attempt < 0 ? "-" : $"{attempt}")} {r.Used} at {Now}");
         return answer;
     }
 
@@ -231,7 +235,7 @@ internal sealed class PlainNode(Flaw flaw = Flaw.None)
             return "ATTEMPT_REUSED";
         }
 
-        bool isExhausted = r.Charges.Count >= r.Allowed + (flaw == Flaw.OneAttemptTooMany ? 1 : 0);
+        bool isExhausted = r.Used >= r.Allowed + (flaw == Flaw.OneAttemptTooMany ? 1 : 0);
         return isExhausted ? "ATTEMPTS_EXHAUSTED"
             : WaitMs(r) is > 0 and var wait ? $"DELAYED {wait}"
             : Charge(s, r);
@@ -239,6 +243,11 @@ internal sealed class PlainNode(Flaw flaw = Flaw.None)
 
     private string Charge(Evaluate s, PlainRecord r)
     {
+        if (r.IsFullWithPlaceholder)
+        {
+            r.Charges.RemoveAt(r.Charges.FindIndex(c => c.Attempt < 0));
+        }
+
         r.Charges.Add(new PlainCharge(s.Attempt, s.Point, Now, ++r.Last));
         Tell("", "Charged", r, s.Attempt);
         return $"{r.Last} {r.Left}";

@@ -54,6 +54,7 @@ internal static class Scripts
             new Restore(),
             new Evaluate('B', Attempt: 2, Point: 0, HsmFails: false),
             new Evaluate('B', Attempt: 3, Point: 0, HsmFails: false),
+            .. Enumerable.Range(3, 5).SelectMany(a => new Step[] { new Clock(TimeSpan.FromDays(1)), new Evaluate('B', a, 0, false) }),
             new Delete('B', Believed: 'A', Signed: true),
         ]);
 

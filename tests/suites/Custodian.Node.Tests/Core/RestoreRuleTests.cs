@@ -3,6 +3,8 @@ namespace Custodian.Node.Tests.Core;
 /// <summary>A database that was restored from a copy does not know the latest attempts (protocol.md section 11).</summary>
 public sealed class RestoreRuleTests
 {
+    private const long DayMs = 86_400_000;
+
     private readonly AccountSketch _sketch = new();
 
     [Theory]
@@ -62,7 +64,47 @@ public sealed class RestoreRuleTests
         );
         Assert.Equal(record.LastSequence + 1, one.Answer!.Sequence);
         Decision<EvaluateGrant> two = Evaluate(one.Change!.Next, 'x', 1_790_000_000_000);
-        Assert.Equal(RefusalReason.AttemptsExhausted, two.Refusal!.Reason);
+        Assert.Equal(new Refusal(RefusalReason.Delayed, RetryAfter: TimeSpan.FromDays(1)), two.Refusal);
+    }
+
+    [Fact]
+    public void Evaluate_Restored_AnswersOneAttemptADayUntilAllChargesAreReal()
+    {
+        Account account = Evaluate(RestoreRule.Decide(_sketch.Read("A1(a)")).Change!.Next, 'b', DayMs).Change!.Next;
+        List<(uint Used, uint Remaining, uint Later, long WaitMs)> shown = [];
+        foreach ((char attempt, long dueMs) in new[] { ('c', 2 * DayMs), ('d', 3 * DayMs), ('e', 4 * DayMs) })
+        {
+            RecordStatus status = DescribeRule.Describe(account, ClientRecord.Node, ClientRecord.Set, new(), dueMs - 1).Records[0];
+            shown.Add((status.AttemptsUsed, status.AttemptsRemaining, status.AttemptsLater, status.RetryAfterMs));
+            Assert.Equal(RefusalReason.Delayed, Evaluate(account, attempt, dueMs - 1).Refusal!.Reason);
+            account = Evaluate(account, attempt, dueMs).Change!.Next;
+        }
+
+        Assert.Equal([(4, 1, 2, 1), (4, 1, 1, 1), (4, 1, 0, 1)], shown);
+        Assert.Equal(RefusalReason.AttemptsExhausted, Evaluate(account, 'f', 4000 * DayMs).Refusal!.Reason);
+    }
+
+    [Fact]
+    public void Evaluate_YearsAfterATypo_SavesUpNoAttempts()
+    {
+        Account account = Evaluate(RestoreRule.Decide(_sketch.Read("A1")).Change!.Next, 'a', DayMs).Change!.Next;
+
+        account = Evaluate(account, 'b', 4000 * DayMs).Change!.Next;
+
+        Assert.Equal(RefusalReason.Delayed, Evaluate(account, 'c', 4000 * DayMs).Refusal!.Reason);
+    }
+
+    [Fact]
+    public void Refund_OfAnAttemptThatReplacedAPlaceholder_CostsNeitherAnAttemptNorADay()
+    {
+        Account account = Evaluate(RestoreRule.Decide(_sketch.Read("A1")).Change!.Next, 'a', DayMs).Change!.Next;
+        Decision<EvaluateGrant> failed = Evaluate(account, 'b', 2 * DayMs);
+
+        account = EvaluateRule
+            .Refund(failed.Change!.Next, _sketch["1"].Id, AccountSketch.Attempt('b'), failed.Answer!.Sequence)
+            .Change!.Next;
+
+        Assert.Equal(failed.Answer.Record.AttemptsLater, Evaluate(account, 'c', 2 * DayMs).Answer!.Record.AttemptsLater);
     }
 
     [Fact]

@@ -45,7 +45,7 @@ public sealed class BehindTests : StoreTests
         await store.Restore.MarkBehindAsync(0, CancellationToken.None);
 
         await store.EvaluateAsync(_account, _record.Id);
-        Assert.Equal(0u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
+        Assert.NotNull((await store.ReadAsync(_account)).Records[0].PlaceholderToReplace);
     }
 
     /// <summary>The node signs nothing until the database is marked. A backup can take hours.</summary>

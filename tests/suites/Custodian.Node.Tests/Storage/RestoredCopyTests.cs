@@ -198,7 +198,7 @@ public sealed class RestoredCopyTests : StoreTests
         Run(copy, "UPDATE node SET is_copy = 1");
         Run(copy, undone);
         await using NodeStore again = _folder.Open(copy);
-        Assert.Equal(0u, (await again.ReadAsync(_account)).Records[0].AttemptsRemaining);
+        Assert.NotNull((await again.ReadAsync(_account)).Records[0].PlaceholderToReplace);
         Assert.True(again.Restore.AwaitsAcceptance);
     }
 

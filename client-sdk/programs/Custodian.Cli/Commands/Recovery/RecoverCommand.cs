@@ -56,7 +56,8 @@ internal static class RecoverCommand
         call.RefuseLocked(session);
         call.Reporter.Step(
             InterruptedChange.Text(session.Account.Attempts, call.Environment.Time.GetUtcNow())
-                ?? $"your key is there: {Wording.Count(session.AttemptsLeft, "attempt")} left{RenewalWarnings.ButNoneAt(session.Account)}"
+                ?? $"your key is there: {Wording.AttemptsLeft(session.AttemptsLeft, session.AttemptsLater)}"
+                    + RenewalWarnings.ButNoneAt(session.Account)
         );
         call.Progress.Pause();
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);

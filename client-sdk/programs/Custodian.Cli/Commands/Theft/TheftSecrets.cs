@@ -32,7 +32,9 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
         call.Progress.Pause();
         if (!call.Secrets.IsStandardInput)
         {
-            call.Reporter.Step(isSeveral ? Unfinished : $"your key is there: {Wording.Count(session.AttemptsLeft, "attempt")} left");
+            call.Reporter.Step(
+                isSeveral ? Unfinished : $"your key is there: {Wording.AttemptsLeft(session.AttemptsLeft, session.AttemptsLater)}"
+            );
             _present = Own(await call.Secrets.AskAsync("secret", cancellation));
             return await session.RecoverAsync(_present.Span, cancellation);
         }

@@ -40,7 +40,7 @@ internal static class AttemptFailures
         DateTimeOffset? now = until - delay;
         string message = delay is { } wait
             ? $"locked after wrong secrets: the next attempt can be made {Wording.When(wait, now)}, "
-                + $"{Wording.Count(attemptsLeft, "attempt")} left"
+                + Wording.AttemptsLeft(attemptsLeft, attempts is [var only] ? only.AttemptsLater : 0)
             : "locked: all attempts are used";
         string hint =
             delay is null ? ExhaustedHint(forgotten)
@@ -109,7 +109,7 @@ internal static class AttemptFailures
         return new CommandFailedException(
             ExitCode.WrongSecret,
             "wrong_secret",
-            $"{what}: {Wording.Count(wrong.AttemptsLeft, "attempt")} left",
+            $"{what}: {Wording.AttemptsLeft(wrong.AttemptsLeft, wrong.AttemptsLater)}",
             string.Join("; ", hints) + (forgotten is not null && !isExhausted ? $"; forgotten it? {SetNewSecretHere(forgotten)}" : "")
         )
         {

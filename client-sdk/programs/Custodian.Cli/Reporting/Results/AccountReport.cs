@@ -108,9 +108,10 @@ internal static class AccountReport
                 ? "no attempt is left: it is locked until a device that has the key sets a new secret with the owner key"
                 : "no attempt is left at the custodians that answer: it can be tried when more do",
             _ when account.Attempts[0].IsUnavailable =>
-                $"too few custodians can check a secret now; {Wording.Count(account.AttemptsLeft, "attempt")} left",
+                $"too few custodians can check a secret now; {Wording.AttemptsLeft(account.AttemptsLeft, account.AttemptsLater)}",
             { } wait when wait > TimeSpan.Zero =>
-                $"{Wording.Count(account.AttemptsLeft, "attempt")} left, the next {Wording.When(wait, now)}",
+                $"{Wording.AttemptsLeft(account.AttemptsLeft, account.AttemptsLater)}, the next {Wording.When(wait, now)}",
+            _ when account.AttemptsLater > 0 => Wording.AttemptsLeft(account.AttemptsLeft, account.AttemptsLater),
             _ => $"{account.AttemptsLeft} of {Wording.Count(account.Record!.MaxAttempts, "attempt")} left",
         };
 

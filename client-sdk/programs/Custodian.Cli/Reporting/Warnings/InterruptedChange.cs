@@ -30,7 +30,7 @@ internal static class InterruptedChange
         attempts.Delay switch
         {
             null => attempts.IsExhausted ? "no attempt left" : "no attempt left at the custodians that answer",
-            { Ticks: 0 } => $"{Wording.Count(attempts.AttemptsLeft, "attempt")} left",
-            { } wait => $"{Wording.Count(attempts.AttemptsLeft, "attempt")} left, the next {Wording.When(wait, now)}",
+            { Ticks: 0 } => Wording.AttemptsLeft(attempts.AttemptsLeft, attempts.AttemptsLater),
+            { } wait => $"{Wording.AttemptsLeft(attempts.AttemptsLeft, attempts.AttemptsLater)}, the next {Wording.When(wait, now)}",
         };
 }
