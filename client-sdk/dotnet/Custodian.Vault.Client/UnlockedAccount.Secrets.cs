@@ -27,6 +27,28 @@ public sealed partial class UnlockedAccount
             cancellation
         );
 
+    /// <summary>
+    /// Says whether to ask the user for their secret, so that they remember it. If so, pass what they type to <see cref="ConfirmAsync"/>,
+    /// and call this again after a wrong secret. It changes nothing, waits for slow custodians, and costs no attempt.
+    /// </summary>
+    /// <param name="putOff">When the user last chose to be asked later. Practice is then not due for a week.</param>
+    /// <param name="cancellation">Ends the call.</param>
+    public Task<Practice> PracticeAsync(DateTimeOffset? putOff = null, CancellationToken cancellation = default) =>
+        StepQueue.TakeAsync(
+            async () =>
+            {
+                if (!HasSecret)
+                {
+                    return new Practice(PracticeStatus.NotDue);
+                }
+
+                var (kept, history) = await Custodians.DescribeWithHistoryAsync(cancellation).ConfigureAwait(false);
+                PracticeRule rule = new(Custodians.Custodians.Threshold, kept, history, Device.Now);
+                return rule.Decide(Device.Notes.Read().SecretTyped, putOff);
+            },
+            cancellation
+        );
+
     /// <summary>Changes the secret. After a crash, the former secret or the new one unlocks, and the new one finishes the change.</summary>
     /// <returns>Whether the change is known to be finished. If not, the user keeps both secrets until the new one has unlocked.</returns>
     /// <exception cref="AccountException"><see cref="AccountProblem.NeedsSecret"/>: call <see cref="ConfirmAsync"/> first.</exception>
@@ -91,7 +113,11 @@ public sealed partial class UnlockedAccount
             cancellation
         );
 
-    /// <summary>Whether <see cref="ChangeForgottenSecretAsync"/> works now.</summary>
+    /// <summary>
+    /// Whether <see cref="ChangeForgottenSecretAsync"/> works now. During an outage it throws, because "no" would send the user to a needless
+    /// fresh start. It also passes on an exception of the vault, or of the app's <see cref="OwnerKeyStore"/>.
+    /// </summary>
+    /// <exception cref="CustodyException">Too few custodians answer, or accept the tokens. Try again later.</exception>
     public Task<bool> CanChangeForgottenSecretAsync(CancellationToken cancellation = default) =>
         StepQueue.TakeAsync(() => HasOwnerKeyAsync(cancellation), cancellation);
 

@@ -3,7 +3,7 @@ using Custodian.Core.Rules;
 
 namespace Custodian.Client.Testing;
 
-/// <summary>Takes the place of a node's database, and has its clocks. It keeps no audit log. Thread-safe.</summary>
+/// <summary>Takes the place of a node's database, and has its clocks. Thread-safe.</summary>
 internal sealed class MemoryStore
 {
     /// <summary>The time of all attempts. It stands still, so no delay runs down. No rule finds a stored time ahead of it.</summary>
@@ -20,6 +20,9 @@ internal sealed class MemoryStore
 
     /// <summary>Whether attempts and deposits get the system's time, as at a real node.</summary>
     internal bool FollowsClock { get; set; }
+
+    /// <summary>Null if the node keeps no history.</summary>
+    internal MemoryHistory? History { get; set; }
 
     internal long NextAttemptMs => FollowsClock ? SheetsMs : AttemptsMs;
 
@@ -58,6 +61,11 @@ internal sealed class MemoryStore
             Account account = Warned(_accounts.GetValueOrDefault(id, Account.Empty));
             Decision<T> decision = rule(account);
             _accounts[id] = decision.Change?.Next ?? account;
+            if (decision.Change is { } change)
+            {
+                History?.Add(id, change, SheetsMs);
+            }
+
             return decision.Answer ?? throw new RefusedException(decision.Refusal!);
         }
     }

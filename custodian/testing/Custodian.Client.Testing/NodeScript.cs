@@ -43,7 +43,7 @@ internal sealed class NodeScript
 
     internal Action<ActivateResponse> Activate { get; set; } = _ => { };
 
-    /// <summary>The audit log that it shows; null if it does not know the call, as older nodes.</summary>
+    /// <summary>The audit log that it shows in place of its store's. Without either, it does not know the call, as older nodes.</summary>
     internal Func<HistoryRequest, HistoryResponse>? History { get; set; }
 
     /// <summary>Whether it does not know EndLogins, as older nodes.</summary>

@@ -43,9 +43,9 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
         Answer("Delete", request.SetId, context, name => _flows.Delete(name, request));
 
     public override Task<HistoryResponse> History(HistoryRequest request, ServerCallContext context) =>
-        node.Script.History is { } history
-            ? Answer("History", request.SetId, context, _ => history(request))
-            : base.History(request, context);
+        node.Script.History is { } history ? Answer("History", request.SetId, context, _ => history(request))
+        : node.Store.History is { } kept ? Answer("History", request.SetId, context, name => kept.Read(name.Id, request.Before))
+        : base.History(request, context);
 
     public override Task<EndLoginsResponse> EndLogins(EndLoginsRequest request, ServerCallContext context) =>
         node.Script.LacksEndLogins

@@ -10,6 +10,7 @@ public sealed class TestNode
     internal TestNode(ScriptedNode scripted)
     {
         Scripted = scripted;
+        scripted.Store.History = new(scripted.Id);
 
         // An app's test replaces an interrupted enrolment at once, without the 60 s of a real node.
         scripted.Store.ProtectsPending = false;

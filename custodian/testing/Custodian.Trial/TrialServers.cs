@@ -30,6 +30,7 @@ internal sealed class TrialServers(TrialSettings settings, TrialIssuer issuer) :
             ScriptedNode node = new(NodeId.Parse(name), SetId.Parse(SetName), _certificate);
             node.Flows.Attempts = new();
             node.Store.FollowsClock = true;
+            node.Store.History = new(node.Id);
             Add<ScriptedService>(name, KeyToken.SheetType, services => services.AddSingleton(node).AddGrpc());
         }
 

@@ -86,11 +86,14 @@ internal sealed class AccountDevice : IAsyncDisposable
             Progress = Progress,
         };
 
+    internal DateTimeOffset Now => (Servers.Custodians?.Options.TimeProvider ?? TimeProvider.System).GetUtcNow();
+
+    /// <summary>Switches to the enrolment whose secret the user has just typed, and notes its number and the time.</summary>
     internal void RememberStart(int start) =>
         Notes.Change(notes =>
         {
             ChosenStart = start;
-            return notes with { Start = start };
+            return notes with { Start = start, SecretTyped = Now };
         });
 
     internal void NoteLoginsToEnd(IReadOnlyDictionary<NodeId, LoginsEnded> nodes) =>

@@ -15,6 +15,7 @@ namespace Custodian.Vault.Unlocking;
 /// <param name="LoginsToEnd">The nodes that failed to end the logins after a theft, and may still accept the thief's login.</param>
 /// <param name="Missed">The nodes that failed to store the last record that this device made; null if all stored it.</param>
 /// <param name="FormerSecrets">Each record whose secret this device has changed, with the nodes that may still hold it.</param>
+/// <param name="SecretTyped">When the user last typed the right secret on this device.</param>
 internal sealed record DeviceNotes(
     RootHolder? Level = null,
     int? Start = null,
@@ -23,7 +24,8 @@ internal sealed record DeviceNotes(
     string[]? DeclinedNodes = null,
     string[]? LoginsToEnd = null,
     MissedDeposit? Missed = null,
-    FormerRecord?[]? FormerSecrets = null
+    FormerRecord?[]? FormerSecrets = null,
+    DateTimeOffset? SecretTyped = null
 );
 
 /// <summary>A record, and the fingerprint of the key that it holds.</summary>

@@ -8,7 +8,7 @@ import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { ALL_LEVELS, enterAs, keyFile } from "./harness/levels.js";
-import { ageSlot, copySlot, countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-owner.js";
+import { copySlot, countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-owner.js";
 import type { Tab } from "./harness/tab.js";
 import { seesAmongChanges, typeSecret } from "./harness/theft.js";
 import { choose, eventually } from "./harness/items.js";
@@ -21,19 +21,6 @@ async function hold({ page }: Tab, calls: RegExp): Promise<() => void> {
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.context().route(calls, (route) => released.then(() => route.fallback()));
   return release;
-}
-
-/** The note tells "no banner" from "not yet". */
-async function untilTypingIsNoted({ page }: Tab): Promise<void> {
-  const isNoted = () =>
-    new Promise<boolean>((resolve) => {
-      const opening = indexedDB.open("custodian-app");
-      opening.onsuccess = () => {
-        const reading = opening.result.transaction("people").objectStore("people").getAll();
-        reading.onsuccess = () => resolve(reading.result.some((notes) => notes.secretTyped > 0));
-      };
-    });
-  while (!(await page.evaluate(isNoted)));
 }
 
 test("Passkeys_TwoAreAddedRenamedAndRemoved_EachHasItsOwnUserAndOnePromptServesBoth", async () => {
@@ -249,7 +236,7 @@ test("Unlock_AThiefOfTheLoginHasLockedTheSecret_OpensAndMakesAFreshStartWithTheS
   await tab.unlock(NEW_SECRET);
 });
 
-test("Practice_AWeekAfterTheFirstPasskey_IsAskedForPutOffAndDone", async () => {
+test("Practice_AWeekAfterTheSignUp_IsAskedForPutOffAndDone", async () => {
   const { tab } = await withPasskey(await app.newDevice());
   const unlockOn = async (day: number) => {
     await tab.page.clock.setSystemTime(Date.now() + day * 86_400_000);
@@ -271,19 +258,20 @@ test("Practice_AWeekAfterTheFirstPasskey_IsAskedForPutOffAndDone", async () => {
   await tab.sees("That is your secret");
 });
 
-test("Practice_TheStorageWasCleared_LearnsFromTheCustodiansWhenTheSecretWasTyped", async () => {
-  const { tab, person, root } = await withPasskey(await app.newDevice());
-  await ageSlot(person, root, 30);
-  const custody = await person.custody();
-  // A log shows an event only after its next checkpoint.
-  while (!(await custody.history()).events.some(({ kind, nodes }) => kind === "recovered" && nodes.length === realm.set.nodes.length));
-  await tab.clearSite();
-  await tab.signIn(person);
-
+test("Practice_AMissLeavesNoAttemptToSpare_OffersANewSecretInstead", async () => {
+  const { tab, person } = await withPasskey(await app.newDevice(), 2);
+  await tab.page.clock.setSystemTime(Date.now() + 8 * 86_400_000);
+  await tab.page.reload();
   await unlockWithPasskey(tab);
-  await untilTypingIsNoted(tab);
+  await tab.press("Type it now");
 
-  expect(await tab.page.getByText("Do you still know your secret?").count()).toBe(0);
+  await tab.fill("Your secret", NEW_SECRET);
+  await tab.press("Check my secret");
+
+  await tab.seesNoMore("Check my secret");
+  await tab.sees("Too few attempts are left to practise");
+  await tab.inspect("practice-few-attempts");
+  expect((await (await person.custody()).describe()).attemptsLeft).toBe(1);
 });
 
 test("Passkey_WithAKeyFile_OpensAndAsksForTheFileBeforeAnotherIsAdded", async () => {

@@ -1,16 +1,23 @@
 // Stage: web-entrance
-import { fromBinary, toBinary } from "@bufbuild/protobuf";
 import { expect, test } from "vitest";
-import { concat, u32, u8 } from "../../sdk/src/base/bytes.js";
-import { EvaluateResponseSchema } from "../../sdk/src/generated/custodian/v1/messages_pb.js";
 import { makeRoot } from "../../sdk/src/entries/new-key.js";
 import { VaultClient } from "../../sdk/src/entries/vault.js";
+import { Line } from "../../sdk/test/harness/line.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { choose, file } from "./harness/items.js";
+import type { Tab } from "./harness/tab.js";
 
 const app = useApp();
+
+async function passThrough({ page }: Tab, calls: RegExp, line: Line): Promise<void> {
+  await page.context().route(calls, async (route) => {
+    const request = route.request();
+    const response = await line.fetch(request.url(), { method: "POST", headers: request.headers(), body: request.postDataBuffer() });
+    await route.fulfill({ headers: Object.fromEntries(response.headers), body: Buffer.from(await response.arrayBuffer()) });
+  });
+}
 
 test("Unlock_TwoNodesHaveDied_GivesAFreshProfileEverythingBack", async () => {
   const person = new Person();
@@ -92,19 +99,11 @@ test("Unlock_ANodeLiesAndAStrangerWasBusy_OpensAndSaysSo", async () => {
   await expect((await person.custody()).recover("a stranger's guess")).rejects.toThrow("wrong");
   await VaultClient.reset(await person.vaultOptions());
   const tab = await app.newDevice();
-  await tab.page.context().route(`${realm.set.nodes[1]!.address}/*/Evaluate`, async (route) => {
-    const request = route.request();
-    const response = await fetch(request.url(), { method: "POST", headers: request.headers(), body: request.postDataBuffer() });
-    const body = Buffer.from(await response.arrayBuffer());
-    const end = 5 + body.readUInt32BE(1);
-    const answer = fromBinary(EvaluateResponseSchema, body.subarray(5, end));
-    answer.maskedShare[0]! ^= 1;
-    const lie = toBinary(EvaluateResponseSchema, answer);
-    await route.fulfill({
-      headers: Object.fromEntries(response.headers),
-      body: Buffer.from(concat(u8(0), u32(lie.length), lie, body.subarray(end))),
-    });
-  });
+  await passThrough(
+    tab,
+    /\/Evaluate$/,
+    new Line().lie(["node-2"], "Evaluate", ({ maskedShare }) => (maskedShare[0] ^= 1)),
+  );
 
   await tab.enter(person);
   await tab.sees("Wrong answers came from node-2");
@@ -180,6 +179,34 @@ test("Unlock_TheConfirmOfTheLastAttemptIsLost_KeepsTheKeyUntilTheCustodiansHaveI
 
   await tab.seesHeading("My items");
   expect((await custody.recover(SECRET)).privateKey).toEqual(root);
+});
+
+test("Unlock_NodesSayThatTheyAreRestored_AWrongSecretCostsADayAndIsNotTheLast", async () => {
+  const [person, tab] = [new Person(), await app.newDevice()];
+  await person.settleIn();
+  const restore = (record: any) => {
+    const typos = record.attempts.length;
+    Object.assign(record, { restored: true, attemptsUsed: 9, attemptsRemaining: 1, attemptsLater: 9 - typos });
+    record.retryAfterMs = BigInt(typos * 86_400_000);
+  };
+  const nodes = realm.set.nodes.map(({ node_id }) => node_id);
+  await passThrough(
+    tab,
+    /\/Describe$/,
+    new Line().lie(nodes, "Describe", ({ records }) => records.forEach(restore)),
+  );
+  await tab.visit();
+  await tab.signIn(person);
+
+  await tab.sees("a wrong secret costs a day");
+  expect(await tab.page.getByText("This is your last attempt").count()).toBe(0);
+  await tab.inspect("unlock-restored");
+  await tab.fill("Your secret", "a typo after ten years");
+  await tab.press("Unlock");
+
+  await tab.sees("Please wait before the next attempt");
+  await tab.sees("9 of 10 attempts left");
+  await tab.inspect("unlock-restored-wait");
 });
 
 test("OpenVault_IdleWhileAnUploadHangs_LocksAtTheFirstInputAndSaysWhatWasNotStored", async () => {

@@ -104,6 +104,8 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
 
     private static string Name(object? value) => JsonNamingPolicy.CamelCase.ConvertName($"{value}");
 
+    private static string Describe(Practice practice) => Name(practice.Status) + (practice.HasAttemptsToSpare ? " spare" : "");
+
     private static string NameOf(Exception failure) =>
         failure switch
         {
@@ -155,6 +157,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             "serviceThreshold" => (await _unlocked.Servers.Service!.DescribeAsync()).Record!.Threshold,
             "unlockAndLock" => await NothingAsync((await _account.UnlockAsync(secret)).DisposeAsync().AsTask()),
             "attention" => (await _unlocked.AttentionAsync()).Select(Describe).ToArray(),
+            "practice" => Describe(await _unlocked.PracticeAsync()),
             "confirm" => await NothingAsync(_unlocked.ConfirmAsync(secret)),
             "changeSecret" => await _unlocked.ChangeSecretAsync(secret),
             "renew" => await NothingAsync(_unlocked.RenewAsync(secret)),

@@ -30,6 +30,8 @@ export interface NewUserStage {
 export interface LockedStage {
   readonly name: "locked";
   readonly attemptsLeft: number;
+  /** The attempts that follow, one a day, because custodians have restored a backup. */
+  readonly attemptsLater: number;
   readonly maxAttempts: number;
   readonly isExhausted: boolean;
   /** When the next attempt is possible, by this device's clock. 0 if there is no wait. */
@@ -58,10 +60,11 @@ export function stageOf(state: AccountState, now: number): Stage {
 
 /** For a person whose custodians keep their key. */
 export function lockedStage({ description, start }: AccountState, now: number): LockedStage {
-  const { record, attemptsLeft = 0, isExhausted = false, delayMs = 0, foreignAttempts } = description ?? {};
+  const { record, attemptsLeft = 0, attemptsLater = 0, isExhausted = false, delayMs = 0, foreignAttempts } = description ?? {};
   return {
     name: "locked",
     attemptsLeft,
+    attemptsLater,
     maxAttempts: record?.maxAttempts ?? 0,
     isExhausted,
     waitUntil: delayMs > 0 ? now + delayMs : 0,

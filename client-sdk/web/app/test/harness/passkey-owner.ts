@@ -30,11 +30,6 @@ export async function countSlots(person: Person): Promise<number> {
   return (await findSlots(await person.vaultOptions())).slots.length;
 }
 
-/** Stores a copy of the first slot that was added so many days earlier. */
-export async function ageSlot(person: Person, root: Uint8Array, days: number): Promise<void> {
-  return copySlot(person, root, ({ time }) => ({ time: time - days * 86_400_000 }));
-}
-
 /** Stores a copy of the first slot, with other fields. */
 export async function copySlot(person: Person, root: Uint8Array, change: (slot: { time: number }) => object): Promise<void> {
   const session = await open(root, await person.vaultOptions());

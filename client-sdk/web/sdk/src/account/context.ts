@@ -92,10 +92,13 @@ export class Context {
     return this.chosenStart ?? (await this.notes.read()).restart ?? 0;
   }
 
-  /** Switches to the user's enrolment with this number, and stores the number on the device. The switch holds also if storing fails. */
+  /**
+   * Switches to the enrolment whose secret the user has just typed, and stores its number and the time on the device. The switch holds also
+   * if storing fails.
+   */
   async rememberStart(start: number): Promise<void> {
     this.chosenStart = start;
-    return this.note({ restart: start });
+    return this.note({ restart: start, secretTyped: Date.now() });
   }
 
   /** Stores notes on the device. It ignores a failure, because a full or broken storage must not block the user. */

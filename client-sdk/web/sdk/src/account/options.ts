@@ -60,3 +60,10 @@ export interface ReplaceKeyOptions extends Omit<
   /** An unused enrolment number from `starts`. It is needed if the new key goes to custodians who already keep another key of the user. */
   readonly start?: number;
 }
+
+export interface PracticeOptions {
+  /** When the user last chose to be asked later. Practice is then not due for a week. Your app stores this time. */
+  readonly putOff?: Date;
+  /** The time to answer for, such as a later one in a test. Default: the device's time. */
+  readonly now?: Date;
+}

@@ -17,7 +17,8 @@ import { findingsOf } from "./findings.js";
 import { HeldKey, type KeySource, type Opener } from "./held-key.js";
 import { destroyAtService, endLoginsLate, renewAtService, replaceKey } from "./new-key.js";
 import { AccountNotices } from "./notices.js";
-import type { ReplaceKeyOptions } from "./options.js";
+import type { PracticeOptions, ReplaceKeyOptions } from "./options.js";
+import { askPractice, type Practice } from "./practice.js";
 import { Renewals } from "./renewal.js";
 import { canChangeForgottenSecret, changeForgottenSecret, changeSecret, confirm, freshStart, renew } from "./secrets.js";
 import { AccountSheets } from "./sheets.js";
@@ -195,6 +196,14 @@ export class UnlockedAccount {
     return attentionOf(await this.#withTokenCache(() => findingsOf(this.#held, this.#renewals, this.sheets)));
   }
 
+  /**
+   * Says whether to ask the user for their secret, so that they remember it. If so, pass what they type to {@link confirm}, and call this
+   * again after a wrong secret. It changes nothing, waits for slow custodians, and costs no attempt.
+   */
+  async practice(options: PracticeOptions = {}): Promise<Practice> {
+    return this.#withTokenCache(() => askPractice(this.#held, options));
+  }
+
   /** Tries to open the vault again after a failure. It needs no new recovery of the key. */
   async openVault(): Promise<void> {
     return this.#withTokenCache(() => this.#open((client, key, options) => client.open(key, options)));
@@ -264,7 +273,10 @@ export class UnlockedAccount {
     return this.#change(() => renew(this.#held, secret));
   }
 
-  /** Whether {@link changeForgottenSecret} works now. */
+  /**
+   * Whether {@link changeForgottenSecret} works now. During an outage it throws, because "no" would send the user to a needless fresh start.
+   * @throws {TooFewNodesError | TokenRejectedError | VaultError} It also passes on an error of the `ownerKeyStore`. Try again later.
+   */
   async canChangeForgottenSecret(): Promise<boolean> {
     return this.#withTokenCache(() => canChangeForgottenSecret(this.#held));
   }

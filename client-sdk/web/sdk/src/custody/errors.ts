@@ -25,6 +25,8 @@ export class WrongSecretError extends CustodyError {
    */
   freshStarts: readonly number[] = [];
   readonly attemptsLeft: number;
+  /** See {@link RecordAttempts.attemptsLater}. */
+  readonly attemptsLater: number;
   /** The wait before the next attempt. */
   readonly delayMs: number;
 
@@ -41,6 +43,7 @@ export class WrongSecretError extends CustodyError {
       nodes,
     );
     this.attemptsLeft = attempts.attemptsLeft;
+    this.attemptsLater = attempts.attemptsLater ?? 0;
     this.delayMs = attempts.delayMs;
   }
 }

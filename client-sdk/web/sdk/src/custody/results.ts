@@ -20,6 +20,11 @@ export interface RecordSummary {
 /** How often and when a secret can still be tried at a record. One lying node cannot make these values look worse. */
 export interface RecordAttempts {
   readonly attemptsLeft: number;
+  /**
+   * How many more attempts follow those that are left, one a day. It is 0 unless custodians have restored a backup. While it is above 0, a
+   * wrong secret can cost a day, but does not lock the key.
+   */
+  readonly attemptsLater?: number;
   /** The wait before the next attempt; 0 if there is none. */
   readonly delayMs: number;
   readonly isExhausted: boolean;

@@ -8,6 +8,7 @@ export type { AccountLogin, FilesOptions, PublishedFiles } from "../account/file
 export { type AccountNotes, IndexedDbNoteStore, type NoteStore } from "../account/notes.js";
 export type { AccountNotices } from "../account/notices.js";
 export type * from "../account/options.js";
+export type { Practice } from "../account/practice.js";
 export type { AccountSheets } from "../account/sheets.js";
 export { type AccountState, isVaultInUse, type KeptStart, type Starts } from "../account/state.js";
 export type { UnlockedAccount } from "../account/unlocked-account.js";

@@ -176,6 +176,10 @@ export class Player {
         return (await unlocked.attention()).map(({ kind, next, custodians = [] }) =>
           `${kind} ${next} ${custodians.map(({ id }) => id.at(-1)).join("")}`.trim(),
         );
+      case "practice": {
+        const { status, hasAttemptsToSpare } = await unlocked.practice();
+        return hasAttemptsToSpare ? `${status} spare` : status;
+      }
       case "makeSheet": {
         const draft = await unlocked.sheets.begin({ kind: step.kind });
         this.#code = draft.code.format();

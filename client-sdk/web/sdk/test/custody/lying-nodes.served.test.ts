@@ -37,6 +37,7 @@ test.each<[string, string, (answer: any) => unknown]>([
   ["Describe", "another name", (answer) => (answer.nodeId = "node-3")],
   ["Describe", "a record twice", (answer) => answer.records.push(answer.records[0])],
   ["Describe", "an unknown state", ({ records }) => (records[0].state = 9)],
+  ["Describe", "later attempts without a restore", ({ records }) => (records[0].attemptsLater = 10)],
   ["Describe", "more attempts", ({ records }) => (records[0].attemptsRemaining = 11)],
   ["Describe", "another account", ({ records }) => changeHeader(records[0], { accountId: randomBytes(32) })],
   ["Describe", "another owner", ({ records }) => changeHeader(records[0], { ownerPublicKey: p256.Point.BASE.toBytes() })],

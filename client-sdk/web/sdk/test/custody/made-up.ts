@@ -34,6 +34,7 @@ export function reportOf(node: string, header: Header, state: keyof typeof Recor
     state: RecordState[state],
     replaceSignature,
     attemptsLeft: 10,
+    attemptsLater: 0,
     delayMs: 0,
     isUnavailable: false,
     attempts: [],

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Header } from "../../src/cryptography/header.js";
 import { AccountView } from "../../src/custody/account/account-view.js";
-import { chosenRecord } from "../../src/custody/account/choice.js";
+import { chosenRecord, isDecided } from "../../src/custody/account/choice.js";
 import { absence } from "../../src/custody/account/description.js";
 import { afterRecovery, hindranceToChange, obstacles, quorumOf } from "../../src/custody/account/destroying.js";
 import type { Report } from "../../src/custody/account/node-view.js";
@@ -60,4 +60,17 @@ function play({ set, records = usual_records, shown, same_key = [] }: any): obje
 
 test.each<any>(scenarios)("Renewal_SharedScenario_GivesItsResult: $name", (scenario) => {
   expect(play(scenario)).toEqual(scenario.expect);
+});
+
+test("Recovery_SomeNodesAreExhaustedAndSomeDelayed_WaitsUntilItKnowsWhetherWaitingHelps", () => {
+  const header = headerOf("A", { generation: 1, threshold: 3, participants: [..."abcde"] });
+  const isDecidedBy = (...left: number[]) => {
+    const answers = left.map((attemptsLeft, at) => {
+      const node = "abcde"[at]!;
+      return { node, highestGeneration: 1n, live: [{ ...reportOf(node, header, "ACTIVE"), attemptsLeft, delayMs: 86_400_000 }] };
+    });
+    return isDecided(new AccountView(setOf(usual_set), answers));
+  };
+
+  expect([isDecidedBy(1, 1, 0), isDecidedBy(1, 1, 0, 1), isDecidedBy(1, 0, 0, 0)]).toEqual([false, true, true]);
 });

@@ -3,8 +3,6 @@ import { type AccountNotes, IndexedDbNoteStore } from "@custodian/client/account
 import type { SafetyNotes } from "../../bridge/safety.js";
 
 interface Notes extends AccountNotes, SafetyNotes {
-  /** When the right secret was last typed, in Unix ms. */
-  readonly secretTyped?: number;
   /** When the person last put off the question for the secret, in Unix ms. */
   readonly practicePutOff?: number;
   /** The ids of the claims and openings of recovery sheets that this device made, or that the person knows. */

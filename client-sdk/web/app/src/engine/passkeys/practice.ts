@@ -3,14 +3,13 @@ import { ProblemError } from "../../bridge/problem.js";
 import { isSameKey, keyIn } from "../account/key-file.js";
 import type { Session } from "../account/session.js";
 import { Passkeys } from "./passkeys.js";
-import { isPracticeDue } from "./rules.js";
 
 /**
- * `due`: the person should practise it. `renewalDue`: a renewal needs it. `lost`: no secret would bring the key back. `closed`: the same,
- * because custodians have closed. `outdatedSet`: it works, and the app cannot change or renew the key. `renewalUnchecked`: the key has not
- * come back since a renewal.
+ * `due`: the person should practise it. `fewAttempts`: the same, but they cannot afford a miss. `renewalDue`: a renewal needs it. `lost`: no
+ * secret would bring the key back. `closed`: the same, because custodians have closed. `outdatedSet`: it works, and the app cannot change
+ * or renew the key. `renewalUnchecked`: the key has not come back since a renewal.
  */
-export type SecretStatus = "fine" | "due" | "renewalDue" | "renewalUnchecked" | "lost" | "closed" | "outdatedSet";
+export type SecretStatus = "fine" | "due" | "fewAttempts" | "renewalDue" | "renewalUnchecked" | "lost" | "closed" | "outdatedSet";
 
 /** Keeps the secret alive, above all for a person who does not type it. Each `now` is the page's time. */
 export class SecretPractice {
@@ -19,10 +18,7 @@ export class SecretPractice {
   /** It costs no attempt. */
   async standing(now: number): Promise<SecretStatus> {
     const { account, key, vault } = this.session;
-    const { record, isFromHolder, hasSecret } = key.unlocked;
-    if (record) {
-      await account.device.note({ secretTyped: now });
-    }
+    const { isFromHolder, hasSecret } = key.unlocked;
     if (!hasSecret) {
       return "fine";
     }
@@ -40,9 +36,21 @@ export class SecretPractice {
     if (kinds.includes("renewalDue") || (kinds.includes("leftover") && !isFromHolder)) {
       return "renewalDue";
     }
-    const slots = isFromHolder || kinds.includes("unchecked") ? [] : await vault.slots.list();
-    const since = Math.min(...slots.map(({ added }) => added.getTime()));
-    return slots.length > 0 && (await this.#isDue(since, now)) ? "due" : "fine";
+    if (isFromHolder || kinds.includes("unchecked") || (await vault.slots.list()).length === 0) {
+      return "fine";
+    }
+    const { practicePutOff = 0 } = await account.device.read();
+    const { status, hasAttemptsToSpare } = await key.unlocked.practice({ putOff: new Date(practicePutOff), now: new Date(now) });
+    return status !== "due" ? "fine" : hasAttemptsToSpare ? "due" : "fewAttempts";
+  }
+
+  /** Whether the person can afford a wrong secret. An outage is an error, so that nobody is sent to a new secret because of it. */
+  async hasAttemptsToSpare(): Promise<boolean> {
+    const { status, hasAttemptsToSpare } = await this.session.key.unlocked.practice();
+    if (status === "unknown" && !hasAttemptsToSpare) {
+      throw ProblemError.of("custody.tooFew");
+    }
+    return hasAttemptsToSpare;
   }
 
   async putOff(now: number): Promise<void> {
@@ -82,22 +90,5 @@ export class SecretPractice {
     }
     // This person has chosen a key file over the custodians.
     return level === "own" && unlocked.isFromHolder ? "fine" : "lost";
-  }
-
-  /** The custodians' logs know when the secret was typed on other devices, or before this browser lost its notes. */
-  async #isDue(since: number, now: number): Promise<boolean> {
-    const { account, key } = this.session;
-    const { secretTyped = 0, practicePutOff: putOff } = await account.device.read();
-    if (!isPracticeDue({ since, typed: [secretTyped], putOff }, now)) {
-      return false;
-    }
-    const { events } = await key.custody.history();
-    // A few lying custodians must not be able to silence the question.
-    const last = events.find(({ kind, nodes }) => kind === "recovered" && nodes.length >= key.custody.custodians.threshold)?.time.getTime();
-    const isDue = isPracticeDue({ since, typed: [last ?? 0] }, now);
-    if (!isDue) {
-      await account.device.note({ secretTyped: last });
-    }
-    return isDue;
   }
 }

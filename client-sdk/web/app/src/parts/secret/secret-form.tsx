@@ -11,7 +11,7 @@ import { ProblemNotice } from "../../ui/problem-notice.js";
 import { CustodyProgress } from "../../ui/progress.js";
 
 interface SecretFormProps {
-  readonly attempts: Pick<LockedStage, "attemptsLeft" | "maxAttempts" | "waitUntil">;
+  readonly attempts: Pick<LockedStage, "attemptsLeft" | "attemptsLater" | "maxAttempts" | "waitUntil">;
   /** The words on the button. */
   readonly label: string;
   readonly isDangerous?: boolean;
@@ -25,7 +25,9 @@ interface SecretFormProps {
 /** Asks for the present secret. It shows the attempts and the wait before the person types. */
 export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onTyping }: SecretFormProps): ReactNode {
   const t = useTexts().secretForm;
-  const { attemptsLeft, maxAttempts, waitUntil } = attempts;
+  const { maxAttempts, waitUntil } = attempts;
+  const attemptsLeft = attempts.attemptsLeft + attempts.attemptsLater;
+  const isOneADay = attempts.attemptsLeft === 1 && attempts.attemptsLater > 0;
   const [secret, setSecret] = useState("");
   const waitMs = useTimeUntil(waitUntil);
   const { duration } = useFormats();
@@ -65,9 +67,10 @@ export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onT
       />
       {waitMs > 0 && (
         <Notice tone="warning" title={t.wait}>
-          <span aria-live="off">{t.waitFor(duration(waitMs))}</span>
+          <span aria-live="off">{(isOneADay ? t.waitAfterRestore : t.waitFor)(duration(waitMs))}</span>
         </Notice>
       )}
+      {isOneADay && waitMs === 0 && <Notice title={t.oneADay}>{t.oneADayWhy}</Notice>}
       {attemptsLeft === 1 && (
         <Notice tone="warning" title={t.last}>
           {t.lastAdvice}

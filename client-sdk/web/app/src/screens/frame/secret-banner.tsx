@@ -3,6 +3,7 @@ import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useAction, useReading } from "../../page/work.js";
 import { NewCustodians } from "../../parts/secret/custodian-banners.js";
+import { FewAttempts } from "../../parts/secret/few-attempts.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
@@ -38,6 +39,8 @@ export function SecretBanner(): ReactNode {
           {t.checkWhy}
         </Notice>
       );
+    case "fewAttempts":
+      return <FewAttempts />;
     case "due": {
       const actions = (
         <>

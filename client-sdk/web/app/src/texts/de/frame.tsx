@@ -47,6 +47,9 @@ export const secretBanner: typeof english.secretBanner = {
   dueWhy: "Sie brauchen es, wenn Ihr Passkey weg ist. Geben Sie es ab und zu ein, damit Sie es behalten.",
   practise: "Jetzt eingeben",
   later: "In einer Woche fragen",
+  few: "Zum Üben bleiben zu wenige Versuche",
+  fewWhy:
+    "Wählen Sie ein neues Geheimnis, solange Ihr Tresor offen ist. Wenn Sie Ihr Geheimnis sicher wissen, sperren Sie den Tresor und entsperren Sie ihn damit. Das bringt alle Versuche zurück.",
   lost: "Ihr Geheimnis gilt nicht mehr",
   lostWhy:
     "Falls Sie noch keinen Neubeginn hatten, kommen Sie nur mit Passkey, Schlüsseldatei oder Wiederherstellungsblatt hinein. Waren die Fehlversuche nicht Ihre, ändern Sie auch das Passwort Ihrer Anmeldung.",

@@ -20,6 +20,10 @@ export const secretForm: typeof english.secretForm = {
   notCounted: "Das hat keinen Versuch gekostet.",
   last: "Das ist Ihr letzter Versuch",
   lastAdvice: "Ist er falsch, gilt dieses Geheimnis nie wieder. Lassen Sie sich Zeit und prüfen Sie Ihre Eingabe.",
+  oneADay: "Lassen Sie sich Zeit: Eine falsche Eingabe kostet einen Tag",
+  oneADayWhy: "Ein Verwahrer hat eine Sicherung eingespielt. Bis zur richtigen Eingabe haben Sie deshalb einen Versuch pro Tag.",
+  waitAfterRestore: (time: string) =>
+    `Wartezeit: ${time}. Ein Verwahrer hat eine Sicherung eingespielt, deshalb haben Sie einen Versuch pro Tag.`,
   wait: "Bitte warten Sie vor dem nächsten Versuch",
   waitFor: (time: string) => `Nach mehreren falschen Eingaben bremsen die Verwahrer das Raten. Wartezeit: ${time}.`,
   hints: {

@@ -46,6 +46,9 @@ export const secretBanner = {
   dueWhy: "You will need it when your passkey is gone. Type it now and then, so that you remember it.",
   practise: "Type it now",
   later: "Ask me in a week",
+  few: "Too few attempts are left to practise",
+  fewWhy:
+    "Choose a new secret while your vault is open. If you are sure of your secret, lock the vault and unlock with it, which brings all attempts back.",
   lost: "Your secret no longer works",
   lostWhy:
     "Unless you have made a fresh start before, only a passkey, a key file or a recovery sheet gets you in. If you made no wrong attempts, also change the password of your sign-in.",

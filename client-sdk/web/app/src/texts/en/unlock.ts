@@ -19,6 +19,9 @@ export const secretForm = {
   notCounted: "This try cost no attempt.",
   last: "This is your last attempt",
   lastAdvice: "If it is wrong, this secret never works again. Take your time, and check what you type.",
+  oneADay: "Take your time: a wrong secret costs a day",
+  oneADayWhy: "A custodian has restored a backup, so you have one attempt a day until you type the right secret.",
+  waitAfterRestore: (time: string) => `You can try again in ${time}. A custodian has restored a backup, so you have one attempt a day.`,
   wait: "Please wait before the next attempt",
   waitFor: (time: string) => `After several wrong secrets, the custodians slow guessing down. You can try again in ${time}.`,
   hints: {

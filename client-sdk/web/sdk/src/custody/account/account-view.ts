@@ -78,11 +78,14 @@ export class ShownRecord {
    * The record's remaining attempts and delay. A recovery needs t nodes, so these are the values of the t-th best node. One lying node
    * therefore cannot make the record look locked.
    */
-  get attempts(): RecordAttempts {
+  get attempts(): Required<RecordAttempts> {
     const open = this.reports.filter(({ attemptsLeft }) => attemptsLeft > 0);
     const last = this.header.threshold - 1;
+    const atThreshold = (count: (report: Report) => number): number => open.map(count).sort((a, b) => b - a)[last] ?? 0;
+    const attemptsLeft = atThreshold((report) => report.attemptsLeft);
     return {
-      attemptsLeft: open.map(({ attemptsLeft }) => attemptsLeft).sort((a, b) => b - a)[last] ?? 0,
+      attemptsLeft,
+      attemptsLater: atThreshold((report) => report.attemptsLeft + report.attemptsLater) - attemptsLeft,
       delayMs:
         open
           .filter(({ isUnavailable }) => !isUnavailable)

@@ -26,10 +26,17 @@ export function recordsToTry(view: AccountView): ShownRecord[] {
   return [...ordered.filter((record) => view.isCredible(record)), ...ordered.filter((record) => !view.isCredible(record))];
 }
 
-/** Whether a recovery can stop waiting: the missing answers can change neither which records to try, nor whether they accept an attempt. */
+/**
+ * Whether a recovery can stop waiting: the missing answers can change neither which records to try, nor whether they accept an attempt, nor
+ * whether they are locked for good.
+ */
 export function isDecided(view: AccountView): boolean {
-  const isClear = (record: ShownRecord): boolean =>
-    view.isCredible(record) && (record.free >= record.header.threshold || record.free + record.silent < record.header.threshold);
+  function isClear(record: ShownRecord): boolean {
+    const { free, silent, header, attempts } = record;
+    const isKnownNow = free >= header.threshold || free + silent < header.threshold;
+    const isKnownForGood = attempts.attemptsLeft > 0 || attempts.isExhausted;
+    return view.isCredible(record) && isKnownNow && isKnownForGood;
+  }
   return !view.couldHideRecord && view.records.filter((record) => record.isHeld).every(isClear);
 }
 

@@ -34,7 +34,7 @@ export function describe(
   return {
     record: chosen && summaryOf(chosen.header),
     absence: chosen ? undefined : absence(view, nodes),
-    ...(chosen?.attempts ?? { attemptsLeft: 0, delayMs: 0, isExhausted: false }),
+    ...(chosen?.attempts ?? { attemptsLeft: 0, attemptsLater: 0, delayMs: 0, isExhausted: false }),
     leftovers: leftoversOf(view.beside(chosen?.header), chosen?.header),
     missingAt: chosen ? view.lacking(chosen.header) : [],
     exhaustedAt: chosen ? view.exhausted(chosen.header) : [],

@@ -13,6 +13,8 @@ export interface Report {
   readonly header: Header;
   readonly state: RecordState;
   readonly attemptsLeft: number;
+  /** After a restore: how many attempts follow those left, one a day. Nodes before version 1.6 give none. */
+  readonly attemptsLater: number;
   readonly delayMs: number;
   /** Whether the node has an outage, and cannot evaluate an attempt at this record. `delayMs` is then only an estimate. */
   readonly isUnavailable: boolean;
@@ -81,7 +83,7 @@ export function isTombstone({ state, header, recordId }: RecordStatus): boolean 
 }
 
 function readReport(status: RecordStatus, node: NodeId, set: CustodianSet, accountId: Uint8Array): Report {
-  const { state, attempts, attemptsUsed, attemptsRemaining, retryAfterMs } = status;
+  const { state, attempts, attemptsUsed, attemptsRemaining, attemptsLater, retryAfterMs } = status;
   demand([RecordState.PENDING, RecordState.ACTIVE, RecordState.SUPERSEDED].includes(state), "state", "a known one");
   const header = parseHeader(status.header);
   demand(header.setId === set.id && equalBytes(header.accountId, accountId), "header", "of this user in this set");
@@ -92,11 +94,13 @@ function readReport(status: RecordStatus, node: NodeId, set: CustodianSet, accou
   demand(attemptsRemaining <= Math.max(0, header.maxAttempts - attemptsUsed), "attempts_remaining", "no more than the record allows");
   demand(retryAfterMs >= 0n, "retry_after_ms", "not negative");
   demand(attempts.length <= attemptsUsed && attempts.every(({ length }) => length === WORD), "attempts", "a digest for each attempt");
+  demand(attemptsLater <= (attemptsRemaining > 0 ? attemptsUsed - attempts.length : 0), "attempts_later", "no more than the record allows");
   return {
     node,
     header,
     state,
     attemptsLeft: attemptsRemaining,
+    attemptsLater,
     delayMs: Math.min(Number(retryAfterMs), LONGEST_DELAY_MS),
     isUnavailable: status.unavailable,
     replaceSignature: status.replaceSignature,

@@ -151,7 +151,7 @@ export class Recovery {
     const others = view.beside(opened.header).filter((record) => record.couldBeHeld && !opened.sameKey.includes(record.header.id));
     return new RecoverResult(opened, {
       isAccepted,
-      wasLastAttempt: best.record.attempts.attemptsLeft === 1,
+      wasLastAttempt: best.record.attempts.attemptsLeft + best.record.attempts.attemptsLater === 1,
       leftovers: leftoversOf(others, opened.header),
       foreignAttempts: foreignAttempts(view, await ownAttempts(this.operation)),
       nodes: this.operation.outcomes,
@@ -181,11 +181,17 @@ export class Recovery {
     }
 
     // Ask the nodes again, because only a new description has the delay that this wrong attempt has caused.
-    const before = shown.record.attempts;
     const now = (await new AccountQuery(this.operation).decided()).find(shown.record.header);
-    const attempts = now?.isHeld ? now.attempts : { ...before, attemptsLeft: before.attemptsLeft - 1 };
+    const attempts = now?.isHeld ? now.attempts : afterMiss(shown.record.attempts);
     const isCertain = !view.couldHideRecord && wrong.every((tried) => tried.isCertain);
     const mayBeLocked = untried.length > 0;
     return new WrongSecretError(attempts, isCertain, mayBeLocked, nodes);
   }
+}
+
+/** Estimates a record's attempts after a wrong secret, for when the nodes no longer answer. */
+function afterMiss(before: ShownRecord["attempts"]): ShownRecord["attempts"] {
+  return before.attemptsLeft === 1 && before.attemptsLater > 0
+    ? { ...before, attemptsLater: before.attemptsLater - 1, delayMs: 24 * 3600 * 1000 }
+    : { ...before, attemptsLeft: before.attemptsLeft - 1 };
 }

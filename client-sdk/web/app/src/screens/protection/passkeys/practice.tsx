@@ -8,6 +8,7 @@ import { KeyFileChoice } from "../../../parts/key-file/key-file-choice.js";
 import { askPasskey } from "../../../parts/passkeys/touch.js";
 import { AskSecret } from "../../../parts/secret/ask-secret.js";
 import { EarlierStarts } from "../../../parts/secret/earlier-starts.js";
+import { FewAttempts } from "../../../parts/secret/few-attempts.js";
 import { ForgottenSecret } from "../../../parts/secret/forgotten-secret.js";
 import { leaveTask, Task } from "../../../parts/tasks/task.js";
 import { LinkButton } from "../../../ui/button.js";
@@ -16,14 +17,20 @@ import { toast } from "../../../ui/toast.js";
 
 export function PractiseSecret(): ReactNode {
   const t = useTexts().practice;
+  const canSpare = useOnce(() => engine().practice.hasAttemptsToSpare());
   async function check(secret: string): Promise<void> {
-    await engine().key.confirm(secret);
+    // The form may be older than the last miss, or than another device's.
+    if (!(await engine().practice.hasAttemptsToSpare())) {
+      canSpare.retry();
+      return;
+    }
+    await engine().key.confirm(secret).finally(canSpare.retry);
     toast(t.right);
     leaveTask();
   }
   return (
     <Task title={t.practise} lead={t.practiseWhy}>
-      <AskSecret label={t.check} onSecret={check} />
+      <Loaded query={canSpare}>{(can) => (can ? <AskSecret label={t.check} onSecret={check} /> : <FewAttempts />)}</Loaded>
       <LinkButton look="quiet" href="#/protection/forgot">
         {t.forgot}
       </LinkButton>
