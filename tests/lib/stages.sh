@@ -79,7 +79,7 @@ tagged web web-release "a release's browser profile, PostgreSQL and walks in thi
 tagged web web-theft "the steps after a theft, interrupted at each one"
 tagged web web-moves "moves to another holder of the key, interrupted at each step"
 tagged web web-large "large and many files, and the site's reproducible build"
-tagged web years "twenty years in which every custodian is replaced twice, also for the clients of the fourth release" years
+tagged web years "twenty years in which custodians leave and restore backups, until the service closes; also with older clients" years
 tagged web web-entrance "every way into a vault: secret, passkey and key file"
 tagged web web-sheets "recovery sheets, for their owners and their holders"
 tagged web web-demo "the demo, and the shorter stories over several years"
@@ -143,6 +143,7 @@ web_runtimes() {
 
 years() {
   local old
+  "$here/release.sh" c9ee7337
   old=$("$here/release.sh" 94357aa0)
   TESTS_RELEASE="$old" run_tagged web
 }

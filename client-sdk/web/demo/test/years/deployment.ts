@@ -44,6 +44,8 @@ export class Deployment {
   constructor(
     readonly folder: string,
     private readonly clock: Clock,
+    /** A new node runs this program until its `upgrade`. */
+    private readonly nodeProgram = PROGRAMS.node,
   ) {}
 
   async install(): Promise<void> {
@@ -117,6 +119,10 @@ export class Deployment {
       this.#servers.delete(event.node);
     } else if (event.kind === "handOver") {
       await this.#handOver(this.#server(event.node));
+    } else if (event.kind === "restore") {
+      await this.#server(event.node).restore();
+    } else if (event.kind === "upgrade") {
+      this.#server(event.node).program = PROGRAMS.node;
     } else if ("next" in event && event.next) {
       await this.#addNode(event.next, this.#reusable.get(event.node));
     }
@@ -151,7 +157,7 @@ export class Deployment {
   }
 
   async #addNode(name: string, address?: string): Promise<void> {
-    const node = await this.#newMachine(name, PROGRAMS.node, address);
+    const node = await this.#newMachine(name, this.nodeProgram, address);
     await mkdir(join(node.folder, "tokens"));
     await writeFile(join(node.folder, "pin"), crypto.randomUUID(), { mode: 0o600 });
     await this.#write(

@@ -68,6 +68,12 @@ export class Browser {
       { notes: this.#notes },
     );
   }
+
+  /** An app with keys of its own. */
+  openWithoutVault(published: string): CustodianAccount {
+    const options = { ...PATIENT, token: loginOf(this.subject), stretching: CHEAP, attemptStore: this.#attemptStore };
+    return new CustodianAccount({ custodians: new CustodianClient(setIn(published), options) }, { notes: this.#notes });
+  }
 }
 
 /** What a visit has shown. */
@@ -91,22 +97,28 @@ export async function visitInDotnet(world: World, subject: string, words: string
 
 /** The key, as each client of a release recovers it with today's set. */
 export async function recoverWithRelease(world: World, subject: string, release: string): Promise<Uint8Array[]> {
+  return [await recoverByCommand(world, subject, join(release, "custody/custody")), await recoverBySdkOf(world, subject, release)];
+}
+
+export async function recoverByCommand(world: World, subject: string, custody: string, secret = SECRET): Promise<Uint8Array> {
   const home = await homeOf(world, subject);
-  // These clients call gone nodes. Their names fail at once, so that no query leaves this machine.
+  // Older clients call gone nodes. Their names fail at once, so that no query leaves this machine.
   const env = { ...world.clock.environment, HOME: home, XDG_STATE_HOME: home, XDG_CONFIG_HOME: home, RES_OPTIONS: "attempts:0" };
+  const words = "recover --out - --set published/custodians.json --tokens tokens --secret-stdin".split(" ");
+  const command = run(custody, words, { cwd: home, env: { ...env, CUSTODY_TIMEOUT: "120" }, encoding: "buffer" });
+  command.child.stdin!.end(`${secret}\n`);
+  return Uint8Array.from((await command).stdout);
+}
+
+export async function recoverBySdkOf({ deployment }: World, subject: string, release: string, secret = SECRET): Promise<Uint8Array> {
   const resolving: typeof fetch = (url, request) =>
     new URL(String(url)).hostname.endsWith(".invalid") ? Promise.reject(new TypeError("no such host")) : fetch(url, request);
-
-  const words = "recover --out - --set published/custodians.json --tokens tokens --secret-stdin".split(" ");
-  const command = run(join(release, "custody/custody"), words, { cwd: home, env: { ...env, CUSTODY_TIMEOUT: "120" }, encoding: "buffer" });
-  command.child.stdin!.end(`${SECRET}\n`);
-  const byCommand = Uint8Array.from((await command).stdout);
-
-  const sdk = await import(join(release, "node_modules/@custodian/client/dist/custody/index.js"));
-  const set = sdk.CustodianSet.parse(readJson(home, "published/custodians.json"), TRUST);
-  const recovered = await new sdk.CustodianClient(set, { ...PATIENT, token: loginOf(subject), fetch: resolving }).recover(SECRET);
+  const folder = join(release, "node_modules/@custodian/client");
+  const sdk = await import(join(folder, readJson(folder, "package.json").exports["./custody"]));
+  const set = sdk.CustodianSet.parse(readJson(deployment.published, "custodians.json"), TRUST);
+  const recovered = await new sdk.CustodianClient(set, { ...PATIENT, token: loginOf(subject), fetch: resolving }).recover(secret);
   await recovered.settlement;
-  return [byCommand, recovered.privateKey];
+  return recovered.privateKey;
 }
 
 /** A person's folder, with today's files in `published/` and today's tokens in `tokens/`. */

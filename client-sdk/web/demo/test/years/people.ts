@@ -89,6 +89,38 @@ export class PasskeyUser extends Person {
   }
 }
 
+/** Uses an app that keeps the key on the device and has no vault. Types the secret only when practice is due. */
+export class AppUser extends Person {
+  readonly #keyOnDevice = crypto.getRandomValues(new Uint8Array(32));
+
+  constructor(world: World) {
+    super(world, "app");
+  }
+
+  async live(day: Day): Promise<void> {
+    const account = this.phone.openWithoutVault(this.world.deployment.published);
+    await during(isFirst(day) ? account.create(SECRET, this.#keyOnDevice) : account.unlockWithKey(this.#keyOnDevice), async (unlocked) => {
+      const { status, hasAttemptsToSpare } = await unlocked.practice();
+      expect([status, hasAttemptsToSpare]).toEqual([isFirst(day) || day.season === "between" ? "notDue" : "due", true]);
+      if (status === "due") {
+        await unlocked.confirm(SECRET);
+      }
+    });
+    await this.checkRecord(day);
+  }
+
+  async end(day: Day): Promise<void> {
+    const newDevice = new Browser(this.name).openWithoutVault(this.world.deployment.published);
+    // The new device learns of today's practice from the logs, which show an event only after their next checkpoint.
+    await during(newDevice.unlockWithKey(this.#keyOnDevice), (unlocked) =>
+      expect.poll(() => unlocked.practice(), { timeout: PATIENT.patienceMs }).toMatchObject({ status: "notDue" }),
+    );
+    await during(newDevice.unlock(SECRET), async ({ key, record }) => {
+      expect([key, record!.participants.toSorted()]).toEqual([this.#keyOnDevice, day.present.toSorted()]);
+    });
+  }
+}
+
 /** Has a sheet in the drawer, and comes only when a reminder has arrived. */
 export class MailReader extends Person {
   #lastRead = new Date(0);

@@ -25,7 +25,7 @@ export interface Size {
 
 export type Event =
   /** `close` and `loseHsm` tell nobody: the node stays in the set until `callGone`. */
-  | { readonly kind: "close" | "loseHsm" | "handOver" | "rotate"; readonly node: string }
+  | { readonly kind: "close" | "loseHsm" | "handOver" | "rotate" | "restore" | "upgrade"; readonly node: string }
   /** `next` joins the set. */
   | { readonly kind: "retire" | "callGone"; readonly node: string; readonly next?: string };
 

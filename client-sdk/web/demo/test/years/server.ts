@@ -27,7 +27,7 @@ export class Server {
 
   constructor(
     readonly name: string,
-    readonly program: string,
+    public program: string,
     readonly folder: string,
     readonly address: string,
     private readonly clock: Clock,
@@ -36,6 +36,14 @@ export class Server {
   /** Runs a command of the program with the server's settings, and gives its output. */
   async command(...words: string[]): Promise<string> {
     return (await run(this.program, [...words, ...CONFIG], this.#options)).stdout;
+  }
+
+  /** The operator of a stopped node restores a fresh backup, and types the sentence that the command asks for. */
+  async restore(): Promise<void> {
+    await this.command("backup", "--to", "copy.db");
+    const restore = ["restore", "--from", "copy.db", "--replace"];
+    const question: string = await this.command(...restore).catch(({ stderr }) => stderr);
+    await this.command(...restore, "--accept", /--accept "(.+)"/.exec(question)?.[1] ?? question);
   }
 
   /** Returns once it is ready. For that, its witnesses must start too. */

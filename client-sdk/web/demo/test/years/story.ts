@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { expect, onTestFailed, onTestFinished } from "vitest";
 import { Clock } from "./clock.js";
 import { type Counts, type Departure, Deployment } from "./deployment.js";
-import { Absentee, Deceased, LaptopOwner, MailReader, PasskeyUser, ReleaseUser, YearlyVisitor } from "./people.js";
+import { closeTheService } from "./ending.js";
+import { Absentee, AppUser, Deceased, LaptopOwner, MailReader, PasskeyUser, ReleaseUser, YearlyVisitor } from "./people.js";
 import type { Person } from "./person.js";
 import { type Day, planOf, type Size, summaryOf, THRESHOLD, without } from "./plan.js";
 
@@ -22,7 +23,7 @@ export async function liveThrough(size: Size, release?: string): Promise<void> {
   const people = [
     new YearlyVisitor(world, "browser"),
     new YearlyVisitor(world, "dotnet"),
-    ...[PasskeyUser, MailReader, LaptopOwner, Deceased, Absentee].map((Kind) => new Kind(world)),
+    ...[PasskeyUser, AppUser, MailReader, LaptopOwner, Deceased, Absentee].map((Kind) => new Kind(world)),
     ...(release ? [new ReleaseUser(world, release)] : []),
   ];
 
@@ -43,6 +44,7 @@ export async function liveThrough(size: Size, release?: string): Promise<void> {
     expect(deployment.complaints.filter((line) => isUnexpected(line, day))).toEqual([]);
   }
   await deployment.verify();
+  await closeTheService(world, days.at(-1)!, "browser");
 }
 
 /** The people act at the same time. A failure names its person, and comes when all have ended. */
