@@ -149,7 +149,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     {
         string[] fields = [.. Enum.GetValues<CustodyMethod>().SelectMany(Lie.In).Select(l => $"{l.Method}.{l.Path}").Distinct()];
 
-        Assert.Equal(36, fields.Length);
+        Assert.Equal(37, fields.Length);
         Assert.All(Believable, b => Assert.Contains(Enum.GetValues<CustodyMethod>().SelectMany(Lie.In), l => l.ToString() == b));
     }
 
