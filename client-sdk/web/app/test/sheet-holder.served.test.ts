@@ -120,7 +120,7 @@ test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async 
   expect(await storedBy(tab)).toBe(before);
   expect(sent.filter((text) => text.replaceAll("-", "").includes(code.replaceAll("-", "")))).toEqual([]);
 
-  await tab.page.clock.setSystemTime(Date.now() + 16 * 60_000);
+  await tab.moveClock(16);
   await tab.page.keyboard.press("Shift");
   await tab.sees("This page is locked");
   expect(await tab.page.getByLabel("Code").inputValue()).toBe("");

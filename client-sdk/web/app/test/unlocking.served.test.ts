@@ -134,9 +134,9 @@ test("OpenVault_IdleOfflineAndSignedOutInAnotherTab_LocksAndCostsNoAttempt", asy
   await tab.sees("All your custodians confirm this list");
 
   // A closed laptop: the clock moves, and no timer runs.
-  await tab.page.clock.setSystemTime(Date.now() + 16 * 60_000);
+  await tab.moveClock(16);
   await tab.seesHeading("Unlock your vault");
-  await tab.page.clock.setSystemTime(Date.now());
+  await tab.moveClock(-16);
 
   await tab.page.context().route(/^https:/, (route) => route.abort());
   await tab.trySecret(SECRET);
@@ -216,7 +216,7 @@ test("OpenVault_IdleWhileAnUploadHangs_LocksAtTheFirstInputAndSaysWhatWasNotStor
   await tab.page.context().route(/\/Upload$/, () => undefined);
   await Promise.all([tab.page.waitForRequest(/\/Upload$/), choose(tab, "Add files", file("letter.txt", "Dear"))]);
 
-  await tab.page.clock.setSystemTime(Date.now() + 16 * 60_000);
+  await tab.moveClock(16);
   await tab.page.keyboard.press("Shift");
   await tab.seesHeading("Unlock your vault");
 

@@ -92,6 +92,17 @@ export class Tab {
     await this.page.evaluate(() => dispatchEvent(new Event("focus")));
   }
 
+  /**
+   * Moves `Date.now()` in the open page, and leaves its timers alone. Playwright's clock would replace `clearInterval`, so the app could no
+   * longer stop a timer that is already running.
+   */
+  async moveClock(minutes: number): Promise<void> {
+    await this.page.evaluate((ms) => {
+      const now = Date.now;
+      Date.now = () => now() + ms;
+    }, minutes * 60_000);
+  }
+
   /** A button or a link. */
   control(name: string | RegExp): Locator {
     return this.page.getByRole("button", { name, exact: true }).or(this.page.getByRole("link", { name, exact: true }));
