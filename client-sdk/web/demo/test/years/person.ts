@@ -5,7 +5,7 @@ import type { Attention, AttentionKind, CustodianAccount, UnlockedAccount } from
 import type { NewSheetOptions, OwnSheet } from "../../../sdk/src/entries/sheets.js";
 import type { VaultClient } from "../../../sdk/src/entries/vault.js";
 import { Browser, type Closing, SECRET, type Seen, type World } from "./devices.js";
-import { allAnswer, type Day } from "./plan.js";
+import { allAnswer, type Day, THRESHOLD, without } from "./plan.js";
 
 export const digestOf = (key: Uint8Array): string => createHash("sha256").update(key).digest("hex");
 
@@ -80,7 +80,10 @@ export abstract class Person {
 
   protected check(day: Day, { key, passport, attention }: Seen): void {
     // A node without its HSM answers, and stores no record. So an unasked renewal fails, and the app asks for one at the other nodes.
-    const expected = day.events.some(({ kind }) => kind === "loseHsm") ? [...this.mayBeAsked, "renewalDue"] : this.mayBeAsked;
+    const hasLostHsm = day.events.some(({ kind }) => kind === "loseHsm");
+    // The app also asks before a threshold of new nodes gets shares (protocol.md, section 14, "Renew").
+    const isLargeChange = without(day.present, this.record).length >= THRESHOLD;
+    const expected = hasLostHsm || isLargeChange ? [...this.mayBeAsked, "renewalDue"] : this.mayBeAsked;
     expect([key, passport]).toEqual([this.key, this.passport]);
     expect(attention.filter((kind) => !expected.includes(kind as AttentionKind))).toEqual([]);
     attention.forEach((kind) => this.asked.add(kind));
