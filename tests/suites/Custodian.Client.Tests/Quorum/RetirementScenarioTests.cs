@@ -50,6 +50,18 @@ public sealed class RetirementScenarioTests
     }
 
     [Fact]
+    public void Decide_UnderAnUnconfirmedSet_DestroysNothingButInADeletion_AndRefusesNothingMore() =>
+        Assert.All(Scenarios.Values, scenario =>
+        {
+            RetirementFacts now = SituationOf(scenario, scenario.Records.ToDictionary(r => r.Key, r => Make(r.Value)));
+
+            Verdict verdict = RetirementRule.Decide(now with { View = now.View with { IsSetUnconfirmed = true } });
+
+            Assert.Equal(scenario.Expect.Refused, verdict.IsRefused);
+            Assert.Equal(now.Goal == RetirementGoal.Deletion ? scenario.Expect.Calls.Length : 0, verdict.Calls.Length);
+        });
+
+    [Fact]
     public void HasAttemptsToSpare_PublishedCases_AreDecidedAsPublished() =>
         Assert.All(Published.GetProperty("attempts").EnumerateArray(), published =>
         {
