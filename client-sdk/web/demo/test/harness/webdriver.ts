@@ -11,6 +11,9 @@ const ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
 /** WebKit's driver never answers a call if the page moves to another process meanwhile. So a test stops waiting, and looks again. */
 const UNANSWERED_MS = 10_000;
 
+/** A new screen moves the focus to its heading in an effect, which could take a key press away. React runs its effects in a message. */
+const AFTER_EFFECTS = "new Promise((end) => { const line = new MessageChannel(); line.port1.onmessage = end; line.port2.postMessage(0); })";
+
 /** The page is not there yet, or has just drawn itself again. */
 const TOO_EARLY = /^(unanswered|no such element|no such frame|stale element reference|element not interactable)/;
 
@@ -123,7 +126,7 @@ export class Browser {
   /** A click would miss if a banner pushed the screen down at that moment. Firefox drops any input while a page waits for its styles. */
   async #strike(path: string, text: string): Promise<void> {
     await this.#with(path, async (element) => {
-      if ((await this.evaluate("document.readyState")) !== "complete") {
+      if ((await this.evaluate(`${AFTER_EFFECTS}.then(() => document.readyState)`)) !== "complete") {
         throw new Error("element not interactable: the page still loads");
       }
       await callOrGoOn(`${element}/value`, { text });
