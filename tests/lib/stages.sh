@@ -87,6 +87,7 @@ tagged web web-runtimes "the SDK under Metro, esbuild, webpack and pnpm, and in 
 tagged web web-rest "the other stories in Chromium, and the SDK"
 
 seeded quickstarts "$dotnet" "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
+fixed networks "$everything" "dead addresses, slow lines and name servers, and proxies, in network namespaces; needs root" networks
 fixed fresh-trials "$everything" "the quick start and the demo, in a Debian that has only .NET and Node.js; needs root" fresh_machine
 fixed fresh-tests "$everything" "tests/run.sh in such a Debian; needs root" fresh_machine
 fixed github .github "the linters of the files for GitHub" github
@@ -163,6 +164,14 @@ quickstarts() {
     read -ra words <<<"${variants[$at]}"
     bash "$root/deploy/${words[0]}" "${words[@]:1}"
   done
+}
+
+networks() {
+  local missing
+  unshare --net true || { echo "skipped: only root can make network namespaces" && return 77; }
+  mapfile -t missing < <(lacking ip:iproute2 microsocks:microsocks tinyproxy:tinyproxy-bin)
+  need_packages "${missing[@]}"
+  /usr/bin/python3 -B "$here/stages/networks"
 }
 
 fresh_machine() { bash "$here/stages/fresh-machine.sh" "${stage#fresh-}"; }

@@ -83,7 +83,7 @@ def copy_sources(target: Target, copy: Path) -> list[Path]:
     """Returns the files to mutate. Stryker slows down all code that it reads, so the other files claim to be generated."""
     for folder in (*ROOT.glob("client-sdk/*/Custodian.*"), ROOT / "custodian/Custodian.Core"):
         shutil.copytree(folder, copy / folder.relative_to(ROOT), ignore=shutil.ignore_patterns("bin", "obj"))
-    for path in (*ROOT.glob("Directory.*"), ROOT / "BannedSymbols.txt", ROOT / "global.json", *ROOT.glob("client-sdk/*.json")):
+    for path in (*ROOT.glob("Directory.*"), *ROOT.glob("BannedSymbols*"), ROOT / "global.json", *ROOT.glob("client-sdk/*.json")):
         shutil.copy(path, copy / path.relative_to(ROOT))
     project = copy / target.project
     mutated = sorted(path for pattern in target.files.split() for path in project.glob(pattern))

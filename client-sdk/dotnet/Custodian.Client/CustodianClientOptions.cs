@@ -40,10 +40,13 @@ public sealed class CustodianClientOptions
     /// </summary>
     public CustodianLogKeys? LogKeys { get; set; }
 
-    /// <summary>How long a connection to a node may take. Default 5 s; more than zero, up to 24 h.</summary>
+    /// <summary>How long a connection to a node may take after the DNS lookup. Default 5 s; more than zero, up to 24 h.</summary>
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a node may take for one attempt at one call, connecting included. Default 10 s; 10 ms to 24 h.</summary>
+    /// <summary>
+    /// How long a node may be silent during one attempt at one call, connecting included. The next attempt gets a new connection. The DNS
+    /// lookup does not count, and neither does a transfer of at least 1 kB a second. Default 10 s; 10 ms to 24 h.
+    /// </summary>
     public TimeSpan AttemptTimeout { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
@@ -57,6 +60,12 @@ public sealed class CustodianClientOptions
     /// half as long is added. A node that asks for more than 5 s is not asked again within the operation. Default 200 ms; up to 1 h.
     /// </summary>
     public TimeSpan RetryDelay { get; set; } = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>
+    /// How long a recovery keeps resending a try that too few nodes have answered, if some node may have charged it. An outage that ends
+    /// in this time then costs no attempt, but a failure takes longer. Set it to a minute where a person waits. Default zero; up to 24 h.
+    /// </summary>
+    public TimeSpan OutageTimeout { get; set; }
 
     /// <summary>
     /// How long <see cref="CustodianClient.PrepareRecoveryAsync"/> waits for slow nodes when enough others have answered. Slow nodes are
@@ -242,6 +251,8 @@ public sealed class CustodianClientOptions
         ArgumentOutOfRangeException.ThrowIfGreaterThan(RetryDelay, TimeSpan.FromHours(1));
         ArgumentOutOfRangeException.ThrowIfLessThan(SlowNodeGrace, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(SlowNodeGrace, s_longestTime);
+        ArgumentOutOfRangeException.ThrowIfLessThan(OutageTimeout, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(OutageTimeout, s_longestTime);
         ArgumentOutOfRangeException.ThrowIfLessThan(Patience, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(Patience, s_longestTime);
         ArgumentOutOfRangeException.ThrowIfLessThan(MaxAttempts, Limits.MinAttempts);

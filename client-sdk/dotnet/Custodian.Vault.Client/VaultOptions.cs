@@ -81,7 +81,7 @@ public sealed record VaultOptions
 
     /// <summary>
     /// Makes the HTTP handler for the website that a request names. The client disposes each handler. Default null: the system's roots and
-    /// proxy.
+    /// proxy. After <see cref="CustodianProxy.UseOnly"/>, it must be a <see cref="SocketsHttpHandler"/> without a ConnectCallback.
     /// </summary>
     public Func<HttpMessageHandler>? NewWebHandler { get; init; }
 
@@ -116,10 +116,10 @@ public sealed record VaultOptions
     /// </summary>
     public Func<VaultContact, CancellationToken, Task<bool>> AllowDowngrade { get; init; } = (_, _) => Task.FromResult(true);
 
-    /// <summary>How long a connection may take. Default 5 s.</summary>
+    /// <summary>How long a connection may take after the DNS lookup. Default 5 s.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long the vault may be silent during a call, and how long the website of a request may take. Default 30 s.</summary>
+    /// <summary>How long the vault or the website of a request may be silent, or slower than 1 kB a second. Default 30 s.</summary>
     public TimeSpan SilenceTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
@@ -157,7 +157,6 @@ public sealed record VaultOptions
         {
             Token = (_, cancellation) => Token(cancellation),
             ConnectTimeout = ConnectTimeout,
-            AttemptTimeout = TimeSpan.FromHours(24),
             MaxRetries = MaxRetries,
             RetryDelay = RetryDelay,
             TimeProvider = TimeProvider,

@@ -1,3 +1,5 @@
+using Custodian.Protocol.Connecting;
+
 namespace Custodian.Cli;
 
 /// <summary>All that a command touches besides files and nodes, so that a test can give its own.</summary>
@@ -47,6 +49,9 @@ internal sealed record CommandEnvironment
     /// <summary>Makes the way to web servers: with the system's roots and proxy, and without following a redirect by itself.</summary>
     internal Func<HttpMessageHandler> NewWebHandler { get; init; } = () => new SocketsHttpHandler { AllowAutoRedirect = false };
 
+    /// <summary>Sets how the whole process connects. Tests share a process, so by default it does nothing.</summary>
+    internal Action<DeviceNetwork> UseNetwork { get; init; } = _ => { };
+
     /// <summary>Shows a web page to the person. False if there is no browser.</summary>
     internal Func<Uri, bool> OpenBrowser { get; init; } = _ => false;
 
@@ -60,6 +65,7 @@ internal sealed record CommandEnvironment
             Messages = new LossyWriter(Console.Error),
             AreMessagesRedirected = Console.IsErrorRedirected,
             Variable = Environment.GetEnvironmentVariable,
+            UseNetwork = network => DeviceNetwork.OfProcess = network,
             OpenBrowser = Browser.TryOpen,
         };
 }

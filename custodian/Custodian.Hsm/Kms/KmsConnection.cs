@@ -16,6 +16,7 @@ internal sealed class KmsConnection(KmsOptions options) : IHsmConnection, IHsmLe
     internal static readonly TimeSpan Forbearance = TimeSpan.FromSeconds(10);
 
     private readonly Lazy<AmazonKeyManagementServiceClient> kms = KmsRequests.Connect(options);
+    private readonly Lazy<Task> firstLookup = new(() => KmsHttp.LookUpAsync(options));
     private readonly TimeProvider time = options.TimeProvider;
     private readonly Lock refreshing = new();
     private volatile KmsKeySet keys = new([], null, []);
@@ -42,6 +43,7 @@ internal sealed class KmsConnection(KmsOptions options) : IHsmConnection, IHsmLe
 
     public T Send<T>(int limitMs, Func<KmsRequests, T> act)
     {
+        firstLookup.Value.Wait();
         using var limit = new CancellationTokenSource(limitMs);
         try
         {

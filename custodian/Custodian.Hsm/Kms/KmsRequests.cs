@@ -17,6 +17,7 @@ internal sealed class KmsRequests(Lazy<AmazonKeyManagementServiceClient> kms, Km
             // Requests carry records' keys. So only the node's own setting may send them elsewhere.
             var config = new AmazonKeyManagementServiceConfig { IgnoreConfiguredEndpointUrls = true, AllowAutoRedirect = false };
             (config.RetryMode, config.MaxErrorRetry) = (RequestRetryMode.Standard, 1);
+            config.HttpClientFactory = new KmsHttp();
             config.RegionEndpoint = RegionEndpoint.GetBySystemName(options.Region);
             if (options.Endpoint is { } endpoint)
             {

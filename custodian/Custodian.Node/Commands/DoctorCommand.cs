@@ -31,6 +31,7 @@ internal static class DoctorCommand
         ExaminedSpeed? Speed,
         string? Proof,
         HybridTlsFinding Tls,
+        ChainFinding? Chain,
         IReadOnlyList<IssuerReport> Issuers,
         IReadOnlyList<IssuerFinding>? FormerIssuers,
         IReadOnlyList<DatabaseFinding>? Database,
@@ -238,6 +239,7 @@ internal static class DoctorCommand
             found.Speed,
             proof,
             HybridTlsFinding.OfThisMachine(),
+            configuration.FindBrokenChain(),
             issuers,
             former.Count == 0 ? null : [.. former.Select(IssuerFinding.OfAccounts)],
             database.Count == 0 ? null : database,
@@ -284,6 +286,11 @@ internal static class DoctorCommand
                 : "UNFIT: see the parts that are marked so"
         );
         text.WriteLine($"{Word(report.Tls.IsWeaker ? Fitness.Weaker : Fitness.Good), -7}  {report.Tls.Needed}: {report.Tls.Found}");
+        if (report.Chain is { } chain)
+        {
+            text.WriteLine($"{(chain.IsSure ? Word(Fitness.Weaker) : "unsure"), -7}  a whole chain: {chain.Found}");
+        }
+
         report.Deployment?.Write(
             text,
             isDeploymentWrong ? "UNFIT    "

@@ -69,11 +69,12 @@ internal static class StatusCommand
     )
     {
         IEnumerable<string> startProblems = common.FindStartProblems(parsed);
+        Task<string[]> unreached = WitnessClient.FindUnreachedAsync(common.ReadWitnesses(parsed), cancellation);
         ReadyAnswer serving = await ReadyProbe.AskAsync(configuration, TimeProvider.System, cancellation);
         string[] warnings = [.. serving.Warnings, .. startProblems, .. configuration.Hsm.Device.Warnings];
         try
         {
-            return await PrintAsync(configuration, serving, warnings, parsed.GetValue(common.Json), cancellation);
+            return await PrintAsync(configuration, serving, warnings, await unreached, parsed.GetValue(common.Json), cancellation);
         }
         catch (Exception failure) when (common.Explain(failure, configuration) is { } why)
         {
@@ -89,6 +90,7 @@ internal static class StatusCommand
         NodeConfiguration configuration,
         ReadyAnswer serving,
         IReadOnlyList<string> warnings,
+        string[] unreached,
         bool json,
         CancellationToken cancellation
     )
@@ -103,6 +105,7 @@ internal static class StatusCommand
         [
             .. warnings,
             .. backup?.Warning is { } overdue ? [overdue] : (string[])[],
+            .. configuration.FindBrokenChain() is { IsSure: true } chain ? [chain.Found] : (string[])[],
             .. KeptClaims.FindProblems(configuration.Database, configuration.Issuers),
             .. keys.MissingKeyWarnings.Concat(keys.UnfinishedRotationWarnings).Select(key => $"{key.Label}: {key.Why}"),
         ];
@@ -126,6 +129,7 @@ internal static class StatusCommand
             TamperedOf(store),
             WitnessReport.Of(await runtime.Store.Database.ReadAsync(LogTable.ReadSafe, cancellation), runtime.Store.Time.GetUtcNow()) with
             {
+                Unreached = unreached,
                 Forked =
                 [
                     .. (await runtime.Store.Database.ReadAsync(WitnessTables.ReadForks, cancellation))
@@ -196,7 +200,7 @@ internal static class StatusCommand
         }
 
         text.WriteLine($"audit     {status.AuditEntries} entries");
-        text.WriteLine($"witnessed {status.Witnesses.Text}");
+        status.Witnesses.Write(text);
         if (status.Witnesses.Forked is { Count: > 0 } forked)
         {
             text.WriteLine($"forked    the audit logs of {string.Join(", ", forked)}; 'custodian log forks' prints the evidence");

@@ -42,6 +42,12 @@ internal sealed class BrowserGate(
             CallLog.OriginRefused(logger, SafeText.Quote(origin), suppressed);
         }
 
+        if (origin is not null && !isListed && HttpMethods.IsGet(context.Request.Method))
+        {
+            // No call is a GET. By this empty refusal, a page can tell an unlisted origin from a load balancer's error page.
+            context.Response.Headers.AccessControlAllowOrigin = "*";
+        }
+
         if (OwnAnswer(context.Request, isStranger: origin is not null && !isListed) is not { } status)
         {
             return next(context);

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
+using Custodian.Protocol.Connecting;
 using Custodian.Server.Tokens;
 using Google.Protobuf;
 using Grpc.Core;
@@ -60,8 +61,8 @@ internal sealed class CallPipeline(
         where TResponse : class
     {
         long started = time.GetTimestamp();
-        using var limit = new CancellationTokenSource(service.LongestWait, time);
-        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, context.CancellationToken);
+        using var waiting = new StallGuard(service.LongestWait, time, context.CancellationToken);
+        (context.GetHttpContext().Request.BodyReader as MeteredRequest)?.Arrived = waiting.Moved;
         var scope = new CallScope(RequestId.Draw(), waiting.Token);
         context.GetHttpContext().Response.RegisterForDispose(scope);
         context.ResponseTrailers.Add(RequestId.Trailer, scope.RequestId);
@@ -98,6 +99,17 @@ internal sealed class CallPipeline(
         {
             message = default;
             return false;
+        }
+    }
+
+    /// <summary>A thief could have begun this call before the owner ended the login, and have sent its request only now.</summary>
+    /// <exception cref="RefusedException">The login has ended, or the account is suspended.</exception>
+    internal async Task RequireAccessAsync(CallScope scope)
+    {
+        Refusal? endedLogin = ended.RefusalOf(scope.Caller!, scope.Issued, scope.Authenticated);
+        if ((endedLogin ?? (checkCaller is null ? null : await checkCaller(scope))) is { } refusal)
+        {
+            throw new RefusedException(refusal);
         }
     }
 
@@ -158,13 +170,7 @@ internal sealed class CallPipeline(
         (scope.Issued, scope.Authenticated) = (decision.Issued, decision.Authenticated);
         scope.CallSlot = http.Features.Get<Limits.CallSlot>();
 
-        // A thief could have begun this call before the owner ended the login, and have sent its request only now.
-        Refusal? endedLogin = ended.RefusalOf(caller, decision.Issued, decision.Authenticated);
-        if ((endedLogin ?? (checkCaller is null ? null : await checkCaller(scope))) is { } refusal)
-        {
-            return refusal;
-        }
-
+        await RequireAccessAsync(scope);
         return RequestFraming.IsBroken(http) ? Refusal.Invalid("request", RequestFraming.Expected) : await execute(caller, scope);
     }
 

@@ -45,6 +45,10 @@ internal sealed class RequestFraming(RequestDelegate next, ServiceProfile servic
             context.Items[Mark] = Mark;
             Empty(context);
         }
+        else if (TypeOf(context) == MethodType.ClientStreaming)
+        {
+            context.Features.Set<IRequestBodyPipeFeature>(new MeteredRequest(context.Request.BodyReader));
+        }
 
         await next(context);
     }

@@ -61,7 +61,12 @@ internal sealed class RouteTable<TService>(ServiceMethodProviderContext<TService
         context.AddClientStreamingMethod(method, [], (_, reader, call) =>
             pipeline.RunAsync<TResponse>(route.Name, call, async (caller, scope) =>
             {
-                using var request = new RequestStream<TMessage>(reader, route.Parse, call.CancellationToken);
+                using var request = new RequestStream<TMessage>(
+                    reader,
+                    route.Parse,
+                    () => pipeline.RequireAccessAsync(scope),
+                    call.CancellationToken
+                );
                 try
                 {
                     return await route.ExecuteAsync(request, caller, scope);

@@ -97,6 +97,7 @@ internal sealed class StreamedBytes : IDisposable
 internal sealed class RequestStream<TMessage>(
     IAsyncStreamReader<StreamedBytes> reader,
     Func<ArraySegment<byte>, TMessage?> parse,
+    Func<Task> requireAccess,
     CancellationToken gone
 ) : IDisposable
     where TMessage : class
@@ -105,6 +106,14 @@ internal sealed class RequestStream<TMessage>(
 
     /// <summary>Ends when the caller has gone.</summary>
     internal CancellationToken Gone => gone;
+
+    /// <summary>Reads a request of one long message. That can take hours, so the caller's access is checked again afterwards.</summary>
+    internal async Task<TMessage> ReadSingleAsync(CancellationToken waiting)
+    {
+        TMessage message = await ReadAsync(waiting) ?? throw new MalformedRequestException();
+        await requireAccess();
+        return message;
+    }
 
     /// <summary>The next message; null at the end. It counts until the next read.</summary>
     /// <param name="waiting">Ends the wait for it.</param>

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Custodian.Protocol.Connecting;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;
@@ -20,6 +21,7 @@ internal sealed class MailSender(MailSettings settings, string server, TimeProvi
     private static readonly TimeSpan GoodbyePatience = TimeSpan.FromSeconds(2);
 
     private CheckingClient? _client;
+    private Stream? _line;
 
     /// <summary>Connects and logs in, unless that is done. Each connection reads the password and the authorities again.</summary>
     /// <returns>Null if the mail server is ready.</returns>
@@ -37,7 +39,8 @@ internal sealed class MailSender(MailSettings settings, string server, TimeProvi
             string? password = settings.User is null ? null : settings.ReadPassword();
             _client = new CheckingClient(settings.Authorities?.Read()) { Timeout = Timeout.Infinite, LocalDomain = settings.GreetingName };
             SecureSocketOptions security = settings.StartsPlain ? SecureSocketOptions.StartTls : SecureSocketOptions.SslOnConnect;
-            await _client.ConnectAsync(settings.Host, settings.Port, security, waiting.Token);
+            _line = await DirectConnection.OpenAsync(settings.Host, settings.Port, DeviceNetwork.OfProcess, new Traffic(), waiting.Token);
+            await _client.ConnectAsync(_line, settings.Host, settings.Port, security, waiting.Token);
             if (password is not null)
             {
                 await _client.AuthenticateAsync(settings.User!, password, waiting.Token);
@@ -104,6 +107,7 @@ internal sealed class MailSender(MailSettings settings, string server, TimeProvi
     public void Dispose()
     {
         _client?.Dispose();
+        _line?.Dispose();
         _client = null;
     }
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
+using Custodian.Protocol.Connecting;
 
 namespace Custodian.Server.Delivery;
 
@@ -23,7 +24,6 @@ internal sealed class WebhookSender : IDisposable
             AllowAutoRedirect = false,
             UseCookies = false,
             ActivityHeadersPropagator = DistributedContextPropagator.CreateNoOutputPropagator(),
-            ConnectTimeout = settings.Patience,
             MaxResponseDrainSize = 64 * 1024,
 
             // New connections look the name up again, so a receiver can move.
@@ -36,7 +36,7 @@ internal sealed class WebhookSender : IDisposable
                     (_certificateProblem = DeliveryFailure.OfCertificate(chain, errors, url, authorities)) is null,
             },
         };
-        _http = new HttpClient(handler) { Timeout = settings.Patience };
+        _http = OutgoingHttp.NewClient(handler, settings.Patience, longestAnswer: null);
     }
 
     /// <param name="id">The notice's <c>webhook-id</c>.</param>
@@ -104,11 +104,14 @@ internal sealed class WebhookSender : IDisposable
                 FailureStage.Before,
                 _certificateProblem ?? $"does not speak TLS 1.2 or 1.3; {check}"
             ),
-            HttpRequestException { HttpRequestError: HttpRequestError.ProxyTunnelError } => Failure(
+            HttpRequestException { HttpRequestError: HttpRequestError.ProxyTunnelError } or { InnerException: ProxyException } => Failure(
                 FailureStage.Before,
                 $"cannot be reached through the proxy; {check}, HTTPS_PROXY and NO_PROXY"
             ),
-            HttpRequestException => Failure(FailureStage.During, $"ends the connection, or does not speak HTTP; {check}"),
+            HttpRequestException { InnerException: not TimeoutException } => Failure(
+                FailureStage.During,
+                $"ends the connection, or does not speak HTTP; {check}"
+            ),
             _ => Failure(FailureStage.During, $"does not answer in time; {check}"),
         };
     }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Custodian.Protocol.Connecting;
 using Custodian.Server.Limits;
 using Custodian.Server.Tls;
 
@@ -70,7 +71,7 @@ internal static class ReadyProbe
         };
 
         // The handshake is most of the server's work for this answer. An operator of a slow machine allows more time for both.
-        using var http = new HttpClient(handler) { Timeout = server.Deadlines.Handshake, MaxResponseContentBufferSize = MaxAnswerBytes };
+        using HttpClient http = OutgoingHttp.NewClient(handler, server.Deadlines.Handshake, MaxAnswerBytes);
         try
         {
             using HttpResponseMessage response = await http.GetAsync(AddressOf(server), cancellation);
@@ -104,20 +105,19 @@ internal static class ReadyProbe
     /// <summary>If this machine is a trusted proxy, for example because a load balancer runs on it, the node expects a header.</summary>
     private static async ValueTask<Stream> ConnectAsync(DnsEndPoint node, ServerSettings server, CancellationToken cancellation)
     {
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        var line = (NetworkStream)await DirectConnection.OpenAsync(node.Host, node.Port, DeviceNetwork.OfProcess, new(), cancellation);
         try
         {
-            await socket.ConnectAsync(node, cancellation);
-            if (server.Limits.Proxies.Contains((socket.LocalEndPoint as IPEndPoint)?.Address))
+            if (server.Limits.Proxies.Contains((line.Socket.LocalEndPoint as IPEndPoint)?.Address))
             {
-                await socket.SendAsync(ProxyHeader.Local.ToArray(), cancellation);
+                await line.WriteAsync(ProxyHeader.Local.ToArray(), cancellation);
             }
 
-            return new NetworkStream(socket, ownsSocket: true);
+            return line;
         }
         catch
         {
-            socket.Dispose();
+            await line.DisposeAsync();
             throw;
         }
     }

@@ -3,6 +3,7 @@ using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using Custodian.Server.Data;
 using Custodian.Server.Files;
+using Custodian.Server.Log;
 using Custodian.Server.Settings;
 
 namespace Custodian.Server.Host;
@@ -137,6 +138,10 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
     internal IEnumerable<string> FindStartProblems(ParseResult parsed) =>
         Load(parsed, SectionsOfServe)
             .Mistakes.Select(mistake => $"{mistake}; a running server goes on with what it has read, but does not start again");
+
+    /// <summary>The witnesses as <c>serve</c> knows them. Other commands do not read all of their files.</summary>
+    internal WitnessSettings ReadWitnesses(ParseResult parsed) =>
+        Load(parsed, SectionsOfServe).Configuration?.Witnesses ?? WitnessSettings.None;
 
     /// <summary>Words a failure for the operator. Null for an unexpected exception.</summary>
     internal virtual OperatorException? Explain(Exception failure, T configuration) =>

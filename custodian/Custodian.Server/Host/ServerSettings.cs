@@ -72,7 +72,10 @@ internal abstract record ServerSettings
     /// <summary>Where its notices go.</summary>
     internal required NoticeSettings Notices { get; init; }
 
-    /// <summary>Longer than any call takes. A stop waits this long for the calls that were accepted.</summary>
+    internal ChainFinding? FindBrokenChain() =>
+        ChainFinding.Of(Tls, Witnesses.Sets.SelectMany(set => set.Nodes).FirstOrDefault(node => node.Id?.Value == Name));
+
+    /// <summary>Longer than any call takes once its request has arrived. A stop waits this long for the calls that were accepted.</summary>
     internal abstract TimeSpan LongestCall { get; }
 
     /// <summary>The longest request in bytes; null for no limit.</summary>

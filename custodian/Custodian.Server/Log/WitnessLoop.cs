@@ -251,7 +251,7 @@ internal sealed class WitnessLoop(
         }
         else if (!_isReported && time.GetElapsedTime(_fineAt) >= BeforeWarning)
         {
-            LogLines.NotCosigned(logger, witness.Name, problem);
+            LogLines.NotCosigned(logger, witness.Name, witness.Client.Failure is { } cause ? $"{problem}: {cause}" : problem);
             _isReported = true;
         }
     }

@@ -16,6 +16,9 @@ internal sealed record WitnessReport(bool IsWitnessed, long? Entries, DateTimeOf
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Forked { get; init; }
 
+    /// <summary>Each witness that the command could not reach, with the cause.</summary>
+    public IReadOnlyList<string> Unreached { get; init; } = [];
+
     /// <summary>After this time, a report no longer counts. A running server stores its newest safe checkpoint once a minute.</summary>
     private static readonly TimeSpan Fresh = TimeSpan.FromMinutes(3);
 
@@ -45,6 +48,10 @@ internal sealed record WitnessReport(bool IsWitnessed, long? Entries, DateTimeOf
             (_, true) => $"{Entries} entries by {string.Join(", ", By)} at {Restoration.FormatTime(At!.Value.ToUnixTimeMilliseconds())}",
             _ => $"not witnessed since {Restoration.FormatTime(At!.Value.ToUnixTimeMilliseconds())}",
         };
+
+    /// <summary>Writes the lines of <c>status</c>.</summary>
+    internal void Write(TextWriter text) =>
+        text.WriteLine($"witnessed {Text}{string.Concat(Unreached.Select(witness => $"\n          cannot reach {witness}"))}");
 
     /// <summary>A cosignature begins with its time. The line comes from the database unchecked, so its format is checked here.</summary>
     private static bool IsCosignature(NoteSignature line) =>

@@ -26,11 +26,13 @@ internal sealed record ServerCertificate(X509Certificate2 Certificate, X509Certi
     }
 
     /// <summary>Until when it is valid. Null if its files cannot be used. A running server then keeps its last good certificate.</summary>
-    internal static DateTime? FindEnd(TlsSettings tls)
+    internal static DateTime? FindEnd(TlsSettings tls) => TryLoad(tls)?.End.UtcDateTime;
+
+    internal static ServerCertificate? TryLoad(TlsSettings tls)
     {
         try
         {
-            return Load(tls).End.UtcDateTime;
+            return Load(tls);
         }
         catch (OperatorException)
         {

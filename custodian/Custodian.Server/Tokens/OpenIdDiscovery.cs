@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Security.Cryptography.X509Certificates;
+using Custodian.Protocol.Connecting;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
 namespace Custodian.Server.Tokens;
@@ -48,7 +49,7 @@ internal static class OpenIdDiscovery
 
         SocketsHttpHandler connection = Connection(issuer.CaFile);
         connection.AllowAutoRedirect = false;
-        using var http = new HttpClient(connection) { Timeout = issuer.DocumentWait };
+        using HttpClient http = OutgoingHttp.NewClient(connection, issuer.DocumentWait, longestAnswer: null);
         using HttpResponseMessage answer = await http.GetAsync(address, HttpCompletionOption.ResponseHeadersRead, cancellation);
         return answer.Headers.Location;
     }
@@ -65,11 +66,7 @@ internal static class OpenIdDiscovery
         }
 
         // A new client for each document: it takes up changes of DNS and of the CA file.
-        using var http = new HttpClient(Connection(issuer.CaFile))
-        {
-            Timeout = issuer.DocumentWait,
-            MaxResponseContentBufferSize = LongestDocument,
-        };
+        using HttpClient http = OutgoingHttp.NewClient(Connection(issuer.CaFile), issuer.DocumentWait, LongestDocument);
         try
         {
             using HttpResponseMessage answer = await http.GetAsync(uri, cancellation);
@@ -77,9 +74,9 @@ internal static class OpenIdDiscovery
                 ? await answer.Content.ReadAsStringAsync(cancellation)
                 : throw new IOException($"{SafeText.Quote(address)} answers with HTTP status {(int)answer.StatusCode}");
         }
-        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        catch (HttpRequestException late) when (late.InnerException is TimeoutException)
         {
-            throw new IOException($"{SafeText.Quote(address)} does not answer in time");
+            throw new IOException($"{SafeText.Quote(address)} does not answer in time: {late.Message}");
         }
     }
 

@@ -69,7 +69,7 @@ internal sealed class ChangeFlow(
     )
     {
         database.Require();
-        ChangeRequest wire = await request.ReadAsync(end) ?? throw new MalformedRequestException();
+        ChangeRequest wire = await request.ReadSingleAsync(end);
         VaultAccount account = profile.AccountOf(caller, wire.VaultId);
         var claimed = VaultChange.ReadUnverified(wire.Change);
         ChangeLength.Check(wire.Change, claimed);

@@ -73,7 +73,7 @@ internal sealed class IndexFlow(
         async Task<Outcome<PutIndexResponse>> ReceiveAsync(CancellationToken end)
         {
             database.Require();
-            PutIndexRequest wire = await request.ReadAsync(end) ?? throw new MalformedRequestException();
+            PutIndexRequest wire = await request.ReadSingleAsync(end);
             VaultAccount account = profile.AccountOf(caller, wire.VaultId);
             AccountHead owner = await store.Database.ReadAsync(sql => FindOwner(sql, store.Rows.Of(account)), end);
             IndexUpdate update = Check(wire, account, owner);

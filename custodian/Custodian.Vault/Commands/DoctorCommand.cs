@@ -50,6 +50,7 @@ internal static class DoctorCommand
                 [
                     .. CheckDisk(configuration),
                     CheckCertificate(configuration.Tls),
+                    .. configuration.FindBrokenChain() is { } chain ? [PartOf(chain)] : (Part[])[],
                     PartOf(HybridTlsFinding.OfThisMachine()),
                     .. CheckDeployment(configuration),
                     .. await CheckIssuersAsync(configuration, cancellation),
@@ -67,6 +68,9 @@ internal static class DoctorCommand
     }
 
     private static Part PartOf(HybridTlsFinding tls) => new(tls.Needed, IsGood: true, tls.Found) { IsWeaker = tls.IsWeaker };
+
+    private static Part PartOf(ChainFinding chain) =>
+        new("a whole chain", IsGood: true, chain.Found, chain.IsSure) { IsWeaker = chain.IsSure };
 
     private static Part PartOf(NoticeFinding way) => new(way.Needed, way.IsGood, way.Found, way.IsSure);
 

@@ -50,25 +50,35 @@ internal static class StatusCommand
             """,
             [],
             (parsed, configuration, cancellation) =>
-                RunAsync(configuration, options.FindStartProblems(parsed), parsed.GetValue(options.Json), cancellation)
+                RunAsync(
+                    configuration,
+                    options.FindStartProblems(parsed),
+                    options.ReadWitnesses(parsed),
+                    parsed.GetValue(options.Json),
+                    cancellation
+                )
         );
     }
 
     private static async Task<int> RunAsync(
         VaultConfiguration configuration,
         IEnumerable<string> startProblems,
+        WitnessSettings witnesses,
         bool json,
         CancellationToken cancellation
     )
     {
         configuration.RequireDatabase();
+        Task<string[]> unreached = WitnessClient.FindUnreachedAsync(witnesses, cancellation);
         ReadyAnswer serving = await ReadyProbe.AskAsync(configuration, TimeProvider.System, cancellation);
         IssuerKeyProbe[] issuers = await Task.WhenAll(
             configuration.Issuers.Select(issuer => IssuerKeyProbe.TakeAsync(issuer, cancellation))
         );
         var backup = BackupAge.Of(configuration, configuration.Database.Read(VaultDatabase.ReadIdentity).CreatedMs);
-        string[] warnings = [.. serving.Warnings, .. startProblems.Append(backup?.Warning).OfType<string>()];
+        string? chain = configuration.FindBrokenChain() is { IsSure: true } broken ? broken.Found : null;
+        string[] warnings = [.. serving.Warnings, .. startProblems.Append(backup?.Warning).Append(chain).OfType<string>()];
         Status status = Read(configuration, serving, warnings, issuers);
+        status = status with { Witnesses = status.Witnesses with { Unreached = await unreached } };
         Terminal.Print(json, status, text => Write(status, serving, backup, text));
         return serving.IsReady != true ? ExitCode.NotReady
             : backup is { Fails: true } ? ExitCode.Findings
@@ -135,7 +145,7 @@ internal static class StatusCommand
         text.WriteLine($"uploads   {status.Uploads} that no change has named yet");
         text.WriteLine($"grants    {status.GrantsInForce} not withdrawn");
         text.WriteLine($"log       {status.LogEntries} entries");
-        text.WriteLine($"witnessed {status.Witnesses.Text}");
+        status.Witnesses.Write(text);
         text.WriteLine($"database  {status.DatabaseBytes} bytes; {(isShared ? "this replica's" : "the")} disk has {status.FreeBytes} free");
         text.WriteLine($"backup    {backup?.Text ?? "unknown: the tools of PostgreSQL make it"}");
         text.WriteLine(

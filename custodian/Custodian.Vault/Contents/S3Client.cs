@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Amazon.Runtime;
 using Amazon.Runtime.Internal;
 using Amazon.S3;
+using Custodian.Protocol.Connecting;
 using Custodian.Server.Settings;
 
 namespace Custodian.Vault.Service.Contents;
@@ -89,7 +90,12 @@ internal sealed class S3Client : AmazonS3Client
 
     private sealed class Connections(S3Settings settings) : HttpClientFactory, IDisposable
     {
-        private readonly HttpClient _http = new(new OneAddress(settings)) { Timeout = Timeout.InfiniteTimeSpan };
+        private readonly HttpClient _http = OutgoingHttp.NewClient(
+            OneAddress.Connect(settings),
+            Timeout.InfiniteTimeSpan,
+            longestAnswer: null,
+            filter: new OneAddress(settings)
+        );
 
         public override HttpClient CreateHttpClient(IClientConfig clientConfig) => _http;
 
@@ -101,14 +107,14 @@ internal sealed class S3Client : AmazonS3Client
     }
 
     /// <summary>Sends requests only to the endpoint. The SDK would follow the store's redirect to any address, with a signature.</summary>
-    private sealed class OneAddress(S3Settings settings) : DelegatingHandler(Connect(settings))
+    private sealed class OneAddress(S3Settings settings) : DelegatingHandler
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
             settings.Endpoint.IsBaseOf(request.RequestUri!)
                 ? base.SendAsync(request, cancellationToken)
                 : throw new IOException("it redirects to another address");
 
-        private static SocketsHttpHandler Connect(S3Settings settings) =>
+        internal static SocketsHttpHandler Connect(S3Settings settings) =>
             new()
             {
                 SslOptions =

@@ -17,8 +17,6 @@ namespace Custodian.Client;
 /// </remarks>
 public sealed class ClientCredentialsTokens : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-
     private readonly string _issuer;
     private readonly string _clientId;
     private readonly string _clientSecret;
@@ -39,10 +37,7 @@ public sealed class ClientCredentialsTokens : IDisposable
 
         // A redirect would carry the client secret to an address that nobody has checked.
         var handler = new SocketsHttpHandler { AllowAutoRedirect = false, PooledConnectionLifetime = TimeSpan.FromMinutes(5) };
-        _http = new HttpClient(new PunctualHandler(Patience, timeProvider ?? TimeProvider.System) { InnerHandler = handler })
-        {
-            Timeout = Timeout.InfiniteTimeSpan,
-        };
+        _http = OpenIdProvider.NewClient(handler, timeProvider ?? TimeProvider.System);
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using System.Net;
+using Custodian.Protocol.Connecting;
 using Duende.IdentityModel;
 using Duende.IdentityModel.Client;
 using Duende.IdentityModel.OidcClient;
@@ -14,9 +15,9 @@ internal sealed class OpenIdProvider(CustodianLogin login, TimeProvider time) : 
     /// <summary>The code of Entra ID for a resource that it does not know, in place of <c>invalid_target</c>.</summary>
     private const string InvalidResource = "invalid_resource";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private const int LongestAnswer = 1024 * 1024;
 
-    private readonly HttpClient _http = new(new PunctualHandler(Patience, time)) { Timeout = Timeout.InfiniteTimeSpan };
+    private readonly HttpClient _http = NewClient(new SocketsHttpHandler(), time);
     private DiscoveryDocumentResponse? _discovered;
 
     // OpenID Connect Core 1.0 section 11: a refresh token is only given if the user is asked for consent.
@@ -36,6 +37,16 @@ internal sealed class OpenIdProvider(CustodianLogin login, TimeProvider time) : 
         );
 
     private IEnumerable<string> Resources => login.Nodes.Values.Select(node => node.Resource).OfType<string>();
+
+    /// <summary>
+    /// Keeps no idle connection for long, because the device may change its network. A request for tokens cannot be sent again if it gets
+    /// no answer, since a code or refresh token is valid only once.
+    /// </summary>
+    internal static HttpClient NewClient(SocketsHttpHandler handler, TimeProvider time)
+    {
+        handler.PooledConnectionIdleTimeout = TimeSpan.FromSeconds(2);
+        return OutgoingHttp.NewClient(handler, DeviceNetwork.OfProcess.ProviderTimeout, LongestAnswer, time);
+    }
 
     /// <summary>Logs in with a browser (authorisation code with PKCE). See <see cref="ILoginTokens.LogInAsync"/>.</summary>
     /// <returns>The refresh token, and the user's name if the provider tells it.</returns>

@@ -39,10 +39,7 @@ public abstract class CustodyException : Exception
         );
 
     private protected static bool AnyTransient(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
-        nodes.Values.Any(outcome =>
-            outcome.Condition is NodeCondition.Unreachable or NodeCondition.TimedOut or NodeCondition.Unanswered
-            || outcome.Refusal?.Reason is RefusalReason.Overloaded or RefusalReason.HsmUnavailable or RefusalReason.StorageUnavailable
-        );
+        nodes.Values.Any(outcome => outcome.IsTransient || outcome.Condition == NodeCondition.Unanswered);
 
     private protected static string InSeconds(TimeSpan wait) => $"{Math.Ceiling(wait.TotalSeconds):0} s";
 }

@@ -22,6 +22,11 @@ public sealed record NodeOutcome(NodeCondition Condition, string Explanation, No
     /// <summary>Whether its answer is used.</summary>
     internal bool HasAnswered => Condition is NodeCondition.Answered or NodeCondition.OutdatedSet;
 
+    /// <summary>Whether the same call may succeed soon.</summary>
+    internal bool IsTransient =>
+        Condition is NodeCondition.Unreachable or NodeCondition.TimedOut
+        || Refusal?.Reason is RefusalReason.Overloaded or RefusalReason.HsmUnavailable or RefusalReason.StorageUnavailable;
+
     /// <summary>Whether the server is older than the call.</summary>
     internal bool IsUnknownCall { get; init; }
 

@@ -3,12 +3,22 @@ namespace Custodian.Client;
 /// <summary>Fewer nodes did what was asked than the operation needs; <see cref="CustodyException.Nodes"/> says why each did not.</summary>
 public class TooFewNodesException : CustodyException
 {
-    internal TooFewNodesException(int needed, int answered, IReadOnlyDictionary<NodeId, NodeOutcome> nodes, bool costAttempt = false)
+    internal TooFewNodesException(
+        int needed,
+        int answered,
+        IReadOnlyDictionary<NodeId, NodeOutcome> nodes,
+        bool costAttempt = false,
+        bool mayHaveCost = false
+    )
         : base(
             $"{needed} nodes are needed and {answered} did what was asked: {Describe(nodes)}"
-                + (costAttempt ? "; this cost an attempt, so do not try again before the nodes are back" : ""),
+                + (
+                    costAttempt ? "; this cost an attempt, so do not try again before the nodes are back"
+                    : mayHaveCost ? "; this may have cost an attempt"
+                    : ""
+                ),
             nodes
-        ) => (Needed, Answered, CostAttempt) = (needed, answered, costAttempt);
+        ) => (Needed, Answered, CostAttempt, MayHaveCostAttempt) = (needed, answered, costAttempt, costAttempt || mayHaveCost);
 
     private protected TooFewNodesException(string message, int needed, int answered, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
         : base(message, nodes) => (Needed, Answered) = (needed, answered);
@@ -23,6 +33,9 @@ public class TooFewNodesException : CustodyException
     /// Whether nodes have charged the try. Only a recovery gives it back. So more tries can lock the key, also with the right secret.
     /// </summary>
     public bool CostAttempt { get; }
+
+    /// <summary>Whether nodes have charged the try, or may have charged it while their answers were lost.</summary>
+    public bool MayHaveCostAttempt { get; }
 
     /// <inheritdoc/>
     public override bool IsTransient => !CostAttempt && AnyTransient(Nodes);

@@ -24,16 +24,17 @@ internal sealed class AttemptLedger
     /// <param name="node">The node.</param>
     /// <param name="outcome">The outcome of the call's last send.</param>
     /// <param name="mayHaveActed">Whether the answer to some send was lost, so that the node may have charged it.</param>
-    internal void Settle(RecordId record, NodeId node, NodeOutcome outcome, bool mayHaveActed)
+    /// <returns>Whether the attempt still counts.</returns>
+    internal bool Settle(RecordId record, NodeId node, NodeOutcome outcome, bool mayHaveActed)
     {
         if (ShowsNoSendCharged(outcome) || (ShowsLastSendUncharged(outcome) && !mayHaveActed))
         {
             Change(record, node, own => own with { UnderWay = own.UnderWay - 1 });
+            return false;
         }
-        else
-        {
-            Keep(record, node);
-        }
+
+        Keep(record, node);
+        return true;
     }
 
     /// <summary>How many attempts a Confirm certainly erases if it is sent now.</summary>

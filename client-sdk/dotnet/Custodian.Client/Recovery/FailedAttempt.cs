@@ -15,6 +15,9 @@ internal sealed record FailedAttempt
     /// <summary>Whether a node has answered, and so has charged the attempt.</summary>
     internal required bool IsCharged { get; init; }
 
+    /// <inheritdoc cref="RecoveryAttempt.MayBeCharged"/>
+    internal required bool MayBeCharged { get; init; }
+
     /// <summary>How many of the participants that responded may hold the record.</summary>
     internal required int NodesWithRecord { get; init; }
 
@@ -69,6 +72,7 @@ internal sealed record FailedAttempt
         {
             Good = attempt.Good,
             IsCharged = attempt.Answers.Any(a => a.Sequence is not null),
+            MayBeCharged = attempt.MayBeCharged,
             NodesWithRecord = attempt.Header.Participants.Count(p => MayHold(attempt, now, p.Node)),
             Outcomes = attempt.Header.Participants.ToImmutableDictionary(p => p.Node, p => attempt.Outcomes[p.Node]),
             Remaining = attempt.Header.Participants.ToImmutableDictionary(p => p.Node, p => RemainingAt(attempt, p.Node)),

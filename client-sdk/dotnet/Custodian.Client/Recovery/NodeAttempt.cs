@@ -21,6 +21,8 @@ internal sealed class NodeAttempt : IDisposable
     private readonly ReportedRecord? _before;
     private readonly int _explainedElsewhere;
     private readonly AttemptId _attempt = AttemptId.Draw();
+    private ByteString? _blinded;
+    private NodeOutcome? _lastFailure;
     private int _own;
     private int? _listedForeign;
 
@@ -41,9 +43,12 @@ internal sealed class NodeAttempt : IDisposable
 
     internal NodeId Node => _participant.Node;
 
+    /// <summary>Whether the node has charged the attempt, or may have.</summary>
+    internal bool MayBeCharged { get; private set; }
+
     private int ForeignBefore => _before?.Foreign ?? 0;
 
-    /// <summary>Sends the attempt to the node. It never throws: a cancelled attempt is returned as unanswered.</summary>
+    /// <summary>Sends the attempt to the node, or sends it again. It never throws: a cancelled attempt is returned as unanswered.</summary>
     internal async Task<NodeAnswer> RunAsync(CancellationToken cancellation)
     {
         try
@@ -52,7 +57,7 @@ internal sealed class NodeAttempt : IDisposable
             {
                 RecordId = ByteString.CopyFrom(_header.RecordId.ToArray()),
                 AttemptId = ByteString.CopyFrom(_attempt.ToArray()),
-                Blinded = _input.Blind(),
+                Blinded = _blinded ??= _input.Blind(),
             };
             cancellation.ThrowIfCancellationRequested();
 
@@ -62,7 +67,9 @@ internal sealed class NodeAttempt : IDisposable
             ).ConfigureAwait(false);
             if (!reply.IsAnswer)
             {
-                return Answer(reply.Outcome);
+                // During an outage, the refresh of a token can fail too. That must not end the resends.
+                _lastFailure = reply.Outcome.Condition == NodeCondition.NoToken ? _lastFailure ?? reply.Outcome : reply.Outcome;
+                return Answer(_lastFailure);
             }
 
             // If the answer shows more unexplained attempts than before, Describe is sent again to learn who made them. A node that did not
@@ -88,7 +95,17 @@ internal sealed class NodeAttempt : IDisposable
 
     private async Task<Reply<EvaluateResponse>> CountedAsync(EvaluateRequest request, CancellationToken cancellation)
     {
-        _operation.Core.DeviceAttempts.Remember(request.Blinded.Span);
+        if (MayBeCharged)
+        {
+            // The ledger has this attempt already.
+            return await _operation.EvaluateAsync(Node, request, cancellation).ConfigureAwait(false);
+        }
+
+        if (_lastFailure is null)
+        {
+            _operation.Core.DeviceAttempts.Remember(request.Blinded.Span);
+        }
+
         AttemptLedger own = _operation.Core.Ledger;
         using AttemptLedger.Reading reading = own.Watch(Node);
         own.Add(_header.RecordId, Node);
@@ -96,7 +113,7 @@ internal sealed class NodeAttempt : IDisposable
         {
             Reply<EvaluateResponse> reply = await _operation.EvaluateAsync(Node, request, cancellation).ConfigureAwait(false);
             _own = reading.Most(_header.RecordId);
-            own.Settle(_header.RecordId, Node, reply.Outcome, reply.MayHaveActed);
+            MayBeCharged = own.Settle(_header.RecordId, Node, reply.Outcome, reply.MayHaveActed);
             return reply;
         }
         catch

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Threading.Channels;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
@@ -13,11 +14,12 @@ namespace Custodian.Client.Recovery;
 internal sealed class RecoveryAttempt : IDisposable
 {
     private readonly Operation _operation;
-    private readonly Channel<NodeAnswer> _channel = Channel.CreateUnbounded<NodeAnswer>();
+    private readonly ImmutableArray<NodeAttempt> _attempts;
     private readonly CancellationTokenSource _ending;
     private readonly List<NodeAnswer> _answers = [];
     private readonly SubsetSearch _search;
-    private readonly StageProgress _progress;
+    private Channel<NodeAnswer> _channel;
+    private StageProgress _progress;
     private RecordKeys? _keys;
 
     private RecoveryAttempt(Operation operation, HeldRecord record, SecretBytes stretched, ImmutableArray<HeaderParticipant> asked)
@@ -28,9 +30,8 @@ internal sealed class RecoveryAttempt : IDisposable
         Stretched = new SecretBytes(stretched.Span);
         _ending = CancellationTokenSource.CreateLinkedTokenSource(operation.Core.Closing);
         _search = new SubsetSearch(record.Header.Threshold, IsRecoveryKey);
-        _progress = new StageProgress(operation.Progress, CustodyStage.Evaluating, asked.Length);
-        ImmutableArray<NodeAttempt> attempts = [.. asked.Select(p => new NodeAttempt(operation, record, p, stretched))];
-        _ = RunAllAsync(attempts, _ending.Token);
+        _attempts = [.. asked.Select(p => new NodeAttempt(operation, record, p, stretched))];
+        Send(_attempts, pauses: []);
     }
 
     internal HeldRecord Record { get; }
@@ -52,6 +53,9 @@ internal sealed class RecoveryAttempt : IDisposable
     /// <summary>How many answers so far have passed <see cref="AnswerCheck"/>.</summary>
     internal int Good => _search.Count;
 
+    /// <summary>Whether some node has charged the try, or may have charged it while its answer was lost.</summary>
+    internal bool MayBeCharged => _attempts.Any(attempt => attempt.MayBeCharged);
+
     /// <summary>The keys that are derived from the recovery key; null until the key shares have combined to that key.</summary>
     internal RecordKeys? Keys => _keys;
 
@@ -72,12 +76,34 @@ internal sealed class RecoveryAttempt : IDisposable
     internal static RecoveryAttempt StartAt(Operation operation, HeldRecord record, SecretBytes stretched, ImmutableArray<NodeId> nodes) =>
         new(operation, record, stretched, [.. record.Header.Participants.Where(p => nodes.Contains(p.Node))]);
 
+    /// <summary>Searches for the recovery key. During an outage, it resends this try, because a new one would cost another attempt.</summary>
+    /// <exception cref="OperationCanceledException">Cancelled.</exception>
+    internal async Task<bool> FindAsync(CancellationToken cancellation)
+    {
+        CustodianClientOptions options = _operation.Core.Options;
+        long? firstFailure = null;
+        while (!await SearchAsync(cancellation).ConfigureAwait(false))
+        {
+            firstFailure ??= options.TimeProvider.GetTimestamp();
+            TimeSpan left = options.OutageTimeout - options.TimeProvider.GetElapsedTime(firstFailure.Value);
+            var pauses = OutageRule.Resends(_answers.Select(a => (a.Node, a.Outcome)), Header.Threshold - Good, left);
+            if (!MayBeCharged || pauses.Count == 0)
+            {
+                return false;
+            }
+
+            _answers.RemoveAll(answer => pauses.ContainsKey(answer.Node));
+            Send([.. _attempts.Where(attempt => pauses.ContainsKey(attempt.Node))], pauses);
+        }
+
+        return true;
+    }
+
     /// <summary>
     /// Reads answers until their key shares combine to the recovery key. Returns false if they do not after all answers, or after a timeout
     /// that begins once a threshold of valid answers has arrived.
     /// </summary>
-    /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    internal async Task<bool> FindAsync(CancellationToken cancellation)
+    private async Task<bool> SearchAsync(CancellationToken cancellation)
     {
         CustodianClientOptions options = _operation.Core.Options;
         using CancellationTokenSource patience = new(Timeout.InfiniteTimeSpan, options.TimeProvider);
@@ -141,15 +167,36 @@ internal sealed class RecoveryAttempt : IDisposable
             answer.Dispose();
         }
 
-        // The token source can be disposed now, because the channel completes only after the last call that uses it has ended.
+        // These can be disposed now, because the channel completes only after the last call that uses them has ended.
         _ending.Dispose();
+        foreach (NodeAttempt attempt in _attempts)
+        {
+            attempt.Dispose();
+        }
     }
 
-    private async Task RunAllAsync(ImmutableArray<NodeAttempt> attempts, CancellationToken cancellation)
+    /// <summary>Begins a round of calls. All answers of the round before must have been read.</summary>
+    [MemberNotNull(nameof(_channel), nameof(_progress))]
+    private void Send(ImmutableArray<NodeAttempt> attempts, Dictionary<NodeId, TimeSpan> pauses)
+    {
+        _channel = Channel.CreateUnbounded<NodeAnswer>();
+        _progress = new StageProgress(_operation.Progress, CustodyStage.Evaluating, attempts.Length, isResend: pauses.Count > 0);
+        _ = RunAllAsync(attempts, pauses, _ending.Token);
+    }
+
+    private async Task RunAllAsync(
+        ImmutableArray<NodeAttempt> attempts,
+        Dictionary<NodeId, TimeSpan> pauses,
+        CancellationToken cancellation
+    )
     {
         try
         {
-            await Task.WhenAll(attempts.Select(a => Task.Run(() => RunOneAsync(a, cancellation), CancellationToken.None)))
+            await Task.WhenAll(
+                    attempts.Select(a =>
+                        Task.Run(() => RunOneAsync(a, pauses.GetValueOrDefault(a.Node), cancellation), CancellationToken.None)
+                    )
+                )
                 .ConfigureAwait(false);
         }
         finally
@@ -159,13 +206,22 @@ internal sealed class RecoveryAttempt : IDisposable
         }
     }
 
-    private async Task RunOneAsync(NodeAttempt attempt, CancellationToken cancellation)
+    private async Task RunOneAsync(NodeAttempt attempt, TimeSpan pause, CancellationToken cancellation)
     {
-        using (attempt)
+        if (pause > TimeSpan.Zero)
         {
-            NodeAnswer answer = await attempt.RunAsync(cancellation).ConfigureAwait(false);
-            await _channel.Writer.WriteAsync(answer, CancellationToken.None).ConfigureAwait(false);
+            CustodianClientOptions options = _operation.Core.Options;
+            await Task.Delay(NodePipeline.Later(pause, options), options.TimeProvider, cancellation)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+
+        NodeAnswer answer = await attempt.RunAsync(cancellation).ConfigureAwait(false);
+        if (!answer.Outcome.IsTransient)
+        {
+            attempt.Dispose();
+        }
+
+        await _channel.Writer.WriteAsync(answer, CancellationToken.None).ConfigureAwait(false);
     }
 
     /// <summary>Records a node's answer. Returns true if its key share is the share with which the recovery key is first found.</summary>

@@ -108,7 +108,7 @@ internal sealed class RecoveryFailure(
             failed.Delay is not null || failed.IsExhausted ? Locked(failed.Delay, failed.AttemptsLeft, outcomes)
                 : failed.Outcomes.Values.Count(MissingRecordReason.IsTokenTrouble) >= threshold - failed.Good
                     ? new TokenRejectedException("too few nodes take the access tokens", outcomes)
-                : new TooFewNodesException(threshold, failed.Good, outcomes, failed.IsCharged)
+                : new TooFewNodesException(threshold, failed.Good, outcomes, failed.IsCharged, failed.MayBeCharged)
         );
     }
 

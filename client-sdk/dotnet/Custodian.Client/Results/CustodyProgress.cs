@@ -42,4 +42,8 @@ public enum CustodyStage
 /// <param name="Done">How many nodes have answered or failed in this stage.</param>
 /// <param name="Total">How many nodes the stage asks; 1 for work of the device itself. Never 0, so a progress bar can show Done /
 /// Total.</param>
-public sealed record CustodyProgress(CustodyStage Stage, NodeId? Node, NodeOutcome? Outcome, int Done, int Total);
+public sealed record CustodyProgress(CustodyStage Stage, NodeId? Node, NodeOutcome? Outcome, int Done, int Total)
+{
+    /// <summary>Whether the stage waits for nodes that have failed; see <see cref="CustodianClientOptions.OutageTimeout"/>.</summary>
+    public bool IsResend { get; init; }
+}

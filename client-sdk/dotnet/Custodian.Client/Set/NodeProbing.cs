@@ -1,8 +1,10 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Custodian.Client.Transport;
+using Custodian.Protocol.Connecting;
 using Custodian.Protocol.Sets;
 
 namespace Custodian.Client.Set;
@@ -16,7 +18,9 @@ internal static class NodeProbing
     internal static async Task<NodeProbe> AskAsync(CustodianNode node, CustodianClientOptions options, CancellationToken cancellation)
     {
         NodeProbe probe = new(node.Id, NodeOutcome.Unanswered);
-        NodeDialer dialer = new(node, DeviceNetwork.OfSystem, options.TimeProvider, shown: certificate => probe = With(probe, certificate));
+        NodeDialer dialer = new(node, DeviceNetwork.OfProcess, options.TimeProvider, shown: certificate =>
+            probe = With(probe, certificate)
+        );
         Reply<HttpResponseMessage> reply = await GetAsync(dialer, new(node.Address, Probes.ReadyPath), options, cancellation)
             .ConfigureAwait(false);
         using HttpResponseMessage? answer = reply.Value;
@@ -31,7 +35,7 @@ internal static class NodeProbing
         CancellationToken cancellation
     )
     {
-        NodeDialer dialer = new(node, DeviceNetwork.OfSystem, options.TimeProvider);
+        NodeDialer dialer = new(node, DeviceNetwork.OfProcess, options.TimeProvider);
         Uri question = new(node.Address, $"{FollowedSet.Path}?{FollowedSet.Parameter}={set}");
         using HttpResponseMessage? answer = (await GetAsync(dialer, question, options, cancellation).ConfigureAwait(false)).Value;
         return answer?.StatusCode switch
@@ -53,26 +57,17 @@ internal static class NodeProbing
         CancellationToken cancellation
     )
     {
-        using HttpClient http = new(NodeHandler.Create(dialer, options.ConnectTimeout))
-        {
-            Timeout = Timeout.InfiniteTimeSpan,
-            MaxResponseContentBufferSize = LongestAnswer,
-            DefaultRequestVersion = HttpVersion.Version20,
-            DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact,
-        };
-        using CancellationTokenSource patience = new(options.AttemptTimeout, options.TimeProvider);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellation);
+        Traffic traffic = new();
+        SocketsHttpHandler handler = NodeHandler.Create(dialer, options.ConnectTimeout, traffic);
+        using HttpClient http = OutgoingHttp.NewClient(handler, options.AttemptTimeout, LongestAnswer, options.TimeProvider, traffic);
+        (http.DefaultRequestVersion, http.DefaultVersionPolicy) = (HttpVersion.Version20, HttpVersionPolicy.RequestVersionExact);
         try
         {
-            return Reply<HttpResponseMessage>.Of(await http.GetAsync(address, end.Token).ConfigureAwait(false));
+            return Reply<HttpResponseMessage>.Of(await http.GetAsync(address, cancellation).ConfigureAwait(false));
         }
         catch (HttpRequestException failure)
         {
             return Reply<HttpResponseMessage>.Failed(OutcomeOf(failure));
-        }
-        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
-        {
-            return Reply<HttpResponseMessage>.Failed(new NodeOutcome(NodeCondition.TimedOut, "did not answer in time"));
         }
     }
 
@@ -125,8 +120,14 @@ internal static class NodeProbing
             cause = inner;
         }
 
-        return cause is UntrustedNodeException
-            ? new NodeOutcome(NodeCondition.Untrusted, $"not trusted: {cause.Message}")
-            : new NodeOutcome(NodeCondition.Unreachable, $"not reached: {cause.Message}");
+        return cause switch
+        {
+            UntrustedNodeException => new(NodeCondition.Untrusted, $"not trusted: {cause.Message}"),
+            TimeoutException or SocketException { SocketErrorCode: SocketError.TimedOut } => new(
+                NodeCondition.TimedOut,
+                "did not answer in time"
+            ),
+            _ => new(NodeCondition.Unreachable, $"not reached: {cause.Message}"),
+        };
     }
 }

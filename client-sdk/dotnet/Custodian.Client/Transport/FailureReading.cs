@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using Custodian.Protocol.Connecting;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
@@ -33,7 +34,6 @@ internal static class FailureReading
             RpcException { StatusCode: StatusCode.Unavailable or StatusCode.ResourceExhausted } rpc => Find<UntrustedNodeException>(rpc)
                 is null,
             RpcException { StatusCode: StatusCode.DeadlineExceeded } => true,
-            RpcException { StatusCode: StatusCode.Cancelled } rpc => IsConnectTimeout(rpc),
             RpcException { StatusCode: StatusCode.Internal or StatusCode.Unknown } rpc => IsConnectionFailure(rpc),
             _ => false,
         };
@@ -155,12 +155,7 @@ internal static class FailureReading
     /// <summary>A node's text for people: at most 120 characters, none of them a control character.</summary>
     private static string Printable(string text) => string.Concat(text.Where(c => !char.IsControl(c)).Take(120));
 
-    /// <summary>
-    /// Whether the handler gave up connecting. It reports that as a cancellation, which no caller asked for and no node answered: a status
-    /// that came over the wire has no exception behind it.
-    /// </summary>
-    private static bool IsConnectTimeout(RpcException failure) =>
-        failure.StatusCode == StatusCode.Cancelled && Find<OperationCanceledException>(failure) is not null;
+    private static bool IsConnectTimeout(RpcException failure) => Find<SocketException>(failure)?.SocketErrorCode == SocketError.TimedOut;
 
     /// <summary>
     /// Whether an answer arrived that does not parse. Its exception is an IOException, so gRPC calls the node unavailable for it; but the

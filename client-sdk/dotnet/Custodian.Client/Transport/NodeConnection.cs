@@ -1,8 +1,8 @@
 using System.Diagnostics.CodeAnalysis;
 using Custodian.Client.Access;
+using Custodian.Protocol.Connecting;
 using Custodian.Protocol.Wire;
 using Grpc.Core;
-using Grpc.Net.Client;
 using Microsoft.Extensions.Logging;
 using Polly;
 
@@ -14,7 +14,7 @@ internal sealed class NodeConnection : IDisposable
     /// <summary>More than the largest answer: Describe of 16 tombstones and every live record a node can hold, or one envelope.</summary>
     private const int MaxAnswerSize = 512 * 1024;
 
-    private readonly GrpcChannel _channel;
+    private readonly ServerChannel _channel;
     private readonly ResiliencePipeline _pipeline;
     private readonly ILogger _log;
     private readonly TimeProvider _time;
@@ -24,17 +24,20 @@ internal sealed class NodeConnection : IDisposable
         Node = node;
         _log = log;
         _time = options.TimeProvider;
-        NodeDialer dialer = new(node, network ?? DeviceNetwork.OfSystem, options.TimeProvider);
+        NodeDialer dialer = new(node, network ?? DeviceNetwork.OfProcess, options.TimeProvider);
         _pipeline = NodePipeline.Create(options);
-        _channel = NodeHandler.OpenChannel(node.Address, dialer, options.ConnectTimeout, MaxAnswerSize);
-        Stub = new Custody.CustodyClient(_channel);
+        _channel = new(
+            node.Address,
+            traffic => NodeHandler.Create(dialer, options.ConnectTimeout, traffic),
+            MaxAnswerSize,
+            options.AttemptTimeout,
+            _time
+        );
     }
 
     internal CustodianNode Node { get; }
 
     internal NodeId Id => Node.Id;
-
-    internal Custody.CustodyClient Stub { get; }
 
     /// <summary>Makes a call, as often as the pipeline wants, each time with the same request.</summary>
     /// <param name="call">Starts the call on the stub.</param>
@@ -97,32 +100,25 @@ internal sealed class NodeConnection : IDisposable
     {
         try
         {
-            return await SendAsync(call, bearer, cancellation).ConfigureAwait(false);
+            return await _channel.TryAsync(SendAsync, cancellation).ConfigureAwait(false);
         }
         catch (Exception failure)
         {
             failed(failure);
+
+            // The pipeline must not count a cancellation as a failure of the node.
+            cancellation.ThrowIfCancellationRequested();
             throw;
         }
-    }
 
-    private async Task<T> SendAsync<T>(
-        Func<Custody.CustodyClient, CallOptions, AsyncUnaryCall<T>> call,
-        string bearer,
-        CancellationToken cancellation
-    )
-        where T : class
-    {
-        Metadata headers = new() { { "authorization", bearer } };
-        using AsyncUnaryCall<T> running = call(Stub, new CallOptions(headers, cancellationToken: cancellation));
-        try
+        async Task<T> SendAsync(CallInvoker invoker, StallGuard guard)
         {
+            Metadata headers = new() { { "authorization", bearer } };
+            using AsyncUnaryCall<T> running = call(
+                new Custody.CustodyClient(invoker),
+                new CallOptions(headers, cancellationToken: guard.Token)
+            );
             return await running.ResponseAsync.ConfigureAwait(false);
-        }
-        catch (RpcException failure) when (failure.StatusCode == StatusCode.Cancelled && cancellation.IsCancellationRequested)
-        {
-            // The pipeline knows by this whether its own timeout or the caller ended the attempt.
-            throw new OperationCanceledException(failure.Message, failure, cancellation);
         }
     }
 

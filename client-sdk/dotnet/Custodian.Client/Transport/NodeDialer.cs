@@ -1,5 +1,7 @@
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Custodian.Protocol.Connecting;
 using Custodian.Protocol.Sets;
 
 namespace Custodian.Client.Transport;
@@ -17,39 +19,75 @@ internal sealed class NodeDialer(CustodianNode node, DeviceNetwork network, Time
     /// <summary>How long the preferred way has for itself.</summary>
     internal static readonly TimeSpan HeadStart = TimeSpan.FromSeconds(2);
 
+    private const int LongestHandshake = 32 * 1024;
+
     private readonly CertificateCheck _check = new(node.Address, node.Pins, node.Authorities, time);
     private volatile bool _proxyWorked;
 
+    private delegate Task<Stream?> Way(TimeSpan timeout, Traffic traffic, CancellationToken cancellation);
+
+    /// <param name="timeout">How long each way may be silent.</param>
+    /// <param name="traffic">Is told what the connection does.</param>
+    /// <param name="cancellation">Cancels.</param>
     /// <exception cref="UntrustedNodeException">The node's certificate or cipher suite is not one to trust.</exception>
     /// <exception cref="IOException">No way led to the node. The exception may have another type.</exception>
-    internal Task<Stream> ConnectAsync(CancellationToken cancellation)
+    internal Task<Stream> ConnectAsync(TimeSpan timeout, Traffic traffic, CancellationToken cancellation)
     {
-        ConnectionRace.Attempt[] ways =
-            node.Address.IsLoopback ? [DirectlyAsync]
+        Way[] ways =
+            network.OnlyProxy is not null ? [ThroughProxyAsync]
+            : node.Address.IsLoopback ? [DirectlyAsync]
             : _proxyWorked ? [ThroughProxyAsync, DirectlyAsync]
             : [DirectlyAsync, ThroughProxyAsync];
-        return ConnectionRace.RunAsync(ways, HeadStart, time, cancellation);
+        return ConnectionRace.RunAsync(
+            ways.Select(way => new ConnectionRace.Attempt(end => TryAsync(way, timeout, traffic, end))),
+            HeadStart,
+            time,
+            cancellation
+        );
     }
 
-    private async Task<Stream?> DirectlyAsync(CancellationToken cancellation)
+    private static async Task<Stream?> TryAsync(Way way, TimeSpan timeout, Traffic traffic, CancellationToken cancellation)
     {
-        Stream plain = await DirectConnection.OpenAsync(node.Address, network, time, cancellation).ConfigureAwait(false);
+        using StallGuard guard = new(timeout, TimeProvider.System, cancellation);
+        guard.Watch(traffic, LongestHandshake);
+        try
+        {
+            return await way(timeout, traffic, guard.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (guard.HasStalled)
+        {
+            throw new SocketException((int)SocketError.TimedOut, "did not connect in time");
+        }
+    }
+
+    private async Task<Stream?> DirectlyAsync(TimeSpan timeout, Traffic traffic, CancellationToken cancellation)
+    {
+        network.OnDirect?.Invoke(node.Address);
+        Stream plain = await DirectConnection
+            .OpenAsync(node.Address.IdnHost, node.Address.Port, network, traffic, cancellation)
+            .ConfigureAwait(false);
         Stream encrypted = await EncryptAsync(plain, cancellation).ConfigureAwait(false);
         _proxyWorked = false;
         return encrypted;
     }
 
-    private async Task<Stream?> ThroughProxyAsync(CancellationToken cancellation)
+    private async Task<Stream?> ThroughProxyAsync(TimeSpan timeout, Traffic traffic, CancellationToken cancellation)
     {
-        if (await ProxyTunnel.OpenAsync(node.Address, network.Proxy, cancellation).ConfigureAwait(false) is not { } plain)
+        if ((network.OnlyProxy ?? await Task.Run(FindHttpProxy, cancellation).ConfigureAwait(false)) is not { } proxy)
         {
             return null;
         }
 
+        // A fallback that is silent must not keep the direct way's failure from being reported.
+        DeviceNetwork limits = network.OnlyProxy is null ? network with { LookupTimeout = timeout } : network;
+        Stream plain = await proxy.OpenAsync(node.Address.IdnHost, node.Address.Port, limits, traffic, cancellation).ConfigureAwait(false);
         Stream encrypted = await EncryptAsync(plain, cancellation).ConfigureAwait(false);
         _proxyWorked = true;
         return encrypted;
     }
+
+    private ProxyTunnel? FindHttpProxy() =>
+        network.FindProxy(node.Address) is { Scheme: "http" or "https" } proxy ? new(proxy, network.SystemProxy.Credentials) : null;
 
     private async Task<Stream> EncryptAsync(Stream plain, CancellationToken cancellation)
     {
@@ -68,6 +106,11 @@ internal sealed class NodeDialer(CustodianNode node, DeviceNetwork network, Time
                 ? encrypted
                 : throw new IOException(ProxyFailure.NoHttp2);
         }
+        catch (IOException) when (!encrypted.IsAuthenticated)
+        {
+            await encrypted.DisposeAsync().ConfigureAwait(false);
+            throw new IOException(ProxyFailure.ClosedEarly);
+        }
         catch
         {
             await encrypted.DisposeAsync().ConfigureAwait(false);
@@ -76,10 +119,10 @@ internal sealed class NodeDialer(CustodianNode node, DeviceNetwork network, Time
     }
 
     /// <exception cref="UntrustedNodeException">The certificate is not the node's; the message says why.</exception>
-    private bool Validate(X509Certificate? certificate, SslPolicyErrors errors)
+    private bool Validate(X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
     {
         using X509Certificate2? presented = certificate is null ? null : new X509Certificate2(certificate);
-        return _check.WhyNot(presented, errors) is { } why ? throw new UntrustedNodeException(why) : true;
+        return _check.WhyNot(presented, chain, errors) is { } why ? throw new UntrustedNodeException(why) : true;
     }
 
     private SslClientAuthenticationOptions Tls() =>
@@ -89,11 +132,11 @@ internal sealed class NodeDialer(CustodianNode node, DeviceNetwork network, Time
             ApplicationProtocols = [SslApplicationProtocol.Http2],
             EnabledSslProtocols = TlsRules.Versions,
             AllowRenegotiation = false,
-            CertificateChainPolicy = _check.ChainPolicy(),
-            RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
+            CertificateChainPolicy = network.Restrict(_check.ChainPolicy()),
+            RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
             {
                 shown?.Invoke(certificate);
-                return Validate(certificate, errors);
+                return Validate(certificate, chain, errors);
             },
         };
 }

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Grpc.Net.Client;
+using Custodian.Protocol.Connecting;
 
 namespace Custodian.Client.Transport;
 
@@ -14,45 +14,14 @@ internal static class NodeHandler
     // A connection gets new calls for so long. So they go where the node's name points now.
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(5);
 
-    private static readonly TimeSpan PingAfter = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan IdleTimeout = TimeSpan.FromMinutes(2);
 
-    /// <summary>
-    /// The gRPC side. It resends nothing by itself, and refuses answers of more than <paramref name="maxAnswerSize"/> bytes.
-    /// </summary>
-    /// <param name="address">The server.</param>
-    /// <param name="dialer">Makes the connections.</param>
-    /// <param name="connectTimeout">How long one connection may take.</param>
-    /// <param name="maxAnswerSize">The longest message of an answer, in bytes.</param>
-    /// <param name="window">How much of an answer the server may send at first before it is read, in bytes.</param>
-    internal static GrpcChannel OpenChannel(
-        Uri address,
-        NodeDialer dialer,
-        TimeSpan connectTimeout,
-        int maxAnswerSize,
-        int window = UsualWindow
-    ) =>
-        GrpcChannel.ForAddress(
-            address,
-            new GrpcChannelOptions
-            {
-                HttpHandler = Create(dialer, connectTimeout, window),
-                DisposeHttpClient = true,
-                MaxReceiveMessageSize = maxAnswerSize,
-                MaxRetryAttempts = 1,
-            }
-        );
-
-    internal static SocketsHttpHandler Create(NodeDialer dialer, TimeSpan connectTimeout, int window = UsualWindow) =>
+    /// <summary>It sends no pings, because on a slow line they would wait behind an upload, and end it. Each call has a guard instead.</summary>
+    internal static SocketsHttpHandler Create(NodeDialer dialer, TimeSpan connectTimeout, Traffic traffic, int window = UsualWindow) =>
         new()
         {
-            ConnectTimeout = connectTimeout,
             PooledConnectionLifetime = Lifetime,
             PooledConnectionIdleTimeout = IdleTimeout,
-            KeepAlivePingDelay = PingAfter,
-            KeepAlivePingTimeout = PingTimeout,
-            KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
             InitialHttp2StreamWindowSize = window,
             EnableMultipleHttp2Connections = true,
             UseCookies = false,
@@ -62,6 +31,6 @@ internal static class NodeHandler
             // The callback knows about proxies. It also keeps gRPC's channel from connecting by itself: that refuses calls for seconds
             // after a failed connection instead of trying again.
             UseProxy = false,
-            ConnectCallback = (_, cancellation) => new ValueTask<Stream>(dialer.ConnectAsync(cancellation)),
+            ConnectCallback = (_, cancellation) => new ValueTask<Stream>(dialer.ConnectAsync(connectTimeout, traffic, cancellation)),
         };
 }

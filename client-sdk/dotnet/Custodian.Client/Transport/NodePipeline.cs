@@ -2,12 +2,11 @@ using System.Security.Cryptography;
 using Polly;
 using Polly.CircuitBreaker;
 using Polly.Retry;
-using Polly.Timeout;
 
 namespace Custodian.Client.Transport;
 
 /// <summary>
-/// The resilience of one node's calls. Each attempt has a timeout. Transient failures are tried again, with jitter. A node that keeps
+/// The resilience of one node's calls. Transient failures are tried again, with jitter. A node that keeps
 /// failing gets no calls for a moment. A resend brings the same bytes, so it costs no attempt (protocol.md section 14).
 /// </summary>
 internal static class NodePipeline
@@ -25,10 +24,7 @@ internal static class NodePipeline
             builder.AddRetry(Retry(options));
         }
 
-        return builder
-            .AddCircuitBreaker(Breaker(options))
-            .AddTimeout(new TimeoutStrategyOptions { Timeout = options.AttemptTimeout })
-            .Build();
+        return builder.AddCircuitBreaker(Breaker(options)).Build();
     }
 
     private static RetryStrategyOptions Retry(CustodianClientOptions options) =>
@@ -39,15 +35,18 @@ internal static class NodePipeline
             BackoffType = DelayBackoffType.Exponential,
             UseJitter = true,
             ShouldHandle = arguments => ValueTask.FromResult(FailureReading.IsTransient(arguments.Outcome.Exception)),
-            DelayGenerator = arguments => ValueTask.FromResult(Later(FailureReading.RetryAfter(arguments.Outcome.Exception), options)),
+            DelayGenerator = arguments =>
+                ValueTask.FromResult<TimeSpan?>(
+                    FailureReading.RetryAfter(arguments.Outcome.Exception) is { } wait ? Later(wait, options) : null
+                ),
         };
 
     /// <summary>
     /// Waits at least as long as the node asks, and up to half as long again. A busy node asks everybody for the same, and not all may come
     /// back at once.
     /// </summary>
-    private static TimeSpan? Later(TimeSpan? asked, CustodianClientOptions options) =>
-        asked is { } wait ? wait + (((wait / 2) + options.RetryDelay) * (RandomNumberGenerator.GetInt32(Steps) / (double)Steps)) : null;
+    internal static TimeSpan Later(TimeSpan wait, CustodianClientOptions options) =>
+        wait + (((wait / 2) + options.RetryDelay) * (RandomNumberGenerator.GetInt32(Steps) / (double)Steps));
 
     /// <summary>Opens after as many failures in a row as one call can make, so that no call is stopped by its own failures.</summary>
     private static CircuitBreakerStrategyOptions Breaker(CustodianClientOptions options) =>

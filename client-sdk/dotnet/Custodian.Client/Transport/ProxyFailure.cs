@@ -13,6 +13,10 @@ internal static class ProxyFailure
     internal const string Downgrade =
         "a proxy passes the calls on as HTTP/1, as nginx's proxy_pass in an http block does; the server's operator must pass TLS through";
 
+    /// <summary>The explanation for a connection that ends during the TLS handshake.</summary>
+    internal const string ClosedEarly =
+        "the connection was closed during the TLS handshake, as by a firewall, or by a load balancer whose server is down";
+
     private const string Advice = "if a proxy that ends TLS is in between, try another network";
 
     // gRPC's library has only this text for an answer that is no gRPC.
@@ -38,6 +42,7 @@ internal static class ProxyFailure
         }
 
         bool hasStatus = int.TryParse(detail.Replace(Status, "", StringComparison.Ordinal), CultureInfo.InvariantCulture, out int status);
-        return $"a web server answered in its place{(hasStatus ? $", with HTTP status {status}" : "")}; {Advice}";
+        string advice = status is >= 502 and <= 504 ? "it may be a load balancer whose server is down, so try again later" : Advice;
+        return $"a web server answered in its place{(hasStatus ? $", with HTTP status {status}" : "")}; {advice}";
     }
 }

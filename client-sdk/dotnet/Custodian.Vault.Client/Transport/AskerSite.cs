@@ -1,4 +1,5 @@
 using System.Net;
+using Custodian.Protocol.Connecting;
 
 namespace Custodian.Vault.Transport;
 
@@ -12,13 +13,12 @@ internal static class AskerSite
     /// <exception cref="RequestRefusedException">It is no contact file.</exception>
     internal static async Task<Invitation> ReadAsync(RequestDomain domain, VaultOptions options, CancellationToken cancellation)
     {
-        using CancellationTokenSource late = new(options.SilenceTimeout, options.TimeProvider);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellation);
         try
         {
-            return ContactFile.Read(await GetAsync(domain, options, either.Token).ConfigureAwait(false));
+            return ContactFile.Read(await GetAsync(domain, options, cancellation).ConfigureAwait(false));
         }
-        catch (OperationCanceledException silent) when (!cancellation.IsCancellationRequested)
+        catch (Exception silent)
+            when (silent is OperationCanceledException or { InnerException: TimeoutException } && !cancellation.IsCancellationRequested)
         {
             throw Unreachable(domain, "it did not answer in time", silent);
         }
@@ -34,11 +34,12 @@ internal static class AskerSite
 
     private static async Task<byte[]> GetAsync(RequestDomain domain, VaultOptions options, CancellationToken cancellation)
     {
-        using HttpClient http = new(NewHandler(domain, options))
-        {
-            MaxResponseContentBufferSize = ContactFile.MaxSize,
-            Timeout = Timeout.InfiniteTimeSpan,
-        };
+        using HttpClient http = OutgoingHttp.NewClient(
+            NewHandler(domain, options),
+            options.SilenceTimeout,
+            ContactFile.MaxSize,
+            options.TimeProvider
+        );
         using HttpRequestMessage request = new(HttpMethod.Get, domain.ContactFile)
         {
             Headers = { CacheControl = new() { NoCache = true } },
@@ -60,6 +61,12 @@ internal static class AskerSite
     private static HttpMessageHandler NewHandler(RequestDomain domain, VaultOptions options)
     {
         HttpMessageHandler handler = options.NewWebHandler?.Invoke() ?? new SocketsHttpHandler();
+        if (DeviceNetwork.OfProcess.OnlyProxy is not null && handler is not SocketsHttpHandler { ConnectCallback: null })
+        {
+            handler.Dispose();
+            throw Unreachable(domain, "the app's NewWebHandler makes its own connections, which would bypass the proxy");
+        }
+
         if (handler is SocketsHttpHandler sockets)
         {
             // For a proxy, localhost is another computer.

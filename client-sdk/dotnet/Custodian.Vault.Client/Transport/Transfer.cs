@@ -1,4 +1,5 @@
 using Custodian.Client.Transport;
+using Custodian.Protocol.Connecting;
 using Google.Protobuf;
 using Grpc.Core;
 
@@ -12,6 +13,9 @@ internal static class Transfer
 {
     private const int PartSize = 256 * 1024;
     private const int MostRestarts = 3;
+
+    /// <summary>A broken download counts as a failure if it brought fewer bytes. Otherwise a trickle could hold it for ever.</summary>
+    private const int LeastHeadway = 32 * 1024;
 
     /// <summary>
     /// After the response, a write gets this long to end. If it went on beside the next call, the vault could close the connection under
@@ -115,7 +119,7 @@ internal static class Transfer
                     break;
                 }
 
-                call.Guard.Moved();
+                call.Guard.Moved(length);
                 progress?.Report(ciphertext.Position);
             }
         }
@@ -170,13 +174,13 @@ internal static class Transfer
         {
             while (ciphertext.Length < size && await read.ResponseStream.MoveNext(call.Guard.Token).ConfigureAwait(false))
             {
-                call.Guard.Moved();
                 using DownloadPart part = read.ResponseStream.Current;
+                call.Guard.Moved(part.Data.Length);
                 ciphertext.Append(part.Data.Span);
                 progress?.Report(ciphertext.Length);
             }
         }
-        catch (RpcException broken) when (ciphertext.Length > before && FailureReading.IsTransient(broken))
+        catch (RpcException broken) when (ciphertext.Length - before >= LeastHeadway && FailureReading.IsTransient(broken))
         {
             return false;
         }

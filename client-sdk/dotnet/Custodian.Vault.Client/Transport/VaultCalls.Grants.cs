@@ -28,7 +28,7 @@ internal sealed partial class VaultCalls
                 using var received = call.Stub.Received(request, call.Options);
                 while (await received.ResponseStream.MoveNext(call.Guard.Token).ConfigureAwait(false))
                 {
-                    call.Guard.Moved();
+                    call.Guard.Moved(received.ResponseStream.Current.CalculateSize());
                     Clock.Set(received.ResponseStream.Current.Start?.TimeMs ?? 0);
                     messages.Add(received.ResponseStream.Current);
                 }

@@ -50,7 +50,7 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
                 using var open = call.Stub.Open(request, call.Options);
                 while (await open.ResponseStream.MoveNext(call.Guard.Token).ConfigureAwait(false))
                 {
-                    call.Guard.Moved();
+                    call.Guard.Moved(open.ResponseStream.Current.CalculateSize());
                     Clock.Set(open.ResponseStream.Current.State?.TimeMs ?? 0);
                     answer.Add(open.ResponseStream.Current);
                 }

@@ -1,7 +1,7 @@
 using Custodian.Client;
 using Custodian.Client.Transport;
+using Custodian.Protocol.Connecting;
 using Grpc.Core;
-using Grpc.Net.Client;
 using Polly;
 using Polly.Timeout;
 using Stub = Custodian.Vault.Protocol.Wire.Vault.VaultClient;
@@ -31,19 +31,23 @@ internal sealed class VaultConnection : IDisposable
     private const int Window = 1 << 20;
 
     private readonly VaultOptions _options;
-    private readonly GrpcChannel _channel;
+    private readonly ServerChannel _channel;
     private readonly ResiliencePipeline _pipeline;
-    private readonly CallInvoker _invoker;
 
     internal VaultConnection(VaultOptions options)
     {
         _options = options;
         Tokens = new VaultTokens(options);
         CustodianClientOptions transport = options.Transport;
-        var dialer = new NodeDialer(options.Server, DeviceNetwork.OfSystem, options.TimeProvider);
+        var dialer = new NodeDialer(options.Server, DeviceNetwork.OfProcess, options.TimeProvider);
         _pipeline = NodePipeline.Create(transport);
-        _channel = NodeHandler.OpenChannel(options.Address, dialer, options.ConnectTimeout, MaxAnswerSize, Window);
-        _invoker = _channel.CreateCallInvoker();
+        _channel = new(
+            options.Address,
+            traffic => NodeHandler.Create(dialer, options.ConnectTimeout, traffic, Window),
+            MaxAnswerSize,
+            options.SilenceTimeout,
+            options.TimeProvider
+        );
     }
 
     internal VaultTokens Tokens { get; }
@@ -101,16 +105,6 @@ internal sealed class VaultConnection : IDisposable
         }
     }
 
-    private async ValueTask<T> AttemptAsync<T>(Func<VaultCall, Task<T>> call, Metadata headers, CancellationToken cancellation)
-    {
-        using var guard = new StallGuard(_options.SilenceTimeout, _options.TimeProvider, cancellation);
-        try
-        {
-            return await call(new VaultCall(_invoker, headers, guard)).ConfigureAwait(false);
-        }
-        catch (Exception failure) when (guard.HasStalled && !cancellation.IsCancellationRequested)
-        {
-            throw new TimeoutRejectedException(failure.Message, _options.SilenceTimeout, failure);
-        }
-    }
+    private ValueTask<T> AttemptAsync<T>(Func<VaultCall, Task<T>> call, Metadata headers, CancellationToken cancellation) =>
+        new(_channel.TryAsync((invoker, guard) => call(new VaultCall(invoker, headers, guard)), cancellation));
 }

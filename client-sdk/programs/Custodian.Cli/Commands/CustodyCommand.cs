@@ -58,6 +58,7 @@ internal static class CustodyCommand
         root.Add(DevIssuerCommand.Build(environment));
         root.Add(DevTokenCommand.Build(environment));
         OutputOptions.AddTo(root);
+        NetworkOptions.AddTo(root);
         CommandBody.Attach(root, environment, (_, reporter, _) =>
         {
             string text = NextStep.Text(environment);

@@ -32,11 +32,25 @@ internal sealed class ProgressLines : IProgress<CustodyProgress>, IAsyncDisposab
     /// <summary>The stage that changes what the nodes keep, once it has begun: <c>Activating</c> or <c>Deleting</c>. Null before.</summary>
     internal CustodyStage? Changing { get; private set; }
 
+    /// <summary>Whether the present stage waits for the end of an outage.</summary>
+    internal bool IsResending { get; private set; }
+
     public void Report(CustodyProgress value)
     {
         if (value.Stage is CustodyStage.Activating or CustodyStage.Deleting)
         {
             Changing = value.Stage;
+        }
+
+        if (value.IsResend)
+        {
+            if (!IsResending)
+            {
+                _reporter.Progress("too few custodians have answered; asking again for a minute, which costs no further attempt");
+            }
+
+            IsResending = true;
+            return;
         }
 
         if (value.Node is { } node)
@@ -51,7 +65,7 @@ internal sealed class ProgressLines : IProgress<CustodyProgress>, IAsyncDisposab
         }
 
         _reporter.Progress(Text(value.Stage, value.Total));
-        (_stage, _answered, _asked) = (value.Stage, [], value.Total);
+        (_stage, _answered, _asked, IsResending) = (value.Stage, [], value.Total, false);
         _timer.Change(value.Stage == CustodyStage.Stretching ? Timeout.InfiniteTimeSpan : Silence, Timeout.InfiniteTimeSpan);
     }
 

@@ -19,6 +19,9 @@ internal sealed class CertificateCheck(
     TimeProvider time
 )
 {
+    /// <summary>Ends the reason for a certificate that came without that of its issuer.</summary>
+    internal const string NoIntermediate = "; the server sent no intermediate certificate, which its operator may have left out";
+
     private readonly ImmutableArray<byte[]> _pins = [.. pins.Select(Convert.FromBase64String)];
 
     /// <summary>How the handshake builds its chain: to the node's own authorities where it has some.</summary>
@@ -35,16 +38,21 @@ internal sealed class CertificateCheck(
     }
 
     /// <summary>Why the certificate is refused, or null.</summary>
-    internal string? WhyNot(X509Certificate2? certificate, SslPolicyErrors errors)
+    internal string? WhyNot(X509Certificate2? certificate, X509Chain? chain, SslPolicyErrors errors)
     {
         if (certificate is null || errors.HasFlag(SslPolicyErrors.RemoteCertificateNotAvailable))
         {
             return "it showed no certificate";
         }
 
+        bool isAlone = chain?.ChainElements.Count == 1 && !IsSelfSigned(certificate);
         return WhyNotNow(certificate)
             ?? (errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch) ? $"its certificate is not for {address.Host}" : null)
-            ?? (NeedsChain && errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors) ? WhyNoChain(certificate) : null)
+            ?? (
+                NeedsChain && errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors)
+                    ? WhyNoChain(certificate) + (isAlone ? NoIntermediate : "")
+                    : null
+            )
             ?? (IsPinned(certificate) ? null : "the key of its certificate is not one of the pinned ones");
     }
 
@@ -65,7 +73,8 @@ internal sealed class CertificateCheck(
     private string? WhyNotNow(X509Certificate2 certificate)
     {
         DateTime now = time.GetUtcNow().UtcDateTime;
-        return now > certificate.NotAfter.ToUniversalTime() ? $"its certificate expired on {Date(certificate.NotAfter)}"
+        return now > certificate.NotAfter.ToUniversalTime()
+                ? $"its certificate expired on {Date(certificate.NotAfter)}; this device's clock shows {Date(now)}"
             : now < certificate.NotBefore.ToUniversalTime()
                 ? $"its certificate is not valid before {Date(certificate.NotBefore)}; this device's clock shows {Date(now)}: is it right?"
             : null;

@@ -1,8 +1,11 @@
 // Stage: web-rest
 /** Ordinary slips of people, browsers and operators. */
-import { mkdtemp } from "node:fs/promises";
+import { once } from "node:events";
+import { mkdtemp, readFile } from "node:fs/promises";
+import { createServer } from "node:https";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { makeRoot } from "../../sdk/src/entries/new-key.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
@@ -136,6 +139,19 @@ test("Unlock_TheVaultLacksTheAppsOrigin_NamesTheSetting", async () => {
   await tab.sees("Your connection works");
   await tab.page.getByText("Details for support").click();
   await tab.sees(new RegExp(`^${place.address}: reached.* web:origins`));
+});
+
+test("Unlock_ALoadBalancerAnswersForTheVault_SaysSo", async () => {
+  const [cert, key] = await Promise.all(["tls.pem", "tls.key"].map((name) => readFile(join(realm.folder, name))));
+  const balancer = createServer({ cert, key }, (_, answer) => answer.writeHead(502).end("Bad Gateway"));
+  onTestFinished(() => void balancer.close());
+  await once(balancer.listen(0, "127.0.0.1"), "listening");
+  app.settings.vault = { vault_id: "down", address: `https://127.0.0.1:${(balancer.address() as AddressInfo).port}` };
+  const tab = await unlockWithoutAccount();
+  await tab.sees("Your connection works");
+  await tab.page.getByText("Details for support").click();
+  await tab.sees("a load balancer or proxy answers in its place");
+  await tab.inspect("load-balancer");
 });
 
 test("Unlock_TheVaultWasRestored_SaysSoAndListsWhatIsMissing", async () => {

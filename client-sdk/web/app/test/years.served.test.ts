@@ -50,6 +50,8 @@ test("Years_CustodiansAreDownRetireAndClose_ThePersonKeepsTheKeyAndIsToldTheTrut
   await tab.press("Use my secret instead");
   await Promise.all([first, second].map(({ address }) => profile.route(`${address}/*/Evaluate`, (route) => route.abort())));
   await tab.trySecret(SECRET);
+  await tab.sees("we are asking again");
+  await tab.inspect("asking-again");
   await tab.sees("It cost an attempt");
   expect(await tab.control("Unlock").isDisabled()).toBe(true);
   await tab.inspect("cost-an-attempt");

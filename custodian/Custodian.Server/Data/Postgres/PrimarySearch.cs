@@ -1,4 +1,7 @@
 using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+using Custodian.Protocol.Connecting;
 using Npgsql;
 
 namespace Custodian.Server.Data.Postgres;
@@ -92,7 +95,33 @@ internal static class PrimarySearch
             (to.TcpKeepAlive, to.TcpKeepAliveTime, to.TcpKeepAliveInterval) = (true, 1, 1);
         }
 
+        if (!host.IsSocket && host.Host != "localhost" && Uri.CheckHostName(host.Host) == UriHostNameType.Dns)
+        {
+            to.Host = FindAddress(host, settings.ConnectWait).ToString();
+            builder.UseSslClientAuthenticationOptionsCallback(tls => tls.TargetHost = host.Host);
+        }
+
         return builder.Build();
+    }
+
+    /// <summary>Npgsql accepts no ready connection, and counts the lookup in its timeout. So it gets an address that has just answered.</summary>
+    private static IPAddress FindAddress(PostgresHost host, TimeSpan wait)
+    {
+        var traffic = new Traffic();
+        using var guard = new StallGuard(wait, TimeProvider.System, CancellationToken.None);
+        guard.Watch(traffic, budget: 0);
+        try
+        {
+            using Stream probe = DirectConnection
+                .OpenAsync(host.Host, host.Port, DeviceNetwork.OfProcess, traffic, guard.Token)
+                .GetAwaiter()
+                .GetResult();
+            return ((IPEndPoint)((NetworkStream)probe).Socket.RemoteEndPoint!).Address;
+        }
+        catch (OperationCanceledException)
+        {
+            throw new TimeoutException("no address answered in time");
+        }
     }
 
     /// <summary>Returns false for a standby.</summary>

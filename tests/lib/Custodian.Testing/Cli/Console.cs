@@ -52,6 +52,8 @@ internal sealed class Console : IDisposable
             Time = time ?? TimeProvider.System,
             Adjust = options =>
             {
+                // A scripted outage never ends. The stage networks has one that does.
+                options.OutageTimeout = TimeSpan.Zero;
                 if (!IsAtFullCost)
                 {
                     options.Stretching = new StretchingCost(Limits.MinMemoryKib, 1, 1);

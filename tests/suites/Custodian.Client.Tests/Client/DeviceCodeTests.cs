@@ -54,7 +54,7 @@ public sealed class DeviceCodeTests : IAsyncLifetime
     public async Task Send_ServerNeverAnswers_FailsAndIsNotCancelled()
     {
         TestClock clock = new();
-        using HttpClient http = new(new PunctualHandler(RequestTimeout, clock));
+        using HttpClient http = OpenIdProvider.NewClient(new SocketsHttpHandler(), clock);
 
         Task<HttpResponseMessage> answer = http.GetAsync(new Uri($"{_server.Urls.Single()}/never"));
         clock.Advance(Assert.Single(await clock.WaitsAsync(_ => true)));

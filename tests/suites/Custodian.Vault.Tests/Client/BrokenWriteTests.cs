@@ -1,3 +1,4 @@
+using Custodian.Protocol.Connecting;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Transport;
 using Grpc.Core;

@@ -13,6 +13,15 @@ namespace Custodian.Vault.Tests.Service;
 /// <summary>Calls that begin and send nothing more keep nobody from storing something or from ending a grant.</summary>
 public sealed class SilentCallerTests() : ServedVaultTests("limits:account_calls=112", "limits:call_wait_s=120")
 {
+    // On the wire, a call that has not sent its only message looks like this.
+    private static readonly Method<ChangeRequest, ChangeResponse> Change = new(
+        MethodType.ClientStreaming,
+        "custodian.vault.v1.Vault",
+        "Change",
+        Marshallers.Create(message => message.ToByteArray(), ChangeRequest.Parser.ParseFrom),
+        Marshallers.Create(message => message.ToByteArray(), ChangeResponse.Parser.ParseFrom)
+    );
+
     private readonly TestClock _stillClock = new();
     private string _login = "";
 
@@ -72,20 +81,32 @@ public sealed class SilentCallerTests() : ServedVaultTests("limits:account_calls
         using GrpcChannel channel = Assert.Single(channels);
         CallInvoker invoker = channel.CreateCallInvoker();
 
-        // On the wire, a call that has not sent its only message looks like this.
-        var change = new Method<ChangeRequest, ChangeResponse>(
-            MethodType.ClientStreaming,
-            "custodian.vault.v1.Vault",
-            "Change",
-            Marshallers.Create(message => message.ToByteArray(), ChangeRequest.Parser.ParseFrom),
-            Marshallers.Create(message => message.ToByteArray(), ChangeResponse.Parser.ParseFrom)
-        );
         List<Task> calls =
         [
-            .. Enumerable.Range(0, 5).Select(_ => invoker.AsyncClientStreamingCall(change, host: null, new CallOptions()).ResponseAsync),
+            .. Enumerable.Range(0, 5).Select(_ => invoker.AsyncClientStreamingCall(Change, host: null, new CallOptions()).ResponseAsync),
         ];
         await WaitForEndsAsync(calls, ended: 1);
         await _anna.ApplyAsync(_anna.Next());
+    }
+
+    [Fact]
+    public async Task Change_LoginEndsWhileItArrives_IsRefused()
+    {
+        List<GrpcChannel> channels = [];
+        ServedVault.Connect(_folder, _vault.Address, () => _folder.TokenFor("anna", LoginCalls.Earlier()), channels);
+        using GrpcChannel channel = Assert.Single(channels);
+        var calls = Enumerable
+            .Range(0, 5)
+            .Select(_ => channel.CreateCallInvoker().AsyncClientStreamingCall(Change, null, default))
+            .ToList();
+
+        // A call loses its place only after the four others have passed the first check of their login.
+        await Task.WhenAny(calls.Select(call => call.ResponseAsync));
+        await _anna.EndLoginsAsync();
+        var late = calls.First(call => !call.ResponseAsync.IsCompleted);
+        await late.RequestStream.WriteAsync(new ChangeRequest());
+
+        Assert.StartsWith("TOKEN_REJECTED", await Device.RefusalOf(() => late.ResponseAsync), StringComparison.Ordinal);
     }
 
     /// <summary>A thief with a login of Anna's makes Changes up. The vault checks each of them.</summary>

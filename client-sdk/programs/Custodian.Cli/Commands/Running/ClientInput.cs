@@ -30,6 +30,7 @@ internal sealed record ClientInput(
             TimeProvider = environment.Time,
             TryByteOrderMark = new ByteOrderMarkQuestion(environment, reporter).AskAsync,
             IsSetUnconfirmed = Setup?.IsConfirmed() == false,
+            OutageTimeout = TimeSpan.FromMinutes(reporter.IsForPerson && !environment.AreMessagesRedirected ? 1 : 0),
         };
         Login?.ApplyTo(options);
         environment.Timeouts.ApplyTo(options);

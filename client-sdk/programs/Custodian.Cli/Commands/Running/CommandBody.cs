@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Custodian.Protocol.Connecting;
 
 namespace Custodian.Cli.Commands.Running;
 
@@ -10,9 +11,11 @@ internal delegate Task CommandWork(ParseResult parsed, Reporter reporter, Cancel
 internal static class CommandBody
 {
     internal static void Attach(Command command, CommandEnvironment environment, CommandWork work) =>
-        command.SetAction(
-            (parsed, cancellation) => RunAsync(OutputOptions.Reporter(parsed, environment), r => work(parsed, r, cancellation))
-        );
+        command.SetAction((parsed, cancellation) => RunAsync(OutputOptions.Reporter(parsed, environment), reporter =>
+                {
+                    environment.UseNetwork(NetworkOptions.Apply(DeviceNetwork.OfProcess, parsed, environment, reporter));
+                    return work(parsed, reporter, cancellation);
+                }));
 
     [SuppressMessage(
         "Design",

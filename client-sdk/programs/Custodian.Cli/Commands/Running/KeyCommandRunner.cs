@@ -71,6 +71,10 @@ internal static class KeyCommandRunner
         {
             throw Failures.Of(ended);
         }
+        catch (Exception) when (cancellation.IsCancellationRequested && call.Progress.IsResending)
+        {
+            throw Failures.Interrupted("this try may have cost an attempt; wait until custody status shows that your custodians answer");
+        }
         catch (EnrollmentRefusedException refused) when (ForeignRecords.Explain(call.Set, refused) is { } explained)
         {
             throw explained;

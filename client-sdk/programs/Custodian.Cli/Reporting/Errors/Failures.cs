@@ -1,3 +1,5 @@
+using Custodian.Protocol.Connecting;
+using Custodian.Protocol.Sets;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Reporting.Errors;
@@ -7,6 +9,12 @@ internal static class Failures
 {
     internal const string OutOfOrder =
         "a custodian is out of order; the key is still kept. Tell the app or company, and wait until they have repaired it";
+
+    internal const string NoIntermediate =
+        "tell the app or company that the server's certificate file may lack its intermediate. If every server fails in this way, a proxy "
+        + "may stand in between: try another network";
+
+    private const string CheckProxy = "check that the proxy runs, and check its port, password and kind (http or socks5); then try again";
 
     private const string Charged =
         "the key is still kept. Wait, and tell the app or company if custody status shows no cause: each such try uses up an attempt, also "
@@ -136,7 +144,11 @@ internal static class Failures
                 ExitCode.TooFewNodes,
                 "too_few_nodes",
                 $"{few.Needed} custodians are needed and {few.Answered} did what was asked"
-                    + (few.CostAttempt ? "; this cost an attempt" : ""),
+                    + (
+                        few.CostAttempt ? "; this cost an attempt"
+                        : few.MayHaveCostAttempt ? "; this may have cost an attempt"
+                        : ""
+                    ),
                 HintFor(error)
             ),
             AlreadyEnrolledException { IsPending: true, IsTransient: true } => (
@@ -237,7 +249,9 @@ internal static class Failures
             tokens ? NewTokens
             : refused.Nodes.Values.Any(n => n.Refusal is { Reason: RefusalReason.InvalidRequest, Field: "set_id" })
                 ? "a custodian does not serve this set yet; its operator adds the set's name to the setting 'sets'"
+            : refused.Nodes.Values.Any(n => LacksIntermediate(n.Explanation)) ? NoIntermediate
             : refused.Nodes.Values.Any(n => n.Condition == NodeCondition.Untrusted) ? Untrusted
+            : HasProxyFailed(refused) ? CheckProxy
             : refused.IsEnoughForPartialEnrolment
                 ? "try again when all custodians answer; with --allow-missing, one more than a recovery needs is enough"
             : "try again when more custodians answer";
@@ -262,11 +276,18 @@ internal static class Failures
                 : "get the set file again from the app that you enrolled with"
         );
 
+    internal static bool LacksIntermediate(string why) => why.Contains(CertificateCheck.NoIntermediate, StringComparison.Ordinal);
+
+    private static bool HasProxyFailed(CustodyException error) =>
+        error.Nodes.Count > 0 && error.Nodes.Values.All(n => n.Explanation.Contains(ProxyException.Start, StringComparison.Ordinal));
+
     private static string HintFor(CustodyException error) =>
         error is TooFewNodesException { CostAttempt: true } ? Charged
         : error.Nodes.Values.Any(n => n.Condition == NodeCondition.OutdatedSet) ? RenewalWarnings.OutdatedSet
+        : error.Nodes.Values.Any(n => LacksIntermediate(n.Explanation)) ? NoIntermediate
         : error.Nodes.Values.Any(n => n.Condition == NodeCondition.Untrusted) ? Untrusted
         : error.Nodes.Values.Any(n => n.Refusal?.Reason is RefusalReason.StorageUnavailable or RefusalReason.HsmUnavailable) ? OutOfOrder
+        : HasProxyFailed(error) ? CheckProxy
         : error.IsTransient ? "check your connection, and try again in a few minutes; the key is still kept"
         : "see above what each custodian said";
 

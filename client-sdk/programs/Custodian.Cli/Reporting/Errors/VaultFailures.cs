@@ -45,8 +45,10 @@ internal static class VaultFailures
                 ExitCode.Failed,
                 "vault_refused",
                 message,
-                "somebody may stand between you and the vault, such as a company's proxy or a virus scanner that ends TLS: try another "
-                    + "network. If that fails too, the vault's file may be old: get it again from the app"
+                Failures.LacksIntermediate(message)
+                    ? Failures.NoIntermediate
+                    : "somebody may stand between you and the vault, such as a company's proxy or a virus scanner that ends TLS: try another "
+                        + "network. If that fails too, the vault's file may be old: get it again from the app"
             ),
             VaultCause.AccountFull => new(
                 ExitCode.Failed,

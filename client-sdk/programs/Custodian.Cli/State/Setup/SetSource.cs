@@ -1,5 +1,6 @@
 using System.Net;
 using Custodian.Cli.Kit;
+using Custodian.Protocol.Connecting;
 
 namespace Custodian.Cli.State.Setup;
 
@@ -116,8 +117,7 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
         return await GetAsync(http, address, alsoMissing: null, cancellation) ?? throw Unreadable(address, "there is no such file");
     }
 
-    private HttpClient NewClient() =>
-        new(environment.NewWebHandler()) { MaxResponseContentBufferSize = MaxBytes, Timeout = environment.Timeouts.For(Patience) };
+    private HttpClient NewClient() => OutgoingHttp.NewClient(environment.NewWebHandler(), environment.Timeouts.For(Patience), MaxBytes);
 
     private async Task<SetCopy> FromWebAsync(Uri address, CancellationToken cancellation)
     {
@@ -194,10 +194,6 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
                     ? $"it is larger than {MaxBytes / 1024} KiB"
                     : Wording.Of(error.InnerException ?? error)
             );
-        }
-        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
-        {
-            throw Unreadable(address, $"the server did not answer within {Wording.Duration(http.Timeout)}");
         }
     }
 

@@ -37,6 +37,8 @@ export interface Problem {
   readonly hints?: readonly (SecretHint | LookAlike)[];
   /** The vault's answer was lost, and it may have made the change. */
   readonly mayHaveChanged?: boolean;
+  /** The custodians' answers were lost, and they may have counted the attempt. */
+  readonly isCostUnknown?: boolean;
   /** The vault has refused the login: it is too old, or another device has ended it. */
   readonly isLoginRefused?: boolean;
   /** The person's connection works, so only the operator can help. */
@@ -115,7 +117,16 @@ export function problemOf(thrown: unknown): Problem {
   const { attemptsLeft, delayMs, mayHaveChanged, outcome } = thrown as Error &
     Partial<Pick<WrongSecretError, "attemptsLeft" | "delayMs"> & Pick<VaultError, "mayHaveChanged" | "outcome">>;
   const [kind, isLoginRefused] = [kindOf(thrown), outcome?.refusal?.isLoginEnded];
-  return { kind, detail: `${thrown.name}: ${thrown.message}`, attemptsLeft, waitMs: delayMs, mayHaveChanged, isLoginRefused };
+  const isCostUnknown = kind !== "custody.costAttempt" && (thrown as { mayHaveCostAttempt?: boolean }).mayHaveCostAttempt;
+  return {
+    kind,
+    detail: `${thrown.name}: ${thrown.message}`,
+    attemptsLeft,
+    waitMs: delayMs,
+    mayHaveChanged,
+    isCostUnknown,
+    isLoginRefused,
+  };
 }
 
 function kindOf(error: Error): ProblemKind {

@@ -31,7 +31,7 @@ export interface Topics {
 }
 
 export interface Step {
-  readonly name: CustodyStage | "opening";
+  readonly name: CustodyStage | "resending" | "opening";
   readonly done: number;
   readonly total: number;
 }

@@ -30,10 +30,7 @@ async function findCause(problem: Problem): Promise<Problem | undefined> {
     return (await isReplaced()) ? { ...problem, kind: "newVersion" } : undefined;
   }
   const closed = UNREACHED.includes(problem.kind) ? await engine().servers.findClosed() : [];
-  const advice = `Add ${location.origin} to their web:origins. If it is there, look at any proxy in front of them.`;
-  return closed.length > 0
-    ? { ...problem, isServersFault: true, detail: `${closed.join(", ")}: reached, but closed to this page. ${advice}` }
-    : undefined;
+  return closed.length > 0 ? { ...problem, isServersFault: true, detail: closed.join(" ") } : undefined;
 }
 
 /** Whether the site no longer has this script. A new version has other names, so this tab cannot load its further parts. */

@@ -6,6 +6,10 @@ export class Arrivals<T> {
 
   /** @param tasks They must not throw. */
   constructor(tasks: readonly Promise<T>[]) {
+    this.add(tasks);
+  }
+
+  add(tasks: readonly Promise<T>[]): void {
     for (const task of tasks) {
       const running = task.then((result) => {
         this.results.push(result);

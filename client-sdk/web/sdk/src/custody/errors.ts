@@ -81,8 +81,11 @@ export class TooFewNodesError extends CustodyError {
      * even with the right secret.
      */
     readonly costAttempt = false,
+    /** Whether some nodes have counted the attempt, or may have counted it while their answers were lost. */
+    readonly mayHaveCostAttempt = costAttempt,
   ) {
-    const cost = costAttempt ? "; this cost an attempt, so do not try again before the nodes are back" : "";
+    const doubt = mayHaveCostAttempt ? "; this may have cost an attempt" : "";
+    const cost = costAttempt ? "; this cost an attempt, so do not try again before the nodes are back" : doubt;
     super(`${needed} nodes must answer, and ${answered} did${cost}`, nodes);
     this.isTransient = !costAttempt;
   }

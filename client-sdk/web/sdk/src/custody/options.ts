@@ -46,6 +46,11 @@ export interface CustodianClientOptions extends TransportOptions {
   readonly slowNodeGraceMs?: number;
   /** How long a recovery waits for more nodes if enough have answered, and their answers do not give the key. Default 5 s. */
   readonly patienceMs?: number;
+  /**
+   * How long a recovery keeps resending a try that too few nodes have answered, if some node may have charged it. An outage that ends in
+   * this time then costs no attempt, but a failure takes longer. Set it to a minute where a person waits. Default 0.
+   */
+  readonly outageTimeoutMs?: number;
 }
 
 export interface CallOptions {

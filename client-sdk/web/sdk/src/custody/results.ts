@@ -129,4 +129,6 @@ export interface CustodyProgress {
   readonly outcome?: NodeOutcome;
   readonly done: number;
   readonly total: number;
+  /** Set while the stage waits for nodes that have failed; see `outageTimeoutMs`. */
+  readonly isResend?: true;
 }

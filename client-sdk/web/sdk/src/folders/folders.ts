@@ -1,7 +1,6 @@
 import { fromBase64Url } from "../base/base64.js";
 import { bytesOf, equalBytes } from "../base/bytes.js";
 import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
-import { MS_FOR_EACH_BYTE } from "../vault/account/calls.js";
 import { type DeviceState, type GivenGrant, inForce } from "../vault/account/device-state.js";
 import { rootIsChanging, type Session } from "../vault/account/session.js";
 import type { VaultClient } from "../vault/client.js";
@@ -17,9 +16,6 @@ import { indexOf, type FolderLayout, layoutOf } from "./layout.js";
 import type { FiledItem, FoldersState, TrashedItem } from "./results.js";
 
 const MOST_ROUNDS = 20;
-
-/** The size of an index is unknown before it has arrived. This much more time lets 200 kB pass a poor mobile network. */
-const READING_MS = 200_000 * MS_FOR_EACH_BYTE;
 
 /** The index that the vault showed last. */
 interface Known {
@@ -145,7 +141,7 @@ export class VaultFolders {
   async #read(): Promise<void> {
     const { reading } = this.#vault;
     const known = fromBase64Url(this.#known.hash ?? "");
-    const answer = await reading.calls.unary(Vault.method.getIndex, { known }, { extraMs: READING_MS }).catch(nothingIfUnknown);
+    const answer = await reading.calls.unary(Vault.method.getIndex, { known }).catch(nothingIfUnknown);
     if (!answer?.sha256.length) {
       this.#known = { state: answer ? "ready" : "unsupported", index: NO_INDEX };
     } else if (!equalBytes(answer.sha256, known)) {
@@ -171,7 +167,7 @@ export class VaultFolders {
     const hash = hashOf(sealed);
     const update = await updates.sign({ v: 1, ...session.account, index: hash, previous: this.#known.hash }, keyring.signing);
     try {
-      await session.calls.unary(Vault.method.putIndex, { update, index: sealed }, { extraMs: Math.ceil(sealed.length * MS_FOR_EACH_BYTE) });
+      await session.calls.unary(Vault.method.putIndex, { update, index: sealed });
     } catch (thrown) {
       if (isFailure(thrown, "refused") && thrown.outcome?.refusal?.reason === "BAD_SIGNATURE") {
         await session.refresh();

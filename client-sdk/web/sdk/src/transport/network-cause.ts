@@ -1,5 +1,32 @@
 import { printable } from "../base/text.js";
 
+/** Words for those of Node's codes whose own messages do not name the cause. */
+const CAUSES = new Map([
+  ["EAI_AGAIN", "the DNS lookup got no answer; is this device online?"],
+  ["ENOTFOUND", "the DNS lookup found no address"],
+  ["ENETUNREACH", "this device has no route to it; is it online?"],
+  ["ETIMEDOUT", "the connection timed out"],
+  ["UNABLE_TO_VERIFY_LEAF_SIGNATURE", "its certificate has an unknown issuer, and came without an intermediate"],
+]);
+
+const ADDRESS_TIMEOUT_MS = 2500;
+
+interface NodeNet {
+  getDefaultAutoSelectFamilyAttemptTimeout?(): number;
+  setDefaultAutoSelectFamilyAttemptTimeout?(ms: number): void;
+}
+
+/**
+ * Node gives up each of a host's addresses but the last after 250 ms, and so never connects over a longer round trip. Only the whole
+ * process can raise that time, so this does it only after such a failure.
+ */
+export function allowSlowAddresses(thrown: unknown): void {
+  if (thrown instanceof Error && (thrown.cause as { code?: unknown } | undefined)?.code === "ETIMEDOUT") {
+    const net = (globalThis as { process?: { getBuiltinModule?(name: string): NodeNet | undefined } }).process?.getBuiltinModule?.("net");
+    net?.setDefaultAutoSelectFamilyAttemptTimeout?.(Math.max(net.getDefaultAutoSelectFamilyAttemptTimeout?.() ?? 0, ADDRESS_TIMEOUT_MS));
+  }
+}
+
 /**
  * Says why a request reached no server, such as `self-signed certificate (DEPTH_ZERO_SELF_SIGNED_CERT)`. Node puts that into the cause of
  * its "fetch failed". A browser tells a page nothing, so there it is undefined.
@@ -10,6 +37,7 @@ export function networkCauseOf(thrown: unknown): string | undefined {
   if (!(cause instanceof Error)) {
     return undefined;
   }
-  const code = "code" in cause && typeof cause.code === "string" && !cause.message.includes(cause.code) ? ` (${cause.code})` : "";
-  return printable(`${cause.message}${code}`.trim());
+  const code = "code" in cause && typeof cause.code === "string" ? cause.code : "";
+  const words = CAUSES.get(code) ?? cause.message;
+  return printable((words.includes(code) ? words : `${words} (${code})`).trim());
 }

@@ -59,6 +59,11 @@ export function isTransient({ condition, refusal }: NodeOutcome): boolean {
   return condition === "unreachable" || condition === "timedOut" || PASSING_REASONS.includes(refusal?.reason ?? "");
 }
 
+/** Whether the server may have done what was asked, although the call failed. */
+export function mayHaveActed({ refusal }: NodeOutcome): boolean {
+  return !refusal || refusal.reason === "STORAGE_UNAVAILABLE";
+}
+
 /** Whether a server was lost to its token, and not to an outage. */
 export function isTokenTrouble({ condition, refusal }: NodeOutcome): boolean {
   return condition === "noToken" || refusal?.reason === "TOKEN_REJECTED" || refusal?.reason === "SCOPE_MISSING";
@@ -76,7 +81,10 @@ export function outcomeOf(error: ConnectError): NodeOutcome {
     case Code.DeadlineExceeded:
       return { condition: "timedOut", explanation: "it did not answer in time" };
     case Code.Unavailable: {
-      const why = networkCauseOf(error.cause) ?? "check the network, its certificate, and its web:origins";
+      const why =
+        networkCauseOf(error.cause) ??
+        gatewayCauseOf(error) ??
+        "check the network, its certificate, its load balancer, and its web:origins";
       return { condition: "unreachable", explanation: `it cannot be reached: ${why}` };
     }
     case Code.Unimplemented:
@@ -84,6 +92,11 @@ export function outcomeOf(error: ConnectError): NodeOutcome {
     default:
       return faulty(`its answer is none of the protocol: ${printable(error.rawMessage)}`);
   }
+}
+
+/** The library has only this text for an error page. */
+function gatewayCauseOf({ rawMessage }: ConnectError): string | undefined {
+  return /^HTTP \d{3}$/.test(rawMessage) ? `a load balancer or proxy answered in its place, with ${rawMessage}` : undefined;
 }
 
 function refusalIn(error: ConnectError): NodeRefusal | undefined {

@@ -1,13 +1,15 @@
 import type { DescMessage, DescMethodStreaming, DescMethodUnary, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
-import { Code, ConnectError, type Transport } from "@connectrpc/connect";
+import { ConnectError, type Transport } from "@connectrpc/connect";
 import type { Chunks } from "../base/freeing.js";
 import { pause } from "../base/time.js";
 import { grpcWeb } from "./grpc-web.js";
+import { allowSlowAddresses } from "./network-cause.js";
 import { isTransient, type NodeOutcome, outcomeOf } from "./outcome.js";
+import { StallGuard } from "./stall-guard.js";
 
 /** How calls travel. */
 export interface TransportOptions {
-  /** How long a server may take for one sending of one call, or be silent within a long answer. Default 10 s. */
+  /** How long a server may be silent during one sending of a call, or slower than 1 kB a second. Default 10 s. */
   readonly attemptTimeoutMs?: number;
   /** How often a call is sent again after a transient failure. A resend costs the user no attempt. Default 2. */
   readonly maxRetries?: number;
@@ -25,13 +27,16 @@ export interface Sending {
   readonly limit?: number;
   /** Further framed messages of the request. A browser cannot stream them. */
   readonly more?: Blob;
-  /** Time beyond the usual time-out, for a long request or for a server that waits for a change. */
+  /** Time beyond the usual time-out, for a server that waits for a change. */
   readonly extraMs?: number;
   /** Gets the chunks of a long answer. Those of the app's own `fetch` are left out: the app may still use them. */
   readonly chunks?: Chunks;
 }
 
 export type Reply<T> = { readonly answer: T } | { readonly failure: NodeOutcome };
+
+/** The length of an upload's first piece. Longer ones fit the measured speed, and so earn no more time than this one. */
+export const FIRST_PIECE = 64 * 1024;
 
 /** A server that asks for a longer wait is not asked again. */
 const LONGEST_WAIT_MS = 5000;
@@ -46,8 +51,9 @@ export class Server {
   /**
    * Runs an exchange, and runs it again after a transient failure. Every call of the protocol is safe to send again.
    * @param exchange It throws what {@link unary} and {@link stream} throw. Other errors reach the caller.
+   * @param onFailure Gets the failure of each run.
    */
-  async persist<T>(exchange: () => Promise<T>, signal?: AbortSignal): Promise<Reply<T>> {
+  async persist<T>(exchange: () => Promise<T>, signal?: AbortSignal, onFailure?: (failure: NodeOutcome) => void): Promise<Reply<T>> {
     const { maxRetries = 2, retryDelayMs = 200 } = this.options;
     for (let resends = 0; ; resends++) {
       try {
@@ -57,6 +63,8 @@ export class Server {
           throw thrown;
         }
         const failure = outcomeOf(thrown);
+        onFailure?.(failure);
+        allowSlowAddresses(thrown.cause);
         const asked = failure.refusal?.retryAfterMs ?? 0;
         if (!isTransient(failure) || resends >= maxRetries || asked > LONGEST_WAIT_MS) {
           return { failure };
@@ -73,15 +81,18 @@ export class Server {
     request: MessageInitShape<I>,
     sending: Sending,
   ): Promise<MessageShape<O>> {
+    const guard = new StallGuard(attemptTimeoutOf(this.options), sending.signal);
     try {
-      return (await this.#transport(sending).unary(method, sending.signal, this.#timeoutMs(sending), headersOf(sending), request)).message;
+      return (await this.#transport(sending, guard).unary(method, guard.signal, undefined, headersOf(sending), request)).message;
     } catch (thrown) {
-      throw ConnectError.from(thrown);
+      throw ConnectError.from(guard.reason ?? thrown);
+    } finally {
+      guard.dispose();
     }
   }
 
   /**
-   * The messages of a long answer. The time-out begins again whenever bytes arrive.
+   * The messages of a long answer.
    * @throws {ConnectError}
    */
   async *stream<I extends DescMessage, O extends DescMessage>(
@@ -89,48 +100,35 @@ export class Server {
     request: MessageInitShape<I>,
     sending: Sending,
   ): AsyncGenerator<MessageShape<O>> {
-    const end = new AbortController();
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const watch = (): void => {
-      clearTimeout(timer);
-      timer = setTimeout(() => end.abort(new ConnectError("the server is silent", Code.DeadlineExceeded)), this.#timeoutMs(sending));
-    };
-    // Safari has `AbortSignal.any` only from 17.4.
-    const cancel = (): void => end.abort(new ConnectError("the call is cancelled", Code.Canceled));
-    sending.signal?.addEventListener("abort", cancel, { signal: end.signal });
+    const guard = new StallGuard(attemptTimeoutOf(this.options), sending.signal);
     try {
-      if (sending.signal?.aborted) {
-        cancel();
-      }
-      watch();
-      const answer = await this.#transport(sending, watch).stream(method, end.signal, undefined, headersOf(sending), only(request));
+      const answer = await this.#transport(sending, guard).stream(method, guard.signal, undefined, headersOf(sending), only(request));
       for await (const message of answer.message) {
-        clearTimeout(timer);
+        const resume = guard.suspend();
         yield message;
-        watch();
+        resume();
       }
     } catch (thrown) {
-      throw ConnectError.from(end.signal.reason ?? thrown);
+      throw ConnectError.from(guard.reason ?? thrown);
     } finally {
-      end.abort();
-      clearTimeout(timer);
+      guard.dispose();
     }
   }
 
-  #timeoutMs({ extraMs = 0 }: Sending): number {
-    return attemptTimeoutOf(this.options) + extraMs;
-  }
-
-  #transport({ limit = 1024 * 1024, more, chunks }: Sending, onBytes?: () => void): Transport {
+  #transport({ limit = 1024 * 1024, more, chunks, extraMs = 0 }: Sending, guard: StallGuard): Transport {
+    guard.allow(extraMs);
     const note = (chunk: Uint8Array | undefined): void => {
-      onBytes?.();
+      guard.received(chunk?.length ?? 0);
       if (chunk && !this.options.fetch) {
         chunks?.add(chunk);
       }
     };
     const send = this.options.fetch ?? fetch;
-    const sendAll: typeof fetch = (url, request) =>
-      send(url, more ? { ...request, body: new Blob([request?.body as BufferSource, more]) } : request);
+    const sendAll: typeof fetch = (url, request) => {
+      const first = request?.body as BufferSource;
+      guard.sent(first.byteLength + Math.min(more?.size ?? 0, FIRST_PIECE));
+      return send(url, more ? { ...request, body: new Blob([first, more]) } : request);
+    };
     return grpcWeb(this.address, limit, sendAll, note);
   }
 }

@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using Custodian.Client.Transport;
+using Custodian.Protocol.Connecting;
 
 namespace Custodian.Client.Tests.Connecting;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Custodian.Client.Transport;
+using Custodian.Protocol.Connecting;
 
 namespace Custodian.Client.Tests.Connecting;
 
@@ -24,9 +24,10 @@ public sealed class DirectConnectionTests
         DeviceNetwork network = new((_, _) => Task.FromResult(Parse("::1 127.0.0.1")), new WebProxy());
 
         await using Stream connection = await DirectConnection.OpenAsync(
-            new Uri($"https://node-1.test:{port}"),
+            "node-1.test",
+            port,
             network,
-            TimeProvider.System,
+            new Traffic(),
             CancellationToken.None
         );
 

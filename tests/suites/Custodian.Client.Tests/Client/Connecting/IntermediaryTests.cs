@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using Custodian.Client.Transport;
+using Custodian.Protocol.Connecting;
 using Custodian.Protocol.Wire;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -15,16 +16,21 @@ public sealed class IntermediaryTests
     [InlineData(HttpProtocols.None, 200, "does not speak HTTP/2")]
     [InlineData(HttpProtocols.Http1, 200, "handshake failed")]
     [InlineData(HttpProtocols.Http2, 403, "HTTP status 403")]
-    [InlineData(HttpProtocols.Http2, 502, "HTTP status 502")]
+    [InlineData(HttpProtocols.Http2, 502, "HTTP status 502; it may be a load balancer", "try again later")]
     [InlineData(HttpProtocols.Http2, 200, "answered in its place")]
-    public async Task Call_ProxyAnswersWithAWebPage_NamesItAndTheNextStep(HttpProtocols protocols, int status, string cause)
+    public async Task Call_ProxyAnswersWithAWebPage_NamesItAndTheNextStep(
+        HttpProtocols protocols,
+        int status,
+        string cause,
+        string step = "try another network"
+    )
     {
         using X509Certificate2 certificate = TestCertificate.SelfSigned();
         await using WebApplication proxy = await StartAsync(certificate, protocols, status);
         CustodianNode node = SampleSet.NodeAt(new Uri(proxy.Urls.Single())) with { Pins = [TestCertificate.Pin(certificate)] };
         CustodianClientOptions options = new CustodianClientOptions().BePatient();
         options.MaxRetries = 0;
-        using NodeConnection connection = new(node, options, NullLogger.Instance, DeviceNetwork.OfSystem);
+        using NodeConnection connection = new(node, options, NullLogger.Instance, DeviceNetwork.OfProcess);
 
         Reply<DescribeResponse> reply = await connection.CallAsync(
             (stub, call) => stub.DescribeAsync(new DescribeRequest(), call),
@@ -33,7 +39,7 @@ public sealed class IntermediaryTests
         );
 
         Assert.Contains(cause, reply.Outcome.Explanation, StringComparison.Ordinal);
-        Assert.Contains("try another network", reply.Outcome.Explanation, StringComparison.Ordinal);
+        Assert.Contains(step, reply.Outcome.Explanation, StringComparison.Ordinal);
     }
 
     /// <param name="protocols">The protocols that it names in the handshake. With none, it speaks HTTP/1.1.</param>

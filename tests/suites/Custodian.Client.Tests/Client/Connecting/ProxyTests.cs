@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Custodian.Client.Transport;
+using Custodian.Protocol.Connecting;
 using Custodian.Protocol.Wire;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -100,15 +101,52 @@ public sealed class ProxyTests : IAsyncLifetime
         );
         NodeDialer dialer = new(Node(Host), network, _clock);
 
-        Task<Stream> first = dialer.ConnectAsync(CancellationToken.None);
+        Task<Stream> first = dialer.ConnectAsync(Patience.Limit, new Traffic(), CancellationToken.None);
         Assert.Equal([TimeSpan.FromSeconds(2)], await _clock.WaitsAsync(_ => true));
         Assert.Equal(0, proxy.Questions);
         _clock.Advance(TimeSpan.FromSeconds(2));
         await (await first).DisposeAsync();
-        await (await dialer.ConnectAsync(CancellationToken.None)).DisposeAsync();
+        await (await dialer.ConnectAsync(Patience.Limit, new Traffic(), CancellationToken.None)).DisposeAsync();
 
         Assert.Equal(2, proxy.Requests.Count);
         Assert.Equal(1, direct);
+    }
+
+    [Theory]
+    [InlineData("ann:off%40ice@", "answered")]
+    [InlineData("ann:wrong@", "answered 407 (ProxyAuthenticationRequired)")]
+    public async Task Call_OnlyThroughTheProxy_MakesNoLookupAndHasNoFallback(string login, string end)
+    {
+        await using LoopbackProxy proxy = new(_node.Address.Port) { Login = "ann:off@ice" };
+        int lookups = 0;
+
+        NodeOutcome outcome = await DescribeAsync(
+            (host, end) =>
+            {
+                lookups++;
+                return OnLoopback(host, end);
+            },
+            proxy,
+            only: $"http://{login}{proxy.GetProxy(_node.Address)!.Authority}"
+        );
+
+        Assert.EndsWith(end, outcome.Explanation, StringComparison.Ordinal);
+        Assert.Equal(0, lookups);
+    }
+
+    [Fact]
+    public async Task Call_AfterATryWithoutAnswer_MakesANewConnection()
+    {
+        await using LoopbackProxy proxy = new(_node.Address.Port);
+        _node.Script.Hang("Describe");
+        Task<NodeOutcome> call = DescribeAsync(NoSuchName, proxy, retries: 1);
+        await Eventually.HoldsAsync(() => _node.Script.Count("Describe") == 1);
+
+        _clock.Advance(_clock.Waits.Max());
+        await Eventually.HoldsAsync(() => _node.Script.Count("Describe") == 2);
+        _clock.Advance(_clock.Waits.Max());
+
+        Assert.Equal((NodeCondition.TimedOut, 2), ((await call).Condition, proxy.Requests.Count));
     }
 
     private static Task<IPAddress[]> NoSuchName(string host, CancellationToken cancellation) =>
@@ -120,13 +158,20 @@ public sealed class ProxyTests : IAsyncLifetime
     private async Task<NodeOutcome> DescribeAsync(
         Func<string, CancellationToken, Task<IPAddress[]>> resolve,
         LoopbackProxy proxy,
-        string host = Host
+        string host = Host,
+        string? only = null,
+        int retries = 0
     )
     {
         // The clock stands still, so the head start of the direct way never ends.
         CustodianClientOptions options = new CustodianClientOptions().BePatient();
-        (options.MaxRetries, options.TimeProvider) = (0, _clock);
-        using NodeConnection connection = new(Node(host), options, NullLogger.Instance, new DeviceNetwork(resolve, proxy));
+        (options.MaxRetries, options.RetryDelay, options.TimeProvider) = (retries, TimeSpan.Zero, _clock);
+        using NodeConnection connection = new(
+            Node(host),
+            options,
+            NullLogger.Instance,
+            new DeviceNetwork(resolve, proxy) { OnlyProxy = ProxyTunnel.Parse(only ?? ""), LookupTimeout = Patience.Limit }
+        );
         Reply<DescribeResponse> reply = await connection.CallAsync(
             (stub, call) => stub.DescribeAsync(new DescribeRequest { SetId = _node.Set.Value }, call),
             _ => ValueTask.FromResult(TestTokens.For("node-1", "user-1")),

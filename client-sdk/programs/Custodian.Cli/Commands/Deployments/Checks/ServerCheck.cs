@@ -19,10 +19,10 @@ internal static class ServerCheck
         (string? Refusal, DateTimeOffset Ends) shown = default;
         using SocketsHttpHandler handler = new() { AllowAutoRedirect = false };
         handler.SslOptions.CertificateChainPolicy = check.ChainPolicy();
-        handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
         {
             var own = certificate as X509Certificate2;
-            shown = (check.WhyNot(own, errors), own?.NotAfter ?? default(DateTimeOffset));
+            shown = (check.WhyNot(own, chain, errors), own?.NotAfter ?? default(DateTimeOffset));
             return shown.Refusal is null;
         };
         using HttpClient http = WebAnswer.NewClient(handler, environment);

@@ -1,4 +1,5 @@
 using System.Net;
+using Custodian.Protocol.Connecting;
 
 namespace Custodian.Cli.Commands.Deployments.Checks;
 
@@ -20,7 +21,7 @@ internal sealed record WebAnswer(HttpStatusCode Status, ImmutableDictionary<stri
     internal bool Admits(string origin) => Header("Access-Control-Allow-Origin") is { } allowed && (allowed == origin || allowed == "*");
 
     internal static HttpClient NewClient(HttpMessageHandler handler, CommandEnvironment environment) =>
-        new(handler) { MaxResponseContentBufferSize = LongestBody, Timeout = environment.Timeouts.For(Patience) };
+        OutgoingHttp.NewClient(handler, environment.Timeouts.For(Patience), LongestBody);
 
     /// <param name="origin">The page in whose name it asks.</param>
     /// <param name="method">GET by default.</param>
@@ -52,10 +53,6 @@ internal sealed record WebAnswer(HttpStatusCode Status, ImmutableDictionary<stri
         catch (HttpRequestException failure)
         {
             return new WebAnswer(default, [], [], Wording.Of(failure.GetBaseException()));
-        }
-        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
-        {
-            return new WebAnswer(default, [], [], $"it did not answer within {Wording.Duration(http.Timeout)}");
         }
     }
 }

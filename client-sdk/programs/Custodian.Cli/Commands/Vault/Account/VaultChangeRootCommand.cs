@@ -3,6 +3,7 @@ using Custodian.Cli.State;
 using Custodian.Cli.State.Keys;
 using Custodian.Cli.State.Setup;
 using Custodian.Cli.State.Vaults;
+using Custodian.Vault;
 using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault.Account;
@@ -138,10 +139,26 @@ internal static class VaultChangeRootCommand
         bool isReplacing = isStolen || call.Client.HasFormerKeys;
         if (isReplacing)
         {
-            await call.Client.ReplaceKeysAsync(cancellation);
+            await ReplaceKeysAsync(call, cancellation);
         }
 
         ReportFinished(call, isFormer, isReplacing);
+    }
+
+    private static async Task ReplaceKeysAsync(VaultCommandContext call, CancellationToken cancellation)
+    {
+        try
+        {
+            await call.Client.ReplaceKeysAsync(cancellation);
+        }
+        catch (Exception failure) when (failure is VaultException or OperationCanceledException)
+        {
+            call.Reporter.Warn(
+                "only half is done: the former private key no longer opens your vault, but the keys and permissions in it may be unchanged",
+                "run the same command again; until it succeeds, a thief who has opened your vault can still use its keys"
+            );
+            throw;
+        }
     }
 
     private static CommandFailedException StolenKey(string path) =>

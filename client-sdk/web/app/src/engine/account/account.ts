@@ -23,7 +23,9 @@ export class Account {
   /** The first key of a person who is about to take it as a file. */
   readonly newKeyFile = new NewKeyFile();
   /** Tells the page how far the custodians are. */
-  readonly reporting: CallOptions = { progress: ({ stage, done, total }) => this.publish("step", { name: stage, done, total }) };
+  readonly reporting: CallOptions = {
+    progress: ({ stage, isResend, done, total }) => this.publish("step", { name: isResend ? "resending" : stage, done, total }),
+  };
 
   /** It rises when a tab may have changed what the custodians keep. */
   keyChanges = 0;
@@ -54,6 +56,7 @@ export class Account {
       ...tokens.forNodes(),
       ...common,
       patienceMs: timeoutS * 500,
+      outageTimeoutMs: 60_000,
       attemptStore: this.device.attempts,
       stretching: cost && { memoryKib: cost.memory_kib, iterations: cost.iterations, parallelism: cost.parallelism },
     };

@@ -2,7 +2,7 @@ import type { Servers } from "../../settings/servers.js";
 
 const PATIENCE_MS = 10_000;
 
-/** The addresses of the servers that this browser reaches, and whose answers it may not read: they do not list the app's origin. */
+/** Describes each server that this browser reaches, but whose answers the page does not get. */
 export async function findClosedServers({ custodians, service, vault }: Servers): Promise<string[]> {
   const nodes = [...(custodians?.nodes ?? []), ...(service?.nodes ?? [])];
   // Only the paths of a server's calls have the headers for browsers.
@@ -10,14 +10,23 @@ export async function findClosedServers({ custodians, service, vault }: Servers)
     ...nodes.map(({ address }) => new URL("/custodian.v1.Custody/", address)),
     ...(vault ? [new URL("/custodian.vault.v1.Vault/", vault.address)] : []),
   ];
-  const areClosed = await Promise.all(places.map(async (place) => (await answers(place, "no-cors")) && !(await answers(place, "cors"))));
-  return places.filter((_, at) => areClosed[at]).map(({ origin }) => origin);
+  return (await Promise.all(places.map(whyClosed))).filter((why) => why !== undefined);
 }
 
-async function answers(place: URL, mode: RequestMode): Promise<boolean> {
+async function whyClosed(place: URL): Promise<string | undefined> {
+  if ((await statusOf(place, "no-cors")) === undefined) {
+    return undefined;
+  }
+  const status = await statusOf(place, "cors");
+  if (status === 403) {
+    return `${place.origin}: reached, but closed to this page. Add ${location.origin} to its web:origins.`;
+  }
+  return status === undefined || status >= 500
+    ? `${place.origin}: a load balancer or proxy answers in its place. If the server runs, and is older than 1.6, check its web:origins.`
+    : undefined;
+}
+
+async function statusOf(place: URL, mode: RequestMode): Promise<number | undefined> {
   const request = { mode, credentials: "omit", cache: "no-store", signal: AbortSignal.timeout(PATIENCE_MS) } as const;
-  return fetch(place, request).then(
-    () => true,
-    () => false,
-  );
+  return (await fetch(place, request).catch(() => undefined))?.status;
 }

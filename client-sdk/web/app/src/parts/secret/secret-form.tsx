@@ -36,6 +36,7 @@ export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onT
   const isWrong = action.problem?.kind === "custody.wrongSecret";
   // So would the right one, while too few custodians can finish a try.
   const canTry = waitMs === 0 && !isWrong && action.problem?.kind !== "custody.costAttempt";
+  const cost = action.problem?.isCostUnknown ? t.maybeCounted : action.problem?.kind === "custody.tooFew" && t.notCounted;
   const id = useId();
   // The person can still look at the wrong secret. Typing replaces it, because adding to it would cost another attempt.
   useEffect(() => {
@@ -76,7 +77,7 @@ export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onT
           {t.lastAdvice}
         </Notice>
       )}
-      {!mistake && <ProblemNotice problem={action.problem} note={action.problem?.kind === "custody.tooFew" && t.notCounted} />}
+      {!mistake && <ProblemNotice problem={action.problem} note={cost} />}
       {action.isRunning && <CustodyProgress />}
       <Button type="submit" look={isDangerous ? "danger" : "primary"} isPending={action.isRunning} isDisabled={!canTry}>
         {label}

@@ -23,6 +23,7 @@ export const progress: typeof english.progress = {
   depositing: "Die Teile Ihres Schlüssels werden übergeben …",
   activating: "Der Schlüssel wird in Kraft gesetzt …",
   evaluating: "Die Teile Ihres Schlüssels werden geholt …",
+  resending: "Lassen Sie diese Seite offen. Zu wenige Verwahrer haben geantwortet, deshalb fragen wir eine Minute lang weiter …",
   confirming: "Die Verwahrer bestätigen …",
   retiring: "Der frühere Schlüssel wird vernichtet …",
   deleting: "Der Schlüssel wird vernichtet …",

@@ -5,7 +5,7 @@ export const problemNotice: typeof english.problemNotice = {
   signIn: "Erneut anmelden",
   reload: "Neu laden",
   serversFault:
-    "Ihre Verbindung funktioniert, aber ein Server lässt diese App nicht zu. Nichts ist verloren. Bitte sagen Sie es dem Support.",
+    "Ihre Verbindung funktioniert, aber ein Server ist ausgefallen oder lässt diese App nicht zu. Nichts ist verloren. Wenn es so bleibt, sagen Sie es dem Support.",
   details: "Angaben für den Support",
   help: "Hilfe holen",
   mayHaveChanged: "Vielleicht hat es trotzdem geklappt. Sehen Sie nach, bevor Sie es wiederholen.",

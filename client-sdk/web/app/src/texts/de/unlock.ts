@@ -17,6 +17,7 @@ export const secretForm: typeof english.secretForm = {
   secret: "Ihr Geheimnis",
   all: (most: number) => `Sie haben ${most} ${most === 1 ? "Versuch" : "Versuche"}.`,
   left: (left: number, most: number) => `Noch ${left} von ${most} Versuchen. Das richtige Geheimnis bringt alle zurück.`,
+  maybeCounted: "Das kann einen Versuch gekostet haben.",
   notCounted: "Das hat keinen Versuch gekostet.",
   last: "Das ist Ihr letzter Versuch",
   lastAdvice: "Ist er falsch, gilt dieses Geheimnis nie wieder. Lassen Sie sich Zeit und prüfen Sie Ihre Eingabe.",

@@ -22,6 +22,7 @@ export const progress: Record<Step["name"] | "loading", string> = {
   depositing: "Handing over the parts of your key…",
   activating: "Putting the key into effect…",
   evaluating: "Collecting the parts of your key…",
+  resending: "Keep this page open. Too few custodians have answered, so we are asking again for a minute…",
   confirming: "Confirming with the custodians…",
   retiring: "Destroying the former key…",
   deleting: "Destroying the key…",

@@ -7,7 +7,7 @@ export const problemNotice = {
   retry: "Try again",
   signIn: "Sign in again",
   reload: "Reload",
-  serversFault: "Your connection works, but a server does not let this app in. Nothing is lost. Please tell support.",
+  serversFault: "Your connection works, but a server is down or refuses this app. Nothing is lost. If this lasts, tell support.",
   details: "Details for support",
   help: "Get help",
   mayHaveChanged: "It may still have worked. Look before you repeat it.",

@@ -16,6 +16,7 @@ export const secretForm = {
   secret: "Your secret",
   all: (most: number) => `You have ${most} ${most === 1 ? "attempt" : "attempts"}.`,
   left: (left: number, most: number) => `${left} of ${most} attempts left. The right secret brings them all back.`,
+  maybeCounted: "This try may have cost an attempt.",
   notCounted: "This try cost no attempt.",
   last: "This is your last attempt",
   lastAdvice: "If it is wrong, this secret never works again. Take your time, and check what you type.",

@@ -91,9 +91,14 @@ export function shortageForChange(view: AccountView, needed: number, nodes: Node
 }
 
 /** The error for too few usable answers. It is `TokenRejectedError` if valid tokens could have brought enough answers. */
-export function shortage(needed: number, answered: number, nodes: NodeOutcomes, costAttempt = false): CustodyError {
+export function shortage(
+  needed: number,
+  answered: number,
+  nodes: NodeOutcomes,
+  attempt?: { isCharged: boolean; mayBeCharged: boolean },
+): CustodyError {
   const tokenless = [...nodes.values()].filter(isTokenTrouble).length;
   return tokenless > 0 && answered + tokenless >= needed
     ? new TokenRejectedError(nodes)
-    : new TooFewNodesError(needed, answered, nodes, costAttempt);
+    : new TooFewNodesError(needed, answered, nodes, attempt?.isCharged, attempt?.mayBeCharged);
 }

@@ -1,6 +1,6 @@
 import { Arrivals } from "../../base/arrivals.js";
 import { equalBytes, randomBytes, sha256, toHex, xor, zero } from "../../base/bytes.js";
-import { within } from "../../base/time.js";
+import { pause, within } from "../../base/time.js";
 import { WORD } from "../../cryptography/curve.js";
 import type { Header } from "../../cryptography/header.js";
 import { Blinding } from "../../cryptography/oprf.js";
@@ -9,7 +9,8 @@ import { interpolate, type Share } from "../../cryptography/shamir.js";
 import { isSigned, type SigningKey } from "../../cryptography/signatures.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import type { EvaluateResponse, RecordState } from "../../generated/custodian/v1/messages_pb.js";
-import { faulty } from "../../transport/outcome.js";
+import { faulty, mayHaveActed, type NodeOutcome } from "../../transport/outcome.js";
+import { resendsOf } from "../account/outage.js";
 import type { NodeId } from "../set.js";
 import type { Operation } from "./operation.js";
 
@@ -38,15 +39,18 @@ export interface MatchingShares {
 
 /** One try of a secret at one record, at all its participants at once (protocol.md, section 14, "Recover"). */
 export class Attempt {
-  readonly #calls: ReadonlyMap<NodeId, Promise<Answer | undefined>>;
+  readonly #calls: Map<NodeId, Promise<Answer | undefined>>;
   readonly #answers: Arrivals<Answer | undefined>;
+  /** The last failure of each node that has not answered. */
+  readonly #failures = new Map<NodeId, NodeOutcome>();
+  #isAnswerLost = false;
   #searched = 0;
   #match: MatchingShares | undefined;
 
   private constructor(
     private readonly operation: Operation,
     readonly header: Header,
-    questions: readonly Question[],
+    private readonly questions: readonly Question[],
     private readonly claimKey: SigningKey | undefined,
   ) {
     this.#calls = new Map(questions.map((question) => [question.node, this.#ask(question)]));
@@ -83,6 +87,11 @@ export class Attempt {
     return this.#answers.results.some((answer) => answer !== undefined);
   }
 
+  /** Whether any node has counted the attempt, or may have counted it while its answer was lost. */
+  get mayBeCharged(): boolean {
+    return this.isCharged || this.#isAnswerLost;
+  }
+
   /** Whether a failure to match proves the secret wrong. Among 2t - 1 valid answers, t are honest, so a right secret would have matched. */
   get isConclusive(): boolean {
     return this.goodAnswers >= 2 * this.header.threshold - 1;
@@ -91,6 +100,7 @@ export class Attempt {
   /** Waits for the first t key shares that combine to the record's recovery key. Undefined if no t shares do. */
   async match(): Promise<MatchingShares | undefined> {
     await this.#answers.until(() => this.goodAnswers >= this.header.threshold);
+    await this.#resendDuringOutage();
     let isOver = false;
     await within(
       this.operation.settings.patienceMs,
@@ -128,14 +138,36 @@ export class Attempt {
     return states;
   }
 
-  /** Waits for the outstanding answers, and then zeroes all key shares. */
+  /** Waits for the outstanding answers, and then zeroes all key shares and blinds. */
   async dispose(): Promise<void> {
     await this.#answers.all();
+    this.questions.forEach(({ blinding }) => blinding.dispose());
     zero(...this.#good.map(({ value }) => value));
   }
 
   get #good(): NonNullable<Answer["good"]>[] {
     return this.#answers.results.flatMap((answer) => answer?.good ?? []);
+  }
+
+  /** Resends this try, because a new one would cost another attempt. An abort of the operation ends that after the running calls. */
+  async #resendDuringOutage(): Promise<void> {
+    const { operation, header } = this;
+    const end = performance.now() + (operation.settings.outageTimeoutMs ?? 0);
+    while (this.mayBeCharged && !operation.signal?.aborted) {
+      const pauses = resendsOf(this.#failures, header.threshold - this.goodAnswers, end - performance.now());
+      if (pauses.size === 0) {
+        return;
+      }
+      for (const question of this.questions.filter(({ node }) => pauses.has(node))) {
+        const waiting = pause((pauses.get(question.node) ?? 0) * (1 + Math.random() / 2), operation.signal);
+        this.#calls.set(
+          question.node,
+          waiting.then(() => (operation.signal?.aborted ? undefined : this.#ask(question))),
+        );
+      }
+      this.#answers.add(operation.begin("evaluating", [...pauses.keys()], async (node) => this.#calls.get(node), { isResend: true }));
+      await this.#answers.until(() => this.goodAnswers >= header.threshold);
+    }
   }
 
   /** Searches for t key shares that give the recovery key. Each call tries only the combinations that include a newly arrived share. */
@@ -158,16 +190,20 @@ export class Attempt {
 
   async #ask(question: Question): Promise<Answer | undefined> {
     const { node, index, attemptId, blinding } = question;
-    const answer = await this.operation.call(node, Custody.method.evaluate, {
+    const request = {
       recordId: this.header.recordId,
       attemptId,
       blinded: blinding.blinded,
       claimSignature: this.claimKey?.sign({ purpose: "evaluate", node, header: this.header, attemptId, blinded: blinding.blinded }),
+    };
+    const answer = await this.operation.call(node, Custody.method.evaluate, request, undefined, (failure) => {
+      this.#failures.set(node, failure);
+      this.#isAnswerLost ||= mayHaveActed(failure);
     });
     if (!answer) {
-      blinding.dispose();
       return undefined;
     }
+    this.#failures.delete(node);
     // The node has counted the attempt. So keep its sequence number for the Confirm, even if the answer is faulty.
     const charged = { ...question, sequence: answer.sequence };
     const fault = faultOf(answer, node, this.header);

@@ -97,6 +97,7 @@ export class Operation {
     method: DescMethodUnary<I, O>,
     request: MessageInitShape<I>,
     signal?: AbortSignal,
+    onFailure?: (failure: NodeOutcome) => void,
   ): Promise<MessageShape<O> | undefined> {
     this.note(node, UNANSWERED);
     const address = this.set.nodes.find(({ id }) => id === node)?.address;
@@ -106,7 +107,7 @@ export class Operation {
     }
     const server = new Server(address, this.settings);
     const send = (token: string): Promise<Reply<MessageShape<O>>> =>
-      server.persist(() => server.unary(method, { ...request, setId: this.set.id }, { token, signal }), signal);
+      server.persist(() => server.unary(method, { ...request, setId: this.set.id }, { token, signal }), signal, onFailure);
     let reply = await send(token);
     const { tokenCache, token: ask, isBySheet } = this.settings;
     if ("failure" in reply && !isBySheet && tokenCache?.dropIfRejected(ask, node, token, reply.failure)) {
@@ -130,12 +131,17 @@ export class Operation {
   }
 
   /** Starts `work` for all these nodes in parallel, and reports their progress as one stage. */
-  begin<T>(stage: CustodyStage, nodes: readonly NodeId[], work: (node: NodeId) => Promise<T>): Promise<T>[] {
+  begin<T>(
+    stage: CustodyStage,
+    nodes: readonly NodeId[],
+    work: (node: NodeId) => Promise<T>,
+    more?: Pick<CustodyProgress, "isResend">,
+  ): Promise<T>[] {
     let done = 0;
-    this.report({ stage, done, total: nodes.length });
+    this.report({ stage, done, total: nodes.length, ...more });
     return nodes.map(async (node) => {
       const result = await work(node);
-      this.report({ stage, node, outcome: this.#outcomes.get(node), done: ++done, total: nodes.length });
+      this.report({ stage, node, outcome: this.#outcomes.get(node), done: ++done, total: nodes.length, ...more });
       return result;
     });
   }

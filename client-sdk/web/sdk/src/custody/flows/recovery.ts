@@ -106,7 +106,7 @@ export class Recovery {
       void attempt.dispose();
       return attempt.goodAnswers >= header.threshold
         ? { record, end: "wrong", isCertain: attempt.isConclusive }
-        : { record, end: "notTried", error: shortage(header.threshold, attempt.goodAnswers, operation.outcomes, attempt.isCharged) };
+        : { record, end: "notTried", error: shortage(header.threshold, attempt.goodAnswers, operation.outcomes, attempt) };
     }
 
     const payload = await openEnvelope(match.keys.envelopeKey, header, match.envelope);

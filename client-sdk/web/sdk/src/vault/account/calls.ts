@@ -10,9 +10,6 @@ type Extras = Omit<Sending, "token">;
 /** A smaller difference between the clocks may come from a slow connection. */
 const TOLERANCE_MS = 5 * 60 * 1000;
 
-/** A request may take this much longer for each of its bytes: 20 kB a second is a poor mobile network. */
-export const MS_FOR_EACH_BYTE = 0.05;
-
 /** Calls a vault as one user. Each method throws a `VaultError`, or the reason of an abort. */
 export class Calls {
   readonly #server: Server;

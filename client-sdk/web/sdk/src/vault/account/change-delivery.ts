@@ -4,7 +4,7 @@ import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { isFailure } from "../errors.js";
 import { upload } from "../flows/upload.js";
 import { hashOf } from "../formats/forms.js";
-import { type Calls, MS_FOR_EACH_BYTE } from "./calls.js";
+import type { Calls } from "./calls.js";
 import type { SignedChange } from "./change-draft.js";
 
 /** A request has at most 8 MiB. The rest is for the framing of its fields. */
@@ -32,7 +32,7 @@ export async function send(
         await upload(calls, new Blob([object]), hashOf(object), {});
       }
     }
-    await calls.unary(Vault.method.change, request, { extraMs: Math.ceil(size * MS_FOR_EACH_BYTE) });
+    await calls.unary(Vault.method.change, request);
     return true;
   } catch (thrown) {
     if (isFailure(thrown, "contended")) {

@@ -10,6 +10,9 @@ import type { Account, Hash } from "../formats/forms.js";
 import type { DownloadOptions, TransferOptions } from "../options.js";
 import { Spool } from "./spool.js";
 
+/** A download goes on after a failure only if so many bytes have arrived. Otherwise a trickle could hold it for ever. */
+const LEAST_HEADWAY = 32 * 1024;
+
 export interface WantedVersion {
   readonly attribute: string;
   readonly version: number;
@@ -50,7 +53,7 @@ export async function download(
         });
         return await fromVault(() => open(whole, { vault: calls.options.vault.id, attribute: wanted.attribute }, options));
       } catch (thrown) {
-        if (!isFailure(thrown, "unavailable") || arrival.size === before) {
+        if (!isFailure(thrown, "unavailable") || arrival.size - before < LEAST_HEADWAY) {
           throw thrown;
         }
       }

@@ -4,16 +4,18 @@ import { fromBase64Url } from "../../base/base64.js";
 import { concat, u32, u8, unshared } from "../../base/bytes.js";
 import { pause } from "../../base/time.js";
 import { UploadRequestSchema, Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
-import { type Calls, MS_FOR_EACH_BYTE } from "../account/calls.js";
+import { FIRST_PIECE } from "../../transport/server.js";
+import type { Calls } from "../account/calls.js";
 import { isFailure, VaultError } from "../errors.js";
 import type { Hash } from "../formats/forms.js";
 import type { TransferOptions } from "../options.js";
 
 const MESSAGE = 256 * 1024;
+const SHORTEST_PIECE = 32 * 1024;
 const LONGEST_PIECE = 8 * 1024 * 1024;
 
-/** A piece grows while it takes less than this. A page learns nothing of a request until it ends, so progress moves piece by piece. */
-const QUICK_MS = 1000;
+/** A piece should take about this long. A page learns nothing of a request until it ends, so progress moves piece by piece. */
+const PIECE_MS = 3000;
 
 /** So many pieces in a row may bring the upload no further. */
 const MOST_IDLE = 3;
@@ -48,31 +50,36 @@ export async function upload(calls: Calls, ciphertext: Blob, hash: Hash, { progr
   const post = async (offset: number, length: number): Promise<number> => {
     const start = { vaultId: calls.options.vault.id, sha256: fromBase64Url(hash), size: BigInt(ciphertext.size), offset: BigInt(offset) };
     const more = framed(ciphertext.slice(offset, offset + length));
-    const sending = { more, signal, extraMs: Math.ceil(more.size * MS_FOR_EACH_BYTE) };
-    const answer = await atTheVaultsPace(() => calls.unary(UPLOAD, { part: { case: "start", value: start } }, sending), signal);
+    const answer = await atTheVaultsPace(() => calls.unary(UPLOAD, { part: { case: "start", value: start } }, { more, signal }), signal);
     return Math.min(Number(answer.received), ciphertext.size);
   };
 
   const headway = new UploadWatchdog();
-  let [received, piece] = [0, MESSAGE];
+  let [received, piece] = [0, FIRST_PIECE];
   while (received < ciphertext.size) {
     progress?.({ stage: "uploading", bytes: received, total: ciphertext.size });
     const began = performance.now();
     try {
       received = await post(received, piece);
-      piece = performance.now() - began < QUICK_MS ? Math.min(2 * piece, LONGEST_PIECE) : piece;
+      piece = nextPiece(piece, performance.now() - began);
     } catch (thrown) {
       // After CHANGED, a newer call has taken the upload over, or a change of the account has deleted it.
       if (isOverloaded(thrown) || (!isFailure(thrown, "unavailable") && !isFailure(thrown, "contended"))) {
         throw thrown;
       }
-      [received, piece] = [await post(0, 0), MESSAGE];
+      [received, piece] = [await post(0, 0), SHORTEST_PIECE];
     }
     if (!headway.note(received)) {
       throw new VaultError("unavailable", "the vault does not keep the uploaded data");
     }
   }
   progress?.({ stage: "uploading", bytes: received, total: ciphertext.size });
+}
+
+/** The length of the next piece, from the length and the time of the last one. */
+export function nextPiece(length: number, tookMs: number): number {
+  const fitting = Math.floor(length * Math.min(8, PIECE_MS / tookMs));
+  return Math.max(SHORTEST_PIECE, Math.min(fitting, LONGEST_PIECE));
 }
 
 /** Thousands of small files use up the account's rate of calls. */

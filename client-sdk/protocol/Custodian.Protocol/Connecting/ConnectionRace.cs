@@ -1,7 +1,7 @@
-using System.Diagnostics.CodeAnalysis;
+using System.Net.Sockets;
 using System.Runtime.ExceptionServices;
 
-namespace Custodian.Client.Transport;
+namespace Custodian.Protocol.Connecting;
 
 /// <summary>
 /// Tries several ways to one connection, as RFC 8305 section 5 does with addresses. The next attempt begins when one has failed, or when
@@ -63,6 +63,14 @@ internal static class ConnectionRace
         return null;
     }
 
+    /// <summary>Whether the device cannot send to an address at all, as with IPv6 in a network that has only IPv4.</summary>
+    internal static bool IsMissingRoute(Exception failure) =>
+        failure
+            is SocketException
+            {
+                SocketErrorCode: SocketError.NetworkUnreachable or SocketError.AddressNotAvailable or SocketError.AddressFamilyNotSupported
+            };
+
     /// <summary>Closes a connection that nobody will use, once it stands.</summary>
     private static void DisposeLate(Task<Stream?> connecting) =>
         connecting.ContinueWith(
@@ -73,17 +81,19 @@ internal static class ConnectionRace
         );
 
     /// <summary>
-    /// Throws a refusal (certificate, proxy) before a timeout or a closed port: it says what to fix.
+    /// Throws a refusal (certificate, proxy) before a timeout or a closed port: it says what to fix. A missing route comes last.
     /// </summary>
     [DoesNotReturn]
     private static void ThrowMostTelling(List<Exception> failures, CancellationToken cancellation)
     {
-        Exception? refusal = failures.Find(failure => failure is UntrustedNodeException or ProxyRefusedException);
+        Exception? refusal = failures.Find(failure => failure is UntrustedNodeException)
+            ?? failures.Find(failure => failure is ProxyException);
         if (refusal is null)
         {
             cancellation.ThrowIfCancellationRequested();
         }
 
-        ExceptionDispatchInfo.Throw(refusal ?? failures.LastOrDefault() ?? new IOException("no address and no proxy to connect to"));
+        Exception? other = failures.FindLast(failure => !IsMissingRoute(failure)) ?? failures.LastOrDefault();
+        ExceptionDispatchInfo.Throw(refusal ?? other ?? new IOException("no address and no proxy to connect to"));
     }
 }
