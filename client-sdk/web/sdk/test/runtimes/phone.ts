@@ -61,6 +61,8 @@ export function startPhone(bundle: string, send = fetch): any {
   const nativeModules = { crypto: { subtle: crypto.subtle, getRandomValues: crypto.getRandomValues.bind(crypto), argon2 } };
   const phone = createContext({ setTimeout, clearTimeout, queueMicrotask, TextEncoder, TextDecoder, atob, btoa, nativeModules });
   runInContext(NOT_IN_HERMES.map((name) => `delete ${name};`).join(""), phone);
+  // React Native's setUpPerformance.js always gives at least this.
+  phone.performance = { now: () => performance.now() };
   // React Native asks this object for its native modules.
   phone.nativeModuleProxy = {};
   phone.XMLHttpRequest = requestClass(send, runInContext("Uint8Array", phone));
