@@ -1,4 +1,4 @@
-import { decodeJwt } from "jose/jwt/decode";
+import { fromBase64Url } from "../base/base64.js";
 import { isWellFormed, printable } from "../base/text.js";
 import type { NodeOutcome } from "./outcome.js";
 
@@ -43,10 +43,13 @@ export function noToken(cause: unknown): NodeOutcome {
   return { condition: "noToken", explanation: `no token for it: ${cause instanceof Error ? cause.message : "the app gave none"}`, cause };
 }
 
+/** It does not use jose, so that an app without a vault need not load that library. */
 function claimsOf(text: string): Record<string, unknown> {
   try {
-    if (/^[\w.-]+$/.test(text)) {
-      return decodeJwt(text);
+    const payload = /^[\w-]*\.([\w-]+)\.[\w-]*$/.exec(text)?.[1] ?? "";
+    const claims: unknown = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(fromBase64Url(payload)));
+    if (typeof claims === "object" && claims !== null && !Array.isArray(claims)) {
+      return claims as Record<string, unknown>;
     }
   } catch {
     // The message below says the same.
