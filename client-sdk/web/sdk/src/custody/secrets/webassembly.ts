@@ -9,6 +9,9 @@ const WORKER_NOT_LOADED =
 /** A worker that was started early, and has seen no secret. */
 let spare: Worker | undefined;
 
+/** Firefox takes a worker that waits for WebAssembly to be idle. If nothing refers to it, it is collected, and never answers. */
+const running = new Set<Worker>();
+
 /** Starts the worker for the next stretching. If that fails, the stretching starts another one, and says what is wrong. */
 export function prepareWorker(): void {
   try {
@@ -34,6 +37,7 @@ async function stretchInNode(request: StretchRequest): Promise<Uint8Array | unde
 async function stretchInWorker(request: StretchRequest, signal?: AbortSignal): Promise<Uint8Array | undefined> {
   const worker = spare ?? startWorker();
   spare = undefined;
+  running.add(worker);
   const done = new AbortController();
   try {
     return await new Promise((resolve, reject) => {
@@ -45,6 +49,7 @@ async function stretchInWorker(request: StretchRequest, signal?: AbortSignal): P
   } finally {
     done.abort();
     worker.terminate();
+    running.delete(worker);
   }
 }
 
