@@ -96,7 +96,10 @@ public sealed class DeliveryTests(ITestOutputHelper output)
         await node.LoggedAsync(Stored);
 
         JsonNode status = JsonNode.Parse(Expect.Success(await node.StatusAsync("--json")).Output)!;
-        Assert.Empty(status["warnings"]!.AsArray());
+
+        // The departures cause no warning. The only one is that this set file does not name the test's certificate authority.
+        string warning = (string)Assert.Single(status["warnings"]!.AsArray())!;
+        Assert.Contains("lacks the certificate of the issuer", warning, StringComparison.Ordinal);
         Assert.Equal(21, status["departures"]!.AsArray().Count);
         Assert.Equal(2, status["departures"]!.AsArray().Count(one => (int)one!["records"]!["at_threshold"]! == 1));
         Assert.DoesNotContain("gone-", (await node.RunAsync("doctor", "--json")).Output + node.Logs, StringComparison.Ordinal);
