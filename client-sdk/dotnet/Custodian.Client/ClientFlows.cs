@@ -50,17 +50,31 @@ internal sealed class ClientFlows(ClientCore core)
         return await new Removal(operation, view, owners).RunAsync(cancellation).ConfigureAwait(false);
     }
 
+    /// <summary>Asks all nodes for the user's records, and lets the caller refuse the enrolment by an exception.</summary>
+    internal async Task<CheckedAccount> CheckAccountAsync(
+        Func<AccountDescription, Task> check,
+        GuardedProgress progress,
+        CancellationToken cancellation
+    )
+    {
+        Operation operation = new(core, progress);
+        AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
+        await check(Leftovers.Describe(operation, view, recovered: null)).ConfigureAwait(false);
+        return new(operation, view);
+    }
+
     internal async Task<EnrollResult> EnrolAsync(
         KeyMaterial material,
         SecretBytes secret,
+        CheckedAccount? account,
         GuardedProgress progress,
         CancellationToken cancellation
     )
     {
         using KeyMaterial key = material;
         using SecretBytes utf8 = secret;
-        Operation operation = new(core, progress);
-        AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
+        Operation operation = account?.Operation ?? new(core, progress);
+        AccountView view = account?.View ?? await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
         using OwnerKeyRing owners = OwnerKeyRing.None();
         EnrolmentFlow enrolment = new(operation, view, owners, opened: null, change: null);
         ThrowIfEnrolled(view, enrolment.HasEnoughNodes, key.Options);
@@ -346,4 +360,7 @@ internal sealed class ClientFlows(ClientCore core)
                 ?? throw new OwnerKeyRejectedException(view.Outcomes);
         }
     }
+
+    /// <summary>The answers that <see cref="CheckAccountAsync"/> got, so that the enrolment need not ask again.</summary>
+    internal sealed record CheckedAccount(Operation Operation, AccountView View);
 }

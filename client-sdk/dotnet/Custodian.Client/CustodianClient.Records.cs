@@ -40,8 +40,24 @@ public sealed partial class CustodianClient
     {
         KeyMaterial material = KeyMaterial.CopyNew(key, options);
         SecretBytes utf8 = NormaliseNewOr(material, secret);
-        return CallAsync(progress, told => _flows.EnrolAsync(material, utf8, told, cancellation));
+        return CallAsync(progress, told => _flows.EnrolAsync(material, utf8, account: null, told, cancellation));
     }
+
+    /// <summary>Enrols a key, unless <paramref name="check"/> throws for the user's records. Both share one round of Describes.</summary>
+    internal Task<EnrollResult> CheckAndEnrollAsync(
+        Func<AccountDescription, Task> check,
+        SecretBytes key,
+        ReadOnlyMemory<char> secret,
+        IProgress<CustodyProgress>? progress,
+        CancellationToken cancellation
+    ) => CallAsync(progress, async told =>
+        {
+            ClientFlows.CheckedAccount account = await _flows.CheckAccountAsync(check, told, cancellation).ConfigureAwait(false);
+            KeyMaterial material = KeyMaterial.CopyNew(key.Span, options: null);
+            return await _flows
+                .EnrolAsync(material, NormaliseNewOr(material, secret.Span), account, told, cancellation)
+                .ConfigureAwait(false);
+        });
 
     /// <summary>
     /// Replaces the user's record. Needs the owner key of the present record, and not the secret. Use it if the user forgot the secret, if

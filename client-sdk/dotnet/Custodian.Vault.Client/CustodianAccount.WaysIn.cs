@@ -167,9 +167,25 @@ public sealed partial class CustodianAccount
             throw new ArgumentException("with OwnerKeyStore, it needs 32 random bytes or more, and IsKeyRandom must be set", nameof(key));
         }
 
-        // The servers are asked again whether the user is new, because another device may have enrolled a key meanwhile.
         int start = isFreshStart ? await _device.FreeStartAsync(cancellation).ConfigureAwait(false) : _device.Start;
-        AccountState state = await FindAsync(start, cancellation).ConfigureAwait(false);
+        using EnrollResult enrolled = await _device
+            .Custodians(start)
+            .CheckAndEnrollAsync(
+                kept => RequireMayEnrolAsync(start, kept, root, cancellation),
+                root,
+                typed.Memory,
+                _device.Progress,
+                cancellation
+            )
+            .ConfigureAwait(false);
+        _device.RememberStart(start);
+        return await RecoverAsync(typed, beginsVault: true, cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>Checks again that the user is new, because another device may have enrolled a key meanwhile.</summary>
+    private async Task RequireMayEnrolAsync(int start, AccountDescription kept, SecretBytes root, CancellationToken cancellation)
+    {
+        AccountState state = await FindAsync(start, kept.Certain(), cancellation).ConfigureAwait(false);
 
         // A user who has only a key file may enrol the key of their existing vault. A key that was made for the service is refused: the
         // service knows it, so custodians could not protect it.
@@ -178,8 +194,6 @@ public sealed partial class CustodianAccount
             && VaultRoots.MadeFor(root.Span) != RootHolder.Service
             && await _device.FitsVaultAsync(root, cancellation).ConfigureAwait(false);
         AccountException.ThrowIf(state.Status != AccountStatus.New && !isKeyOfVault, AccountProblem.NotNew);
-        await _device.EnrolAsync(state.Start, root, typed, cancellation).ConfigureAwait(false);
-        return await RecoverAsync(typed, beginsVault: true, cancellation).ConfigureAwait(false);
     }
 
     private async Task<AccountState> RequireNewAsync(CancellationToken cancellation) =>

@@ -123,17 +123,21 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     /// </summary>
     private bool MayAskService => _device.Servers.Service is not null && _device.Notes.Read().Level is (null or RootHolder.Service);
 
-    private Task<AccountState> FindAsync(CancellationToken cancellation) => FindAsync(_device.Start, cancellation);
+    private async Task<AccountState> FindAsync(CancellationToken cancellation)
+    {
+        int start = _device.Start;
+        AccountDescription? kept = _device.HasCustodians
+            ? (await _device.Custodians(start).DescribeAsync(null, cancellation).ConfigureAwait(false)).Certain()
+            : null;
+        return await FindAsync(start, kept, cancellation).ConfigureAwait(false);
+    }
 
     /// <summary>
     /// Finds out who keeps the user's key, or that the user is new. The custodians are asked first, because a user with a key there must
     /// never be given a key that the service knows.
     /// </summary>
-    private async Task<AccountState> FindAsync(int start, CancellationToken cancellation)
+    private async Task<AccountState> FindAsync(int start, AccountDescription? kept, CancellationToken cancellation)
     {
-        AccountDescription? kept = _device.HasCustodians
-            ? (await _device.Custodians(start).DescribeAsync(null, cancellation).ConfigureAwait(false)).Certain()
-            : null;
         if (kept?.Record is not null)
         {
             return new(AccountStatus.Locked, RootHolder.Custodians, start) { Description = kept };

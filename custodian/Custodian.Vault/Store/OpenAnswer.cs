@@ -50,7 +50,7 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
     /// <param name="since">The counter of the last Change that the device knows.</param>
     internal void WriteOwn(long since, long nowMs)
     {
-        Protocol.Wire.AccountState state = State();
+        Protocol.Wire.AccountState state = State(withQuota: true);
         state.TimeMs = nowMs;
         send(new OpenResponse { State = state });
 
@@ -62,11 +62,11 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
         }
     }
 
-    /// <summary>Writes the next part of a long list of grants.</summary>
+    /// <summary>Writes the next part of a long list of grants. A device that wants only the state asks for it without grants.</summary>
     /// <param name="after">How many of the newest grants the reader has already.</param>
     internal void WriteMoreGrants(long after)
     {
-        send(new OpenResponse { State = State() });
+        send(new OpenResponse { State = State(withQuota: HasGrants) });
         WriteGrants(after);
     }
 
@@ -115,7 +115,8 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
         return part;
     }
 
-    private Protocol.Wire.AccountState State()
+    /// <param name="withQuota">The quota is a sum over all items, and the only part of the state whose cost grows with them.</param>
+    private Protocol.Wire.AccountState State(bool withQuota)
     {
         var state = new Protocol.Wire.AccountState
         {
@@ -124,16 +125,19 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
             ResetMs = head.ResetMs,
             Grants = HasGrants ? (ulong)GrantTable.CountFor(sql, head.Row) : 0,
             Paused = sql.Number("SELECT count(*) FROM accounts WHERE id = ?1 AND counter <= restored_counter", head.Id) > 0,
-            Quota = new Quota
-            {
-                UsedBytes = (ulong)AccountUsage.BytesOf(sql, head),
-                AccountBytes = (ulong)quotas.AccountBytes,
-                VersionBytes = (ulong)quotas.VersionBytes,
-            },
+            Quota = withQuota ? ReadQuota() : null,
         };
         state.Keyrings.Add(KeyringsOf(head).Select(keyring => ByteString.CopyFrom(ObjectHash.Of(keyring).ToArray())));
         return state;
     }
+
+    private Quota ReadQuota() =>
+        new()
+        {
+            UsedBytes = (ulong)AccountUsage.BytesOf(sql, head),
+            AccountBytes = (ulong)quotas.AccountBytes,
+            VersionBytes = (ulong)quotas.VersionBytes,
+        };
 
     private OlderAccount Describe(AccountHead older) =>
         new()

@@ -23,6 +23,41 @@ public sealed class VaultFactTests : CustodyVaultTests
     }
 
     [Fact]
+    public async Task List_FiftyFacts_NeedsAtMostTenRoundTrips()
+    {
+        const int Facts = 50;
+        const int AtOnce = 16;
+        for (int fact = 0; fact < Facts; fact++)
+        {
+            await _anna.DoAsync("put", "--name", $"Fact {fact:00}", "--text", $"text {fact}");
+        }
+
+        // The vault answers no Read until a whole round of them has arrived.
+        TaskCompletionSource[] rounds =
+        [
+            .. Enumerable.Range(0, 4).Select(_ => new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)),
+        ];
+        int arrived = 0;
+        _vault.Script.Calls.Clear();
+        _vault.Script.BeforeRead = () =>
+        {
+            int number = Interlocked.Increment(ref arrived);
+            TaskCompletionSource round = rounds[(number - 1) / AtOnce];
+            if (number % AtOnce == 0 || number == Facts)
+            {
+                round.SetResult();
+            }
+
+            return round.Task.WaitAsync(Patience.Limit);
+        };
+
+        string list = (await _anna.SayAsync(["list"])).Output;
+
+        Assert.Equal(string.Concat(Enumerable.Range(0, Facts).Select(fact => $"Fact {fact:00}  text {fact}\n")), list);
+        Assert.InRange(rounds.Length + _vault.Script.Calls.Count(call => call != "Read"), 5, 10);
+    }
+
+    [Fact]
     public async Task Put_AnUnfitFact_NamesTheMistakeAndStoresNothing()
     {
         (string Phrase, string[] Arguments)[] mistakes =

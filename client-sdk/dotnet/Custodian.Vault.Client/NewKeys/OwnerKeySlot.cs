@@ -12,7 +12,7 @@ internal static class OwnerKeySlot
 {
     /// <summary>
     /// Stores a recovered record's owner key in the vault, if the recovered key is the vault's only root and the nodes hold no other
-    /// record. It does not retry, because the next recovery calls it again.
+    /// record. If that fails, the next recovery calls it again.
     /// </summary>
     /// <param name="session">The session of the account.</param>
     /// <param name="recovered">The recovery of the root.</param>
@@ -133,15 +133,31 @@ internal static class OwnerKeySlot
         }
 
         bool isStored = false;
+        await session.InTurnAsync(StoreInTurnAsync, cancellation).ConfigureAwait(false);
+        return isStored;
+
+        // The slot names the last Change, so the vault refuses it if the session is out of date. Only then is the account read again.
+        async Task StoreInTurnAsync()
+        {
+            isStored = await TryPutAsync(session, owned, cancellation).ConfigureAwait(false);
+            if (!isStored)
+            {
+                await session.ReadNewestAsync(cancellation).ConfigureAwait(false);
+                isStored = await TryPutAsync(session, owned, cancellation).ConfigureAwait(false);
+            }
+        }
+    }
+
+    private static async Task<bool> TryPutAsync(VaultSession session, OwnedRoot owned, CancellationToken cancellation)
+    {
         try
         {
-            await session
-                .InTurnAsync(async () => isStored = await PutAsync(session, owned, cancellation).ConfigureAwait(false), cancellation)
-                .ConfigureAwait(false);
-            return isStored;
+            return await PutAsync(session, owned, cancellation).ConfigureAwait(false);
         }
         catch (VaultException refused)
-            when (refused.IsUnknownCall || refused.Reason is RefusalReason.InvalidRequest or RefusalReason.Changed)
+            when (SlotDelivery.IsTooOld(refused)
+                || refused.Reason is RefusalReason.Changed or RefusalReason.BadSignature or RefusalReason.RecordNotFound
+            )
         {
             return false;
         }
@@ -150,7 +166,6 @@ internal static class OwnerKeySlot
     private static async Task<bool> PutAsync(VaultSession session, OwnedRoot owned, CancellationToken cancellation)
     {
         (SetId set, RecordId record, SecretBytes root, SecretBytes ownerKey) = owned;
-        await session.ReadNewestAsync(cancellation).ConfigureAwait(false);
         if (session.IsReadOnly || session.State.Index.LastChange is not { } change || !IsRootOf(session, root))
         {
             return false;

@@ -206,12 +206,18 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
     internal Task<GetSlotsResponse> GetSlotsAsync(CancellationToken cancellation) =>
         UnaryAsync((stub, headers) => stub.GetSlotsAsync(new GetSlotsRequest { VaultId = _vault }, headers), cancellation);
 
-    /// <summary>Reads only the first message of an Open.</summary>
+    /// <summary>Asks for a further part of the grants, but without grants. Every released vault sends only the state then.</summary>
     internal Task<Protocol.Wire.AccountState> StateAsync(CancellationToken cancellation) =>
         _connection.CallWithAnyTokenAsync(
             async call =>
             {
-                using var open = call.Stub.Open(new OpenRequest { VaultId = _vault, WithoutGrants = true }, call.Options);
+                var request = new OpenRequest
+                {
+                    VaultId = _vault,
+                    GrantsAfter = 1,
+                    WithoutGrants = true,
+                };
+                using var open = call.Stub.Open(request, call.Options);
                 return
                     await open.ResponseStream.MoveNext(call.Guard.Token).ConfigureAwait(false)
                     && open.ResponseStream.Current.State is { } state

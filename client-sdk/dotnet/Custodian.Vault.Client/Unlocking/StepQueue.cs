@@ -16,9 +16,15 @@ internal sealed class StepQueue
 
     /// <summary>
     /// Queues a background step, which runs after the present operation and before the next. Its failure is ignored, because the next
-    /// unlocking repeats the step.
+    /// unlocking repeats the step. A step that is already waiting runs only once.
     /// </summary>
-    internal void Later(Func<Task> step) => _later.Enqueue(step);
+    internal void Later(Func<Task> step)
+    {
+        if (!_later.Contains(step))
+        {
+            _later.Enqueue(step);
+        }
+    }
 
     internal async Task<T> TakeAsync<T>(Func<Task<T>> step, CancellationToken cancellation)
     {

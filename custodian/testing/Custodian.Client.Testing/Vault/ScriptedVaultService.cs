@@ -22,7 +22,7 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
         foreach (OpenResponse message in AnswerAlsoPass(context, (caller, pass) => script.Open(Open(request, caller, pass)).ToList()))
         {
             message.State?.Paused |= script.IsPaused;
-            message.State?.Quota = script.Quota;
+            message.State?.Quota = request.GrantsAfter == 0 ? script.Quota : null;
             await responseStream.WriteAsync(message);
         }
     }
@@ -91,6 +91,7 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
 
     public override async Task Read(ReadRequest request, IServerStreamWriter<ReadResponse> responseStream, ServerCallContext context)
     {
+        await script.BeforeRead();
         (ReadStart start, byte[] content) = AnswerAlsoPass(context, (caller, pass) => Read(request, caller, pass));
         content = script.Read(start, content);
         await responseStream.WriteAsync(new ReadResponse { Start = start });
@@ -227,6 +228,11 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
             vault.NotePassUse(caller, key, itemId: null, version: 0);
         }
 
+        if (pass is null && request is { GrantsAfter: > 0, WithoutGrants: true })
+        {
+            return all.Take(1);
+        }
+
         return all.Where(message => pass is null || message.State is not null || message.Change is not null);
     }
 
@@ -263,6 +269,7 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
     /// <summary>Does a call for the account that the token names, one call at a time.</summary>
     private T Answer<T>(ServerCallContext context, Func<VaultAccount, T> call)
     {
+        script.Calls.Enqueue(context.Method.Split('/')[^1]);
         string token = TokenOf(context);
         if (KeyToken.Read(token, KeyToken.PassType) is not null)
         {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Custodian.Vault.Protocol.Wire;
 
 namespace Custodian.Client.Testing.Vault;
@@ -5,6 +6,12 @@ namespace Custodian.Client.Testing.Vault;
 /// <summary>Makes a vault behave unlike an honest one. By default it is honest.</summary>
 internal sealed class VaultScript
 {
+    /// <summary>The method of each call with a login, in order. A call that works in several steps is listed for each.</summary>
+    internal ConcurrentQueue<string> Calls { get; } = [];
+
+    /// <summary>Each Read waits for this.</summary>
+    internal Func<Task> BeforeRead { get; set; } = () => Task.CompletedTask;
+
     /// <summary>Whether a token is good. By default, every token for this vault is.</summary>
     internal Func<string, bool> Accepts { get; set; } = _ => true;
 

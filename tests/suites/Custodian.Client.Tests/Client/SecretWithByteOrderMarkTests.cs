@@ -162,6 +162,7 @@ public sealed class SecretWithByteOrderMarkTests : IAsyncLifetime
             await new ClientFlows(core).EnrolAsync(
                 KeyMaterial.Copy(ScriptedSet.Key, null),
                 CustodianClient.Normalise(secret),
+                account: null,
                 new GuardedProgress(null, core.Log),
                 default
             )

@@ -33,7 +33,8 @@ public sealed class ZeroKeyTests
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         CustodianClient client = set.NewClient();
         (
-            await FlowsOf(client).EnrolAsync(KeyMaterial.Copy(s_zeros, null), new("secret"u8), new(null, NullLogger.Instance), default)
+            await FlowsOf(client)
+                .EnrolAsync(KeyMaterial.Copy(s_zeros, null), new("secret"u8), account: null, new(null, NullLogger.Instance), default)
         ).Dispose();
 
         using RecoverResult recovered = await client.RecoverAsync("secret");

@@ -62,6 +62,19 @@ public abstract partial class VaultContract
     }
 
     [Fact]
+    public async Task Open_ForTheStateAlone_HasNoChangesAndNoQuota()
+    {
+        using var calls = new VaultCalls(OptionsFor("anna"));
+        OpenAnswer whole = await calls.OpenAsync(since: 0, CancellationToken.None);
+
+        OpenAnswer alone = await calls.OpenAsync(since: 0, CancellationToken.None, grantsAfter: 1, withoutGrants: true);
+
+        Assert.Equal((0, whole.State.Counter, null), (alone.Changes.Count, alone.State.Counter, alone.State.Quota));
+        Assert.Equal(whole.State.Keyrings, alone.State.Keyrings);
+        Assert.Null((await calls.StateAsync(CancellationToken.None)).Quota);
+    }
+
+    [Fact]
     public async Task Change_WithTheOwnersAnswer_KeepsItForTheOwnerAlone()
     {
         (GrantItem item, string[] objects) = _anna.DraftGrant(_bank.Person, _passport);

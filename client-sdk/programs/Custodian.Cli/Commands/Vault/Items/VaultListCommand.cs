@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Commands.Vault.Requests;
@@ -19,6 +20,8 @@ internal static class VaultListCommand
 
     /// <summary>Each fact that is shown costs a call. Further ones are listed like files.</summary>
     private const int MostFacts = 50;
+
+    private const int FactsAtOnce = 16;
 
     internal static Command Build(CommandEnvironment environment)
     {
@@ -74,13 +77,13 @@ internal static class VaultListCommand
         CancellationToken cancellation
     )
     {
-        Dictionary<AttributeId, string?> facts = [];
-        foreach (VaultItem fact in call.Reporter.Json || call.Environment.IsOutputRedirected ? [] : items.Where(Fact.Is).Take(MostFacts))
-        {
-            facts[fact.Id] = await Fact.PreviewAsync(call.Client, fact, cancellation);
-        }
-
-        return facts;
+        ConcurrentDictionary<AttributeId, string?> facts = [];
+        await Parallel.ForEachAsync(
+            call.Reporter.Json || call.Environment.IsOutputRedirected ? [] : items.Where(Fact.Is).Take(MostFacts),
+            new ParallelOptions { MaxDegreeOfParallelism = FactsAtOnce, CancellationToken = cancellation },
+            async (fact, ending) => facts[fact.Id] = await Fact.PreviewAsync(call.Client, fact, ending)
+        );
+        return new(facts);
     }
 
     private static string TrashText(IReadOnlyList<VaultItem> trashed)
