@@ -1,6 +1,7 @@
 import { equalBytes, zero } from "../base/bytes.js";
 import type { RecoverySession } from "../custody/client.js";
 import type { RecoverOptions } from "../custody/options.js";
+import type { AccountDescription } from "../custody/results.js";
 import { madeFor, makeRoot, rootInFile } from "../keys/roots.js";
 import { isBeingReplaced } from "../new-key/replacement-tag.js";
 import type { PasskeyTouch } from "../passkey/ceremonies.js";
@@ -8,6 +9,7 @@ import type { UserServers } from "../servers/user-servers.js";
 import { copyOf } from "../sheets/listing.js";
 import type { ReadAhead } from "../vault/account/read-ahead.js";
 import { SHORTEST_ROOT } from "../vault/formats/root.js";
+import type { ReadAheadOptions } from "../vault/options.js";
 import { Context, vaultCode } from "./context.js";
 import { AccountError, rethrowForService } from "./errors.js";
 import { type AccountLogin, type FilesOptions, partsOf, type PublishedFiles } from "./files.js";
@@ -43,6 +45,8 @@ export class CustodianAccount {
   /** The recovery that {@link prepare} began while the user typed the secret, and the number of the enrolment that it is for. */
   #prepared: { readonly start: number; readonly recovery: RecoverySession } | undefined;
   #readAhead: ReadAhead | undefined;
+  /** Whether the last {@link look} has found a new user. */
+  #isNew = false;
 
   /** For an app that makes the clients itself. Pass the custodians' main client, and not a client from `forRestart`. */
   constructor(
@@ -76,6 +80,7 @@ export class CustodianAccount {
         this.#finder.startsToChoose().catch(() => []),
       ]),
     );
+    this.#isNew = state.status === "new";
     return { ...state, startsToChoose };
   }
 
@@ -108,13 +113,17 @@ export class CustodianAccount {
   }
 
   /**
-   * Loads the code that is needed after unlocking. A new device also fetches the vault's encrypted list of items. Call it while the user
-   * types the secret.
+   * Makes {@link unlock} or {@link create} faster; call it when the user begins to type. It loads the code that they need, and sends a
+   * browser's preflights. A new device also fetches the vault's encrypted list of items. It costs no attempt, and appears in no history.
    */
-  async readAhead(): Promise<void> {
-    const { vault } = this.servers;
-    const [code] = await Promise.all([vault && vaultCode(), unlockedCode()]);
-    this.#readAhead ??= vault && code?.VaultClient.readAhead(vault);
+  async readAhead(options: ReadAheadOptions = {}): Promise<void> {
+    const { custodians, vault } = this.servers;
+    const isNew = this.#isNew;
+    this.#warmUpVault(isNew);
+    const [code] = await Promise.all([vault && vaultCode(), unlockedCode(), isNew && custodians?.warmUp("signUp")]);
+    if (vault && !isNew) {
+      this.#readAhead ??= code?.VaultClient.readAhead(vault, options);
+    }
   }
 
   /**
@@ -191,7 +200,7 @@ export class CustodianAccount {
    * @throws {WrongSecretError | LockedError | RecordNotFoundError | RecordLostError | TooFewNodesError}
    */
   async unlock(secret: string): Promise<UnlockedAccount> {
-    return this.#withTokenCache(() => this.#recover(secret, false));
+    return this.#withTokenCache(() => this.#recover(secret));
   }
 
   /**
@@ -266,6 +275,16 @@ export class CustodianAccount {
     return { accept: (key) => this.fitsVault(key), acceptsOnlyRecord: true };
   }
 
+  /** Nothing waits for this, and a step that needs the vault's code reports a failure to load it. */
+  #warmUpVault(isNew: boolean): void {
+    const { vault } = this.servers;
+    if (vault) {
+      vaultCode()
+        .then(({ warmUpVault }) => warmUpVault(vault, isNew))
+        .catch(() => undefined);
+    }
+  }
+
   /** Runs one public call with a token cache, so that the app is asked only once for each server's token. */
   async #withTokenCache<T>(work: () => Promise<T>): Promise<T> {
     return this.#context.tokens.during(work);
@@ -281,26 +300,37 @@ export class CustodianAccount {
       if (context.options.ownerKeyStore && !context.isRandom(root)) {
         throw new RangeError("with ownerKeyStore, key should have 32 random bytes or more, and isKeyRandom should be set");
       }
-      // Check again that the user is new, because another device may have created a key meanwhile.
-      const { status, level, loss, start } = await this.#finder.find(isFreshStart ? await context.freeStart() : undefined);
-      // A record whose custodians have closed is not overwritten, because a closed node may come back. Its user must enrol again, beside
-      // that record.
-      const hasOwnKey = level === "own" && loss !== "certain";
-      // A user with a key file may enrol that key, unless it was made for the service: custodians cannot protect a key that the service
-      // knows.
-      const isKeyOfVault = hasOwnKey && key !== undefined && madeFor(root) !== "service" && (await context.fitsVault(root));
-      if (status !== "new" && !isKeyOfVault) {
-        throw new AccountError("notNew");
-      }
-      await context.custodians(start).enroll(root, secret, context.reporting);
-      await context.rememberStart(start);
+      this.#warmUpVault(true);
+      const [start, Unlocked] = await Promise.all([isFreshStart ? context.freeStart() : context.start(), unlockedCode()]);
+      const options = { ...context.reporting, ...this.#optionsForVaultKey };
+      const recovered = await context.custodians(start).enrollAndRecover(root, secret, options, {
+        check: (atCustodians) => this.#requireMayEnrol(start, atCustodians, key && root),
+        onEnrolled: () => context.rememberStart(start),
+      });
+      this.#prepared = undefined;
+      this.#finder.hasNoRecord = this.#isNew = false;
+      return await Unlocked.byRecovery(context, start, recovered, secret, { beginsVault: true, readAhead: this.#readAhead });
     } finally {
       zero(root);
     }
-    return this.#recover(secret, true);
+  }
+
+  /** Checks again that the user is new, because another device may have created a key meanwhile. */
+  async #requireMayEnrol(start: number, atCustodians: Promise<AccountDescription>, ownKey: Uint8Array | undefined): Promise<void> {
+    const { status, level, loss } = await this.#finder.findAtSignUp(start, atCustodians);
+    // A record whose custodians have closed is not overwritten, because a closed node may come back. Its user must enrol again, beside
+    // that record.
+    const hasOwnKey = level === "own" && loss !== "certain";
+    // A user with a key file may enrol that key, unless it was made for the service: custodians cannot protect a key that the service
+    // knows.
+    const isKeyOfVault = hasOwnKey && ownKey !== undefined && madeFor(ownKey) !== "service" && (await this.#context.fitsVault(ownKey));
+    if (status !== "new" && !isKeyOfVault) {
+      throw new AccountError("notNew");
+    }
   }
 
   async #unlockWithKey(key: Uint8Array, { isCopy = false, level }: KeyOptions): Promise<UnlockedAccount> {
+    this.#warmUpVault(false);
     const given = copyOf(key);
     const normalised = rootInFile(key);
     try {
@@ -319,8 +349,9 @@ export class CustodianAccount {
     }
   }
 
-  async #recover(secret: string, beginsVault: boolean): Promise<UnlockedAccount> {
+  async #recover(secret: string): Promise<UnlockedAccount> {
     const context = this.#context;
+    this.#warmUpVault(false);
     // Load the code before the recovery. If the download failed after the user's last attempt, the recovered key would be lost.
     const [start, Unlocked] = await Promise.all([context.start(), unlockedCode()]);
     const recovery = this.#prepared?.start === start ? this.#prepared.recovery : context.custodians(start);
@@ -329,10 +360,11 @@ export class CustodianAccount {
       .catch((thrown: unknown) => this.#finder.throwWithFreshStarts(thrown, start));
     this.#prepared = undefined;
     this.#finder.hasNoRecord = false;
-    return Unlocked.byRecovery(context, start, recovered, secret, { beginsVault, readAhead: this.#readAhead });
+    return Unlocked.byRecovery(context, start, recovered, secret, { readAhead: this.#readAhead });
   }
 
   async #recoverAtService(beginsVault: boolean): Promise<UnlockedAccount> {
+    this.#warmUpVault(beginsVault);
     const Unlocked = await unlockedCode();
     const recovered = await this.#context.service.recover(this.#optionsForVaultKey).catch(rethrowForService);
     const source = { key: recovered.privateKey, level: "service", isFromHolder: true, mayBeginVault: !isBeingReplaced(recovered) } as const;

@@ -40,7 +40,7 @@ export type AccountLogin = Pick<OpenIdTokens, "forNodes" | "forVault"> | Token;
 export type FilesOptions = TrustOptions &
   CallOptions &
   Omit<CustodianClientOptions, "token" | "logKeys" | "attemptStore"> &
-  Pick<VaultOptions, "publishHybridKey" | "requireHybridKey" | "allowDowngrade"> & {
+  Pick<VaultOptions, "publishHybridKey" | "requireHybridKey" | "allowDowngrade" | "listProgress"> & {
     /**
      * Keeps the device's notes, its attempts and the vault's list of items. Default: IndexedDB, or memory on a platform without IndexedDB.
      */
@@ -76,6 +76,7 @@ export async function partsOf(files: PublishedFiles, login: AccountLogin, option
     publishHybridKey: options.publishHybridKey,
     requireHybridKey: options.requireHybridKey,
     allowDowngrade: options.allowDowngrade,
+    listProgress: options.listProgress,
     store: stores?.vault(`${place.id} ${user}`),
   };
   const custodians = set && new CustodianClient(set, ofNodes);

@@ -167,8 +167,11 @@ export class HeldKey {
     }
   }
 
-  /** Opens the vault with the key. After a failure, the account stays unlocked, and {@link vaultError} has the thrown error. */
-  async openVault(opener: Opener): Promise<void> {
+  /**
+   * Opens the vault with the key. After a failure, the account stays unlocked, and {@link vaultError} has the thrown error.
+   * @param isNewRecord The key was enrolled just now, so the vault cannot have its owner key yet.
+   */
+  async openVault(opener: Opener, isNewRecord = false): Promise<void> {
     try {
       this.context.options.onOpeningVault?.();
       const vault = await this.withKey(async (key) => {
@@ -193,7 +196,7 @@ export class HeldKey {
       this.dispose();
       return;
     }
-    this.#storeOwnerKey();
+    this.#storeOwnerKey(isNewRecord);
     // The device notes who keeps the key, except during an unfinished key replacement, which may still be undone.
     await this.context.note(this.vault.hasFormerKeys ? {} : { level: this.level });
   }
@@ -266,11 +269,11 @@ export class HeldKey {
     return [await this.vault?.contacts.invitation(), fingerprint, this.recovered?.record.id].filter((name) => name !== undefined);
   }
 
-  #storeOwnerKey(): void {
+  #storeOwnerKey(isNewRecord = false): void {
     const { vault, recovered } = this;
     if (vault && recovered) {
       this.ownerKeyStored = vaultCode()
-        .then(({ keepOwnerKey }) => keepOwnerKey(vault, recovered))
+        .then(({ storeOwnerKey }) => storeOwnerKey(vault.session, recovered, { isNewRecord }))
         .catch(() => undefined);
     } else if (recovered) {
       void this.giveOwnerKeyToApp(recovered);

@@ -1,7 +1,10 @@
 import { LockedError, WrongSecretError } from "../custody/errors.js";
+import type { AccountDescription } from "../custody/results.js";
 import { type Context, vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
 import { type AccountState, requireKnownState, type KeptStart, stateWithoutCustodians, withLoss } from "./state.js";
+
+type Found = Omit<AccountState, "startsToChoose">;
 
 /**
  * Asks the servers who keeps a user's key (keys.md, section 4). It costs no attempt.
@@ -17,22 +20,19 @@ export class LevelFinder {
    * Finds out whether the user is new, and who keeps their key. It asks the custodians first, because a user who has a key there must never
    * be sent to the service.
    */
-  async find(number?: number): Promise<Omit<AccountState, "startsToChoose">> {
+  async find(): Promise<Found> {
     const { context } = this;
-    const { custodians, vault } = context.servers;
-    const start = number ?? (await context.start());
-    const description = custodians && requireKnownState(await context.custodians(start).describe());
-    this.hasNoRecord = !description?.record;
-    if (description?.record) {
-      return { status: "locked", level: "custodians", description, start };
-    }
-    const asksService = start === 0 && (await this.mayAskService());
-    const [atService, atVault] = await Promise.all([
-      asksService ? context.describeService() : undefined,
-      vault && vaultCode().then(({ VaultClient }) => VaultClient.describe(vault)),
-    ]);
-    const state = stateWithoutCustodians(atService, atVault, Date.now(), start);
-    return { ...(description ? withLoss(state, custodians.custodians, description) : state), start };
+    const start = await context.start();
+    const description = context.servers.custodians && (await context.custodians(start).describe());
+    return this.#decide(start, description, () => this.#askOthers(start));
+  }
+
+  /** The same for a user who is signing up. To save a round trip, it asks the service and the vault while the custodians answer. */
+  async findAtSignUp(start: number, atCustodians: Promise<AccountDescription>): Promise<Found> {
+    const atOthers = this.#askOthers(start);
+    // A failure of the other servers matters only if the custodians have no record.
+    atOthers.catch(() => undefined);
+    return this.#decide(start, await atCustodians, () => atOthers);
   }
 
   async requireNew(): Promise<Pick<AccountState, "mayUseService">> {
@@ -93,5 +93,26 @@ export class LevelFinder {
     const { restart = this.context.chosenStart, level = "custodians" } = await this.context.notes.read();
     const found = restart === undefined && level === "custodians" ? await this.context.servers.custodians?.describeRestarts() : undefined;
     return [...(found ?? [])].flatMap(([number, { record }]) => (record ? { number, created: record.created } : []));
+  }
+
+  async #decide(start: number, description: AccountDescription | undefined, askOthers: () => Promise<Found>): Promise<Found> {
+    const { custodians } = this.context.servers;
+    const record = description && requireKnownState(description).record;
+    this.hasNoRecord = !record;
+    if (record) {
+      return { status: "locked", level: "custodians", description, start };
+    }
+    const state = await askOthers();
+    return custodians && description ? { ...withLoss(state, custodians.custodians, description), start } : state;
+  }
+
+  async #askOthers(start: number): Promise<Found> {
+    const { vault } = this.context.servers;
+    const asksService = start === 0 && (await this.mayAskService());
+    const [atService, atVault] = await Promise.all([
+      asksService ? this.context.describeService() : undefined,
+      vault && vaultCode().then(({ VaultClient }) => VaultClient.describe(vault)),
+    ]);
+    return { ...stateWithoutCustodians(atService, atVault, Date.now(), start), start };
   }
 }

@@ -77,13 +77,10 @@ export class UnlockedAccount {
     const account = new UnlockedAccount(held);
     account.#settlement = recovered.settlement;
     await held.keep(recovered);
-    // Create a vault only once enough nodes have the record ACTIVE. A PENDING record can be recovered, but its enrolment may still delete
-    // it.
-    const beginsVault = opening.beginsVault && (await recovered.settlement).isInEffect;
-    await Promise.all([context.rememberStart(start), account.#tryOpenVault({ ...opening, beginsVault })]);
+    await Promise.all([context.rememberStart(start), account.#tryOpenVault(opening)]);
     // For a new user, wait until the owner key, which can change a forgotten secret, is stored. They may forget the secret before they ever
     // type it again.
-    await (opening.beginsVault ? held.ownerKeyStored : undefined);
+    await (opening.beginsVault ? Promise.all([recovered.settlement, held.ownerKeyStored]) : undefined);
     account.#inBackground(account.#renewals.after(secret, opening.beginsVault));
     return account;
   }
@@ -370,21 +367,27 @@ export class UnlockedAccount {
       return;
     }
     const createAccount = beginsVault && this.mayBeginVault;
-    await this.#open((client, key, options) => client.open(key, { ...options, createAccount, readAhead })).catch(() => undefined);
+    // Create a vault only once enough nodes have the record ACTIVE. A PENDING record can be recovered, but its enrolment may still delete
+    // it.
+    const mayCreate = this.#held.recovered?.settlement.then(({ isInEffect }) => isInEffect);
+    const opener: Opener = (client, key, options) => client.open(key, { ...options, createAccount, mayCreate, readAhead });
+    await this.#open(opener, beginsVault).catch(() => undefined);
   }
 
-  async #open(opener: Opener): Promise<void> {
-    await this.#held.openVault(opener);
+  async #open(opener: Opener, isNewRecord = false): Promise<void> {
+    await this.#held.openVault(opener, isNewRecord);
     this.#startCleanup();
   }
 
   /**
    * Starts the cleanup in the background. It destroys a former key at the service, and ends a thief's logins. Once the nodes have reset
-   * their attempt counters, it also repairs the recovery sheets' permissions to read the vault.
+   * their attempt counters and the owner key is stored, it also repairs the recovery sheets' permissions to read the vault.
    */
   #startCleanup(): void {
     const held = this.#held;
-    this.#inBackground(this.settlement.then(() => held.context.servers.custodians && this.sheets.tidyOnce()));
+    this.#inBackground(
+      Promise.all([this.settlement, held.ownerKeyStored]).then(() => held.context.servers.custodians && this.sheets.tidyOnce()),
+    );
     this.#inBackground(destroyAtService(held));
     this.#inBackground(endLoginsLate(held.context));
   }

@@ -5,6 +5,8 @@ import { type Header, isStretchingCost, MOST_ATTEMPTS } from "../cryptography/he
 import { warmUpCurve } from "../cryptography/oprf.js";
 import { ownNameOf } from "../cryptography/set-names.js";
 import type { SigningKey } from "../cryptography/signatures.js";
+import { Custody } from "../generated/custodian/v1/custody_pb.js";
+import { sendPreflights } from "../transport/preflights.js";
 import { attemptTimeoutOf } from "../transport/server.js";
 import type { AccountView } from "./account/account-view.js";
 import { recordsToTry } from "./account/choice.js";
@@ -18,7 +20,7 @@ import { OpenedRecord } from "./flows/opened-record.js";
 import { Operation, type Settings } from "./flows/operation.js";
 import { Recovery } from "./flows/recovery.js";
 import { deleteAll, retire } from "./flows/removal.js";
-import { stateForChange, usualState } from "./flows/usual-state.js";
+import { requireUsualState, stateForChange, usualState } from "./flows/usual-state.js";
 import type { AccountHistory } from "./history/results.js";
 import type { CallOptions, CustodianClientOptions, EnrollOptions, RecoverOptions, RemoveOptions, ReplaceOptions } from "./options.js";
 import type { RecoverResult } from "./recover-result.js";
@@ -29,6 +31,9 @@ import { TypedSecret } from "./secrets/typed-secret.js";
 import type { CustodianSet } from "./set.js";
 
 const FRESH_STARTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+const RECOVERY_CALLS = ["evaluate", "confirm"] as const;
+const SIGN_UP_CALLS = ["prepare", "deposit", "activate", ...RECOVERY_CALLS, "getNotices", "setAddresses"] as const;
 
 /** A recovery that has already fetched the user's records from the nodes, and only needs the secret. */
 export interface RecoverySession {
@@ -107,8 +112,7 @@ export class CustodianClient {
    * @throws {RecordNotFoundError | TooFewNodesError}
    */
   async prepareRecovery(options: CallOptions = {}): Promise<RecoverySession> {
-    prepareStretching(this.#settings.argon2id);
-    const [{ view, account }] = await Promise.all([this.#describe(options), warmUpCurve()]);
+    const [{ view, account }] = await Promise.all([this.#describe(options), this.warmUp("recovery")]);
     if (account.absence) {
       throw account.absence;
     }
@@ -187,6 +191,43 @@ export class CustodianClient {
   }
 
   /**
+   * Enrols a key, and recovers it as a new device would. That trial has its own run of Argon2id, which overlaps with the enrolment's calls.
+   * It uses the result only if the nodes show the same header.
+   * @param steps `check` gets the user's records before anything is stored, and throws to refuse.
+   * @internal
+   */
+  async enrollAndRecover(
+    key: Uint8Array,
+    secret: string,
+    options: RecoverOptions,
+    steps: { check(account: Promise<AccountDescription>): Promise<void>; onEnrolled(): Promise<void> },
+  ): Promise<RecoverResult> {
+    this.#sendPreflights(SIGN_UP_CALLS);
+    const operation = this.begin(options);
+    const query = new AccountQuery(operation);
+    await steps.check(query.decided(this.#settings.slowNodeGraceMs).then((view) => descriptionOf(view, operation)));
+    return using(this.newSecret(secret), async (forTrial) => {
+      const payload = payloadFor(key, {});
+      const view = requireUsualState(operation, await query.whole());
+      const enrolling = operation.in(operation.set.id, { onStretched: (header) => this.#stretchEarly(forTrial, header, options) });
+      operation.outcomes.forEach((outcome, node) => enrolling.note(node, outcome));
+      await using(new TypedSecret(secret), (typed) => Enrolment.run(enrolling, view, payload, typed));
+      await steps.onEnrolled();
+      return new Recovery(this.begin(options), forTrial, options).run();
+    });
+  }
+
+  /**
+   * Sends a browser's preflights, starts the worker for Argon2id, and warms up the curve's code.
+   * @internal
+   */
+  async warmUp(purpose: "recovery" | "signUp"): Promise<void> {
+    this.#sendPreflights(purpose === "signUp" ? SIGN_UP_CALLS : RECOVERY_CALLS);
+    prepareStretching(this.#settings.argon2id);
+    await warmUpCurve();
+  }
+
+  /**
    * Replaces a record by means of its owner key, without its secret. The caller must make sure that the record holds `key`, because this
    * call cannot check that.
    * @internal
@@ -250,20 +291,29 @@ export class CustodianClient {
   async #describe(options: CallOptions, recovered?: RecoverResult): Promise<{ view: AccountView; account: AccountDescription }> {
     const operation = this.begin(options);
     const view = await new AccountQuery(operation).decided(this.#settings.slowNodeGraceMs);
-    throwIfAborted(options.signal);
-    return { view, account: describe(view, await ownAttempts(operation), operation.outcomes, Date.now(), recovered?.facts) };
+    return { view, account: await descriptionOf(view, operation, recovered) };
   }
 
   /** @param expected The record that will probably be tried. To save time, Argon2id runs for it while the nodes are asked again. */
   #recover(secret: string, options: RecoverOptions, expected?: Header): Promise<RecoverResult> {
     return using(new TypedSecret(secret), (typed) => {
       const recovery = new Recovery(this.begin(options), typed, options);
+      this.#sendPreflights(RECOVERY_CALLS);
       if (expected) {
-        // A failure of this early stretching is ignored here. The recovery gets the same failure when it tries the record.
-        typed.stretchedFor(expected, options.signal, this.#settings.argon2id).catch(() => undefined);
+        this.#stretchEarly(typed, expected, options);
       }
       return recovery.run();
     });
+  }
+
+  /** It ignores a failure, because the recovery runs Argon2id again when it tries the record. */
+  #stretchEarly(secret: TypedSecret, header: Header, { signal }: CallOptions): void {
+    secret.stretchedFor(header, signal, this.#settings.argon2id).catch(() => undefined);
+  }
+
+  #sendPreflights(calls: readonly (keyof typeof Custody.method)[]): void {
+    const methods = calls.map((call) => Custody.method[call]);
+    this.custodians.participants.forEach(({ address }) => sendPreflights(address, methods, this.#settings));
   }
 
   async #withRecovered<T>(secret: string, options: RecoverOptions, work: (recovered: RecoverResult) => Promise<T>): Promise<T> {
@@ -304,6 +354,11 @@ export class CustodianClient {
     const copy = new Uint8Array(key);
     return using(typed, () => work(copy, typed)).finally(() => zero(copy));
   }
+}
+
+async function descriptionOf(view: AccountView, operation: Operation, recovered?: RecoverResult): Promise<AccountDescription> {
+  throwIfAborted(operation.signal);
+  return describe(view, await ownAttempts(operation), operation.outcomes, Date.now(), recovered?.facts);
 }
 
 async function using<R extends { dispose(): void }, T>(resource: R, work: (resource: R) => Promise<T>): Promise<T> {

@@ -12,6 +12,8 @@ export { IndexedDbVaultStore } from "../vault/indexed-db-store.js";
 export type * from "../vault/history/results.js";
 export {
   type DownloadOptions,
+  type ListProgress,
+  type ReadAheadOptions,
   type SavedPlace,
   type SiteReply,
   type TransferOptions,

@@ -1,6 +1,6 @@
 import { fromBase64Url } from "../base/base64.js";
 import { bytesOf, equalBytes } from "../base/bytes.js";
-import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
+import { type GetIndexResponse, Vault } from "../generated/custodian/vault/v1/vault_pb.js";
 import { type DeviceState, type GivenGrant, inForce } from "../vault/account/device-state.js";
 import { rootIsChanging, type Session } from "../vault/account/session.js";
 import type { VaultClient } from "../vault/client.js";
@@ -51,7 +51,14 @@ export class VaultFolders {
   /** Reads the index. A client that a recovery sheet has opened can read it too. */
   static async open(vault: VaultClient): Promise<VaultFolders> {
     const folders = new VaultFolders(vault);
-    await folders.refresh();
+    const { indexAhead } = vault;
+    vault.indexAhead = undefined;
+    const early = await indexAhead;
+    await folders.#read(early);
+    // An early index may be from just before another device replaced the keys.
+    if (early && folders.state === "damaged") {
+      await folders.#read();
+    }
     return folders;
   }
 
@@ -138,10 +145,10 @@ export class VaultFolders {
     return session;
   }
 
-  async #read(): Promise<void> {
+  async #read(early?: GetIndexResponse): Promise<void> {
     const { reading } = this.#vault;
     const known = fromBase64Url(this.#known.hash ?? "");
-    const answer = await reading.calls.unary(Vault.method.getIndex, { known }).catch(nothingIfUnknown);
+    const answer = early ?? (await reading.calls.unary(Vault.method.getIndex, { known }).catch(nothingIfUnknown));
     if (!answer?.sha256.length) {
       this.#known = { state: answer ? "ready" : "unsupported", index: NO_INDEX };
     } else if (!equalBytes(answer.sha256, known)) {

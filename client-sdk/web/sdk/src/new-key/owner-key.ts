@@ -87,16 +87,21 @@ export async function recoverForOwnerKey(
 /**
  * Does the work of {@link keepOwnerKey}. It writes nothing if the vault already has this record's owner key.
  * @param isAlone The caller has destroyed all other records since the recovery.
+ * @param isNewRecord The vault cannot have this owner key yet, so it is not asked.
  * @internal
  */
-export async function storeOwnerKey(session: Session, recovered: RecoverResult, { isAlone = false } = {}): Promise<boolean> {
+export async function storeOwnerKey(
+  session: Session,
+  recovered: RecoverResult,
+  { isAlone = false, isNewRecord = false } = {},
+): Promise<boolean> {
   return recovered.use(async ({ header, owner, payload: { secret: root } }) => {
     const { leftovers } = await recovered.settlement;
     const isOnlyRecord = isAlone || !leftovers.some(({ isHeld }) => isHeld);
     if (madeFor(root) !== "custodians" || session.isReadOnly || !isOnlyRecord) {
       return false;
     }
-    const kept = await ownerIn((await fetchSlots(session.calls)).ownerKey, header, root);
+    const kept = isNewRecord ? undefined : await ownerIn((await fetchSlots(session.calls)).ownerKey, header, root);
     if (kept) {
       kept.dispose();
       return true;

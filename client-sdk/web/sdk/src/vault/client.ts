@@ -1,9 +1,10 @@
-import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
+import { type GetIndexResponse, Vault } from "../generated/custodian/vault/v1/vault_pb.js";
 import type { KeyTokens } from "../keys/key-tokens.js";
 import type { OpenedSheet } from "../keys/opened-sheet.js";
 import type { TransportOptions } from "../transport/server.js";
 import { Calls } from "./account/calls.js";
 import { heldVersion, inForce, newestVersion } from "./account/device-state.js";
+import { askForIndex } from "./account/index-call.js";
 import { askIfDeviceIsNew } from "./account/open-call.js";
 import { ReadAhead } from "./account/read-ahead.js";
 import type { Session } from "./account/session.js";
@@ -17,7 +18,7 @@ import { get, put, remove, type VaultData } from "./flows/storing.js";
 import { drawId } from "./formats/forms.js";
 import { readHistory } from "./history/reading.js";
 import type { VaultHistory } from "./history/results.js";
-import type { DownloadOptions, TransferOptions, VaultOptions, VersionOptions } from "./options.js";
+import type { DownloadOptions, ReadAheadOptions, TransferOptions, VaultOptions, VersionOptions } from "./options.js";
 import { receiptById, receiptOfSigned } from "./receipts/making.js";
 import type { VaultReceipt } from "./receipts/receipt.js";
 import type { AttributeId, PutOutcome, VaultCard, VaultDescription, VaultItem, VaultLoss, VaultQuota, WaitingUpload } from "./results.js";
@@ -57,6 +58,11 @@ export class VaultClient {
   readonly hybridKey: HybridKey;
   /** @internal */
   readonly passes: Passes;
+  /**
+   * The encrypted index of the folders, as of the opening. The first `VaultFolders` takes it.
+   * @internal
+   */
+  indexAhead: Promise<GetIndexResponse | undefined> | undefined;
   /** The session for listing and reading items. It also works if the vault was opened with a recovery sheet. */
   readonly #reading: Session;
   /** The session for calls that need the owner's login. It refuses every call if the vault was opened with a recovery sheet. */
@@ -82,10 +88,13 @@ export class VaultClient {
    * @param root The client keeps no copy of it.
    */
   static async open(root: Uint8Array, options: VaultOptions): Promise<VaultClient> {
-    let isWanted = options.publishHybridKey === true;
-    const client = new VaultClient(await open(root, options, () => (isWanted ||= options.publishHybridKey === "ifNew")));
-    if (isWanted) {
-      await client.hybridKey.publishIfMissing();
+    // The index is checked again beside the Open, because the user may have typed for a long time.
+    const index = options.readAhead?.takeIndex()?.then((earlier) => askForIndex(options, earlier));
+    const outcome = { isNew: false };
+    const client = new VaultClient(await open(root, options, () => (outcome.isNew = true)));
+    client.indexAhead = index;
+    if (options.publishHybridKey === "ifNew" ? outcome.isNew : options.publishHybridKey) {
+      await client.hybridKey.publishIfMissing(outcome.isNew);
     }
     return client;
   }
@@ -109,8 +118,8 @@ export class VaultClient {
    * Begins to fetch the account's encrypted list, if the store is empty. It needs no root, so call it while the user types the secret. Pass
    * the result to {@link open}, which checks the list as usual.
    */
-  static readAhead(options: VaultOptions): ReadAhead {
-    return new ReadAhead(askIfDeviceIsNew(options));
+  static readAhead(options: VaultOptions, { withFolders = false }: ReadAheadOptions = {}): ReadAhead {
+    return new ReadAhead(askIfDeviceIsNew(options), withFolders ? askForIndex(options) : undefined);
   }
 
   /** Asks whether the user has an account. It needs no root, and so cannot verify the vault's answer. */

@@ -66,6 +66,8 @@ export interface VaultOptions extends TransportOptions {
   readonly store?: VaultStore;
   /** The result of `VaultClient.readAhead`. With it, a new device opens a large vault sooner. */
   readonly readAhead?: ReadAhead;
+  /** Reports how far the client is with reading the list of items, whenever it opens, reads ahead or refreshes. It must not throw. */
+  readonly listProgress?: (progress: ListProgress) => void;
   /** The keys of the vault's log. Without them, a history is not signed and a receipt is not confirmed. */
   readonly logKeys?: CustodianLogKeys;
   /** Makes the account if the vault has none. Default true. */
@@ -104,6 +106,26 @@ export interface VaultOptions extends TransportOptions {
   readonly login?: { user?: User };
   /** @internal */
   readonly tokenCache?: TokenCache;
+  /**
+   * A further condition for creating the account. The client asks the vault meanwhile.
+   * @internal
+   */
+  readonly mayCreate?: Promise<boolean>;
+}
+
+export interface ReadAheadOptions {
+  /**
+   * Also fetches the index of the folders. The first `VaultFolders.open` then needs no round trip, and shows the folders as they were when
+   * the vault opened. Default false.
+   */
+  readonly withFolders?: boolean;
+}
+
+export interface ListProgress {
+  /** `downloading` counts the account's Changes, and `decrypting` counts the versions that are new to this device. */
+  readonly stage: "downloading" | "decrypting";
+  readonly done: number;
+  readonly total: number;
 }
 
 export type VaultStage = "encrypting" | "uploading" | "downloading" | "decrypting";

@@ -1,5 +1,5 @@
 import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
-import { accountIdOf, type StretchingCost } from "../../cryptography/header.js";
+import { accountIdOf, type Header, type StretchingCost } from "../../cryptography/header.js";
 import { ANSWERED, type NodeOutcome, UNANSWERED } from "../../transport/outcome.js";
 import { type Reply, Server } from "../../transport/server.js";
 import type { TokenCache } from "../../transport/token-cache.js";
@@ -21,6 +21,8 @@ export interface Settings extends CustodianClientOptions {
   readonly isBySheet?: true;
   /** Set for an automatic renewal. The client then changes the record only if `renewalOf` says `now`, and every present node stores it. */
   readonly unasked?: { readonly sawDepositFail: boolean };
+  /** Called with a new record's header, once the secret has been stretched for it. */
+  readonly onStretched?: (header: Header) => void;
   /** Called after an enrolment or a change, with the new record and the present nodes that have not stored it. */
   readonly onStored?: (record: RecordId, missed: NodeId[]) => Promise<void>;
   /**

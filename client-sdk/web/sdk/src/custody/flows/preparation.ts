@@ -28,6 +28,7 @@ export async function prepare(
   operation.report({ stage: "stretching", done: 0, total: 1 });
   await checkBeforeNewSecret(header.kdf, operation.settings.argon2id);
   const stretched = await secret.stretchedFor(header, operation.signal, operation.settings.argon2id);
+  operation.settings.onStretched?.(header);
   await operation.run("preparing", nodes, async (node) => {
     const blinding = await Blinding.make({ accountId, recordId, node, stretched });
     const answer = await operation.call(node, Custody.method.prepare, { recordId, blinded: blinding.blinded }, operation.signal);

@@ -26,7 +26,17 @@ export async function usualState(
   givenUp: readonly RecordId[] = [],
   isDeletion = false,
 ): Promise<AccountView> {
-  const view = await new AccountQuery(operation).whole();
+  return requireUsualState(operation, await new AccountQuery(operation).whole(), present, givenUp, isDeletion);
+}
+
+/** The checks of {@link usualState}, for a caller that already has the answers of all nodes. */
+export function requireUsualState(
+  operation: Operation,
+  view: AccountView,
+  present?: OpenedRecord,
+  givenUp: readonly RecordId[] = [],
+  isDeletion = false,
+): AccountView {
   throwIfAborted(operation.signal);
   const chosen = chosenRecord(view);
   if (chosen && !present) {

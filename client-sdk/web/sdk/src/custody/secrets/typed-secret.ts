@@ -38,6 +38,8 @@ export class TypedSecret {
   stretchedFor(header: Header, signal?: AbortSignal, argon2id?: Argon2id): Promise<Uint8Array> {
     const stretched = this.#stretched.get(toHex(header.hash)) ?? stretch(this.bytes, header.kdf, signal, argon2id);
     this.#stretched.set(toHex(header.hash), stretched);
+    // A failure is not kept, because an early run may fail where a later one works, such as for a short lack of memory.
+    stretched.catch(() => this.#stretched.delete(toHex(header.hash)));
     return stretched;
   }
 

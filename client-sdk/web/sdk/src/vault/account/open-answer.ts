@@ -28,14 +28,15 @@ export class OpenAnswer {
   readonly #unhashed: Uint8Array[] = [];
   #read: Promise<[Change, Hash][]> | undefined;
 
-  /** @param onTime Hears the vault's time as soon as it arrives, in Unix ms. */
-  static async read(messages: AsyncIterable<OpenResponse>, onTime: (vaultMs: bigint) => void): Promise<OpenAnswer> {
+  /** @param onPart Called as soon as each part has arrived. */
+  static async read(
+    messages: AsyncIterable<OpenResponse>,
+    onPart: (kind: OpenResponse["part"]["case"], soFar: OpenAnswer) => void,
+  ): Promise<OpenAnswer> {
     const answer = new OpenAnswer();
     for await (const { part } of messages) {
-      if (part.case === "state") {
-        onTime(part.value.timeMs);
-      }
       answer.#add(part);
+      onPart(part.case, answer);
       await (answer.#unhashed.length < HASHED_AT_ONCE ? yieldToPage() : answer.#hash());
     }
     await answer.#hash();

@@ -10,7 +10,14 @@ const LONGEST_ANSWER = 1024 ** 3;
 
 /** @param since The counter of the last Change that the device knows. */
 export async function askForChanges(calls: Calls, since: number): Promise<OpenAnswer> {
-  const read = (messages: AsyncIterable<OpenResponse>): Promise<OpenAnswer> => OpenAnswer.read(messages, (ms) => calls.setClock(ms));
+  const read = (messages: AsyncIterable<OpenResponse>): Promise<OpenAnswer> =>
+    OpenAnswer.read(messages, (kind, { state, changes }) => {
+      if (kind === "state") {
+        calls.setClock(state.timeMs);
+      } else if (kind === "change") {
+        calls.options.listProgress?.({ stage: "downloading", done: changes.length, total: Number(state.counter) - since });
+      }
+    });
   return calls.stream(Vault.method.open, () => ({ since: BigInt(since), withoutGrants: true }), read, { limit: LONGEST_ANSWER });
 }
 

@@ -198,7 +198,7 @@ export class Session {
   }
 
   async #read(known: DeviceState, answer: OpenAnswer, key: Uint8Array): Promise<DeviceState> {
-    const read = await synchronise(known, answer, this.account, key).catch((thrown: unknown) => {
+    const read = await synchronise(known, answer, this.account, key, this.calls.options.listProgress).catch((thrown: unknown) => {
       if (thrown instanceof VaultError) {
         return thrown;
       }

@@ -12,22 +12,31 @@ import { type Account, hashOf, isSameAccount, quickHashOf } from "../formats/for
 import { grants, withdrawals } from "../formats/grant.js";
 import { orNothing } from "../formats/jose.js";
 import { confirmedMarks, type Keyring, keyrings, withOwn } from "../formats/keyring.js";
+import type { VaultOptions } from "../options.js";
 import { type DeviceState, type GivenGrant, hashOfHoldings, type HeldVersion, inForce, nameOf } from "./device-state.js";
 import type { OpenAnswer } from "./open-answer.js";
+
+type Report = VaultOptions["listProgress"];
 
 /**
  * Verifies the vault's answer, and returns the device's new state. If any part is wrong, it throws, and nothing is applied.
  * @param key The key of the keyring.
  * @throws {VaultError}
  */
-export async function synchronise(known: DeviceState, answer: OpenAnswer, account: Account, key: Uint8Array): Promise<DeviceState> {
+export async function synchronise(
+  known: DeviceState,
+  answer: OpenAnswer,
+  account: Account,
+  key: Uint8Array,
+  report?: Report,
+): Promise<DeviceState> {
   if (answer.state.keyrings.length === 0) {
     return withoutAccount(known, answer);
   }
   return fromVault(async () => {
     const chain = await readChain(known, answer, account);
     const last = chain.at(-1);
-    const state = last ? await apply(known, answer, chain, last, key) : known;
+    const state = last ? await apply(known, answer, chain, last, key, report) : known;
     const isNew = answer.confirmations !== "" && answer.confirmations !== state.confirmations;
     // If the vault's list of confirmed contacts is missing or invalid, the device keeps its own list.
     return isNew && (await confirmedMarks(answer.confirmations, await keyrings.open(state.keyring, key)))
@@ -98,6 +107,7 @@ async function apply(
   chain: readonly Change[],
   last: Change,
   key: Uint8Array,
+  report: Report,
 ): Promise<DeviceState> {
   const lastJws = answer.changes.at(-1) ?? "";
   const sealed = await keyringUnder(key, answer, last);
@@ -114,7 +124,7 @@ async function apply(
     lastChange: hashOf(lastJws),
     keyring: sealed,
     isRootChanging: last.former_keyring !== undefined,
-    versions: await withCards(versions, known, answer, keyring),
+    versions: await withCards(versions, known, answer, keyring, report),
     given,
   };
 }
@@ -164,14 +174,23 @@ function givenAfter(before: readonly GivenGrant[], chain: readonly Change[], ans
   return [...given.values()];
 }
 
-async function withCards(versions: readonly PutItem[], known: DeviceState, answer: OpenAnswer, keyring: Keyring): Promise<HeldVersion[]> {
+async function withCards(
+  versions: readonly PutItem[],
+  known: DeviceState,
+  answer: OpenAnswer,
+  keyring: Keyring,
+  report: Report,
+): Promise<HeldVersion[]> {
   const read = new Map(known.versions.map((held) => [held.manifest, held]));
+  const total = versions.filter(({ manifest }) => !read.has(manifest)).length;
+  let done = 0;
   return withOwn(keyring, (own) =>
     mapInBatches(versions, async (put) => {
       const before = read.get(put.manifest);
       if (before) {
         return before === put ? before : { ...put, about: before.about };
       }
+      report?.({ stage: "decrypting", done: ++done, total });
       const card = answer.find(put.card);
       const key = await openKey(put, answer.find(put.manifest), answer.find(put.key), own);
       return { ...put, about: await orNothing(key.openCard(card)).finally(() => key.dispose()) };

@@ -55,7 +55,7 @@ export async function open(root: Uint8Array, options: VaultOptions, onBegun?: ()
     if (session.state.keyring) {
       return withdrawRevivedGrants(session);
     }
-    if (!(options.createAccount ?? true)) {
+    if (!(options.createAccount ?? true) || (await options.mayCreate) === false) {
       throw noAccount();
     }
     // Create no account if a former key in the root opens an account that a reset has set aside. The new account would displace it.

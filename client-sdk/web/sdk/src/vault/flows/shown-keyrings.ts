@@ -53,10 +53,11 @@ export async function findCarriedKey(root: Uint8Array, calls: Calls): Promise<Ui
   }
 }
 
+/** Asks for a further part of the grants, but without grants. Every released vault answers that with the state alone. */
 export async function askState(calls: Calls): Promise<AccountState> {
   return calls.stream(
     Vault.method.open,
-    () => ({ withoutGrants: true }),
+    () => ({ grantsAfter: 1, withoutGrants: true }),
     async (messages) => {
       for await (const { part } of messages) {
         if (part.case === "state") {

@@ -23,14 +23,8 @@ export class HybridKey {
 
   /** Replaces any other key. Tell the user first that their programs of version 1.4 or earlier will not show what is shared for it. */
   async publish(): Promise<void> {
-    const session = this.#session;
     try {
-      await session.inTurn((turn) =>
-        putSigned(session, turn, async (place, signing) => {
-          const key = await this.#ownKey();
-          return { jws: await hybridKeys.sign({ ...place, key, time: session.calls.now }, signing) };
-        }),
-      );
+      await this.#put(false);
     } catch (thrown) {
       throw isTooOld(thrown) ? new VaultError("refused", "the vault is too old for hybrid keys; its operator must upgrade it") : thrown;
     }
@@ -47,12 +41,13 @@ export class HybridKey {
 
   /**
    * Also replaces a foreign key. The caller's own work matters more, so a failure throws nothing.
+   * @param isNewAccount The session has just created the account, which therefore has no hybrid key.
    * @internal
    */
-  async publishIfMissing(): Promise<void> {
+  async publishIfMissing(isNewAccount = false): Promise<void> {
     try {
-      if (!this.#session.isReadOnly && !(await this.isPublished())) {
-        await this.publish();
+      if (!this.#session.isReadOnly && (isNewAccount || !(await this.isPublished()))) {
+        await this.#put(isNewAccount);
       }
     } catch {
       // Others share with the classical key meanwhile.
@@ -65,6 +60,14 @@ export class HybridKey {
     const { hybridKey } = await calls.unary(Vault.method.getKeys, userOf(account));
     const isSigned = await hybridKeys.isSignedBy(hybridKey, (await this.#session.openKeyring()).signing);
     return isSigned ? readHybridKeySlot(hybridKey) : undefined;
+  }
+
+  async #put(isFresh: boolean): Promise<void> {
+    const session = this.#session;
+    const sign: Parameters<typeof putSigned>[2] = async (place, signing) => ({
+      jws: await hybridKeys.sign({ ...place, key: await this.#ownKey(), time: session.calls.now }, signing),
+    });
+    await session.inTurn((turn) => putSigned(session, turn, sign, isFresh));
   }
 
   async #ownKey(): Promise<string> {

@@ -6,26 +6,29 @@ import { keyOfRoot } from "../formats/keyring.js";
 import { type OwnerSlot, ownerSlots } from "../formats/owner-slot.js";
 
 /**
- * Stores the owner slot, if this is the account's one root. It tries once: the next recovery tries again.
+ * Stores the owner slot, if this is the account's one root. The slot names the last Change, so the vault refuses it if the session is
+ * out of date. Only then does this refresh the session, and try once more.
  * @returns False also if another device was faster, or if the vault is older than this kind of slot.
  */
 export async function putOwnerSlot(session: Session, root: Uint8Array, content: Omit<OwnerSlot, "v" | "change">): Promise<boolean> {
   const key = keyOfRoot(root, session.account.vault);
-  const putting = session.inTurn(async (turn) => {
-    await turn.refresh();
-    if (session.isReadOnly || !equalBytes(key, turn.key)) {
+  const putUnder = async (keyOfSession: Uint8Array): Promise<boolean> => {
+    if (session.isReadOnly || !equalBytes(key, keyOfSession)) {
       return false;
     }
     const slot = await ownerSlots.sign({ v: 1, ...content, change: session.state.lastChange ?? "" }, (await session.openKeyring()).signing);
-    await session.calls.unary(Vault.method.putSlot, { slot });
-    return true;
-  });
-  return putting.catch(refusedAsFalse).finally(() => zero(key));
+    return session.calls.unary(Vault.method.putSlot, { slot }).then(() => true, refusedAsFalse);
+  };
+  const putting = session.inTurn(async (turn) => (await putUnder(turn.key)) || turn.refresh().then(() => putUnder(turn.key)));
+  return putting.finally(() => zero(key));
 }
 
 function refusedAsFalse(thrown: unknown): false {
   const outcome = thrown instanceof VaultError ? thrown.outcome : undefined;
-  if (outcome?.isUnknownCall || ["INVALID_REQUEST", "CHANGED"].includes(outcome?.refusal?.reason ?? "")) {
+  if (
+    outcome?.isUnknownCall ||
+    ["INVALID_REQUEST", "CHANGED", "BAD_SIGNATURE", "RECORD_NOT_FOUND"].includes(outcome?.refusal?.reason ?? "")
+  ) {
     return false;
   }
   throw thrown;

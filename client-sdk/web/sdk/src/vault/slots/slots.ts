@@ -98,15 +98,19 @@ export class Slots {
 
 /**
  * Stores a slot or a pass. It names the last Change, so it is signed again if another device was faster.
+ * @param isFresh The session has just read the account, so the first try needs no refresh.
  * @internal
  */
 export async function putSigned<T extends { jws: string }>(
   session: Session,
   turn: Turn,
   sign: (place: Account & Pick<Slot, "v" | "change">, signing: PrivatePoint) => Promise<T>,
+  isFresh = false,
 ): Promise<T> {
   for (let round = 0; round < MOST_ROUNDS; round++) {
-    await turn.refresh();
+    if (round > 0 || !isFresh) {
+      await turn.refresh();
+    }
     if (session.isReadOnly) {
       throw rootIsChanging();
     }
