@@ -5,7 +5,7 @@ import { type Problem, problemOf } from "./bridge/problem.js";
 import { accentsOf } from "./page/accent.js";
 import { missingParts } from "./page/browser.js";
 import { keepClicksOnTarget } from "./page/clicks.js";
-import { startEngine, stopEngine, unsavedNow } from "./page/engine.js";
+import { prepareEngine, startEngine, stopEngine, unsavedNow } from "./page/engine.js";
 import { startLanguage } from "./page/language.js";
 import { isForOtherTab, Login } from "./page/login.js";
 import { followSheetRoute, takeSheetLinks } from "./page/sheet-route.js";
@@ -49,8 +49,8 @@ async function start(): Promise<ReactNode> {
     return <UnfitBrowser missing={missing} />;
   }
   carryOverReloads(unsavedNow);
-  await inheritTabRecord();
-  const settings = await loadSettings();
+  prepareEngine();
+  const [settings] = await Promise.all([loadSettings(), inheritTabRecord()]);
   if (settings.packaged) {
     await prepareExtension();
   }

@@ -75,7 +75,7 @@ test("Policy_OfASetWithGoneCustodians_NamesOnlyThoseThatAreAsked", () => {
 test.each([
   ["recovered abcr, stored abcd, enrolled abcd, removed abc, deleted r", "recovered storedAgain"],
   ["recovered abcr, stored ab, deleted ab", "recovered"],
-  ["stored abc, enrolled abc, recovered abcr, deleted abcr", "enrolled recovered deleted"],
+  ["stored abc, enrolled abc, recovered abcr, deleted abcr", "enrolled checked deleted"],
 ])("Activity_OfARenewal_ShowsNoDeletionAndHidesNoRealOne: %s", (logged, shown) => {
   const events = logged
     .split(", ")

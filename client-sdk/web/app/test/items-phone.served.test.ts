@@ -61,3 +61,23 @@ test("Banners_TheVaultHoldsBackTheFolders_ComeWithoutTheList", async () => {
   await tab.page.locator(".level-line").waitFor();
   expect(await tab.page.getByRole("main").innerText()).toMatch(/My items\s+One moment…$/);
 });
+
+test("Photo_TakenFromTheEmptyList_IsEnlargedAroundATap", async () => {
+  const person = new Person();
+  await person.settleIn();
+  const tab = await (await app.newDevice({ viewport, hasTouch: true, isMobile: true })).enter(person);
+  await choose(tab, "Take a photo", file("image.png", PASSPORT, "image/png"), { isInMenu: false });
+  await tab.press(/^Photo \d/);
+  const photo = tab.page.getByAltText(/^Photo/);
+  await photo.evaluate((image: HTMLImageElement) => image.decode());
+  const whole = (await photo.boundingBox())!;
+
+  await photo.tap({ position: { x: whole.width - 10, y: 10 } });
+
+  await eventually(async () => (await photo.boundingBox())!.width / whole.width).toBeCloseTo(3, 1);
+  expect((await photo.boundingBox())!.x, "its right edge is in view").toBeLessThan(-whole.width);
+  expect(await tab.page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
+  expect(await violations(tab.page)).toEqual([]);
+  await tab.page.locator(".picture").tap();
+  await eventually(async () => (await photo.boundingBox())!.width).toBe(whole.width);
+});

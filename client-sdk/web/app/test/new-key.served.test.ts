@@ -98,7 +98,7 @@ test("ForgottenSecret_WithAPasskey_GetsANewOneThatUnlocksAFreshProfileAndEndsThe
   await tab.press(/^I forgot my secret/);
   await tab.sees("The former secret stops working");
   await tab.inspect("forgot-secret");
-  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.chooseSecret(NEW_SECRET, "Save the new secret");
   await tab.sees("Your new secret is stored");
 
   const fresh = await signedIn(person);
@@ -121,7 +121,7 @@ test("ForgottenSecret_WithASpareKey_NeedsNoNumber", async () => {
   await tab.inspect("forgot-secret-ways");
   await tab.press(/I have my key as a file/);
   await choose(tab, "Choose the key file", keyFile(root));
-  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.chooseSecret(NEW_SECRET, "Save the new secret");
   await tab.sees("Date of birth");
 
   await person.recover(NEW_SECRET);
@@ -138,7 +138,7 @@ test("Theft_WithAForgottenSecretAndASpareKey_GetsANewSecretOnTheWay", async () =
   await choose(tab, "Choose the key file", keyFile(makeRoot("custodians")));
   await tab.sees("look for a newer file");
   await choose(tab, "Choose the key file", keyFile(owner.root));
-  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.chooseSecret(NEW_SECRET, "Save the new secret");
   await tab.sees("Your new secret is stored");
   await tab.press("Finish now");
   await typeSecret(tab, NEW_SECRET);

@@ -219,11 +219,11 @@ test("Unlock_AThiefOfTheLoginHasLockedTheSecret_OpensAndMakesAFreshStartWithTheS
   await tab.page.getByLabel("Number of this fresh start").selectOption("4");
   await tab.inspect("forgot-secret-fresh-start");
   await authenticator.giveOtherOutputs();
-  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.chooseSecret(NEW_SECRET, "Save the new secret");
   await tab.sees("That passkey answers differently here");
   expect((await custody.forRestart(4).describe()).record).toBeUndefined();
   await authenticator.giveOtherOutputs();
-  await tab.press("Keep my key");
+  await tab.press("Save the new secret");
   await tab.sees("Your new secret is stored");
 
   expect((await custody.forRestart(4).recover(NEW_SECRET)).privateKey).toEqual(root);

@@ -100,3 +100,28 @@ test("Received_LargeFile_ShowsItsCardAndComesOnlyWhileItsDialogIsOpen", async ()
   const { name, content } = await downloaded(tab, "Download");
   expect([name, content.length]).toEqual(["Film.mp4", film.size]);
 });
+
+test.each([
+  ["Protection", /split among 5 custodians/],
+  ["Activity", /Your key was stored under a secret/],
+  [/^Passport number/, /C01X00T47/],
+])("Offline_%s_SaysSoBlamesNobodyAndLoadsWhenTheDeviceIsBack", async (place, content) => {
+  const person = new Person();
+  await (await person.settleIn()).put("C01X00T47", { name: "Passport number" });
+  const tab = await (await app.newDevice()).enter(person);
+  await tab.sees("Passport number");
+  await eventually(async () => (await (await person.custody()).history()).events.map(({ kind }) => kind)).toContain("recovered");
+  // The inspection below needs the German texts, which cannot be loaded offline.
+  await tab.inspect("before-offline");
+
+  await tab.page.context().setOffline(true);
+  await tab.sees("You are offline");
+  await tab.press(place);
+  await tab.sees("This will load once you are back online");
+  expect(await tab.page.getByRole("main").innerText()).not.toMatch(/Nothing yet|answer|Try again/);
+  await tab.inspect(`offline-${/\w+/.exec(String(place))}`);
+
+  await tab.page.context().setOffline(false);
+  await tab.sees(content);
+  await tab.seesNoMore("You are offline");
+});

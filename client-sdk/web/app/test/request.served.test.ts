@@ -9,6 +9,7 @@ import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { opened } from "../../sdk/test/vault/opened.js";
 import { contactFileBy, linkBy, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
+import { isCall } from "./harness/calls.js";
 import { STAFF_PASSWORD, startBank } from "./harness/bank.js";
 import type { Tab } from "./harness/tab.js";
 
@@ -191,7 +192,7 @@ test("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnce", 
     if (changes === 2) {
       return route.abort();
     }
-    if (route.request().url().endsWith("/Change") && ++changes === 2) {
+    if (isCall(route.request(), "Change") && ++changes === 2) {
       await route.fetch();
       return route.abort();
     }

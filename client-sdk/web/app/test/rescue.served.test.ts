@@ -7,6 +7,7 @@ import { Line } from "../../sdk/test/harness/line.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
+import { isCall } from "./harness/calls.js";
 import type { Tab } from "./harness/tab.js";
 
 const NEW_SECRET = "pebble harbour violet drum";
@@ -40,7 +41,7 @@ test("CantGetIn_AllAttemptsAreUsedAndTheKeyFileIsThere_MakesAFreshStartAndKeepsE
   await chooseKeyFile(tab, root);
   await tab.page.getByLabel("Number of this fresh start").selectOption("3");
   await tab.inspect("start-over");
-  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.chooseSecret(NEW_SECRET, "Save the new secret");
   await tab.sees("Place of birth");
   await tab.page.reload();
   await tab.seesHeading("Unlock your vault");
@@ -70,7 +71,7 @@ test("Unlock_AfterTheBrowserClearedItsStorage_ListsTheFreshStartsAndTriesOnlyThe
 
   await tab.clearSite();
   const tried: string[] = [];
-  tab.page.context().on("request", (request) => request.url().endsWith("/Evaluate") && tried.push(request.postData()!));
+  tab.page.context().on("request", (request) => isCall(request, "Evaluate") && tried.push(request.postData()!));
   await tab.signIn(person);
 
   await tab.control(/^Fresh start 5 Stored on \d/).waitFor();

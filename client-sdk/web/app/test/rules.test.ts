@@ -104,3 +104,13 @@ test("Region_AsADataCentreNamesIt_IsSaidInWordsAndAnyOtherStays", () => {
 
   expect(regions.map((region) => placeOf(region, "en"))).toEqual(["Western Europe", "Central Europe", "Asia-Pacific", ...regions.slice(3)]);
 });
+
+test.each([
+  [2, "key.checked"],
+  [600, "key.recovered"],
+])("Activity_TheFirstRecovery%iSecondsAfterTheSignUp_Is %s", (seconds, expected) => {
+  const at = (kind: string, second: number) => ({ kind, time: new Date(1000 * second), nodes: ["a"] });
+  const events = [at("recovered", seconds + 1), at("recovered", seconds), at("enrolled", 0), at("stored", 0)];
+
+  expect(entriesOf(events as never, [], new Map()).map(({ kind }) => kind)).toEqual(["key.recovered", expected, "key.enrolled"]);
+});

@@ -200,7 +200,7 @@ test("Owner_WithAStoppedSheetFromTheDrawer_SignsInResumesItAndChoosesANewSecret"
   await tab.press("Open the sheet");
   await tab.page.getByLabel("New secret").waitFor();
   await tab.inspect("holder-new-secret");
-  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.chooseSecret(NEW_SECRET, "Save the new secret");
 
   await eventually(() => rowsOf(tab)).toEqual(["Address"]);
   expect(tab.page.url()).not.toContain("sheet");
@@ -258,7 +258,7 @@ async function getInAfterTheWait(theft?: "claims first" | "opens first" | "opens
   await tab.press("Open the sheet");
   await tab.page.getByLabel("New secret").waitFor();
   await (theft === "opens next" ? thief.open() : undefined);
-  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.chooseSecret(NEW_SECRET, "Save the new secret");
   await eventually(() => rowsOf(tab)).toEqual(["Address"]);
   return { tab, thief };
 }

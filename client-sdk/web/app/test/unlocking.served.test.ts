@@ -6,6 +6,7 @@ import { Line } from "../../sdk/test/harness/line.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
+import { isCall } from "./harness/calls.js";
 import { choose, file } from "./harness/items.js";
 import type { Tab } from "./harness/tab.js";
 
@@ -14,6 +15,9 @@ const app = useApp();
 async function passThrough({ page }: Tab, calls: RegExp, line: Line): Promise<void> {
   await page.context().route(calls, async (route) => {
     const request = route.request();
+    if (!isCall(request)) {
+      return route.fallback();
+    }
     const response = await line.fetch(request.url(), { method: "POST", headers: request.headers(), body: request.postDataBuffer() });
     await route.fulfill({ headers: Object.fromEntries(response.headers), body: Buffer.from(await response.arrayBuffer()) });
   });
@@ -85,7 +89,7 @@ test("Unlock_AnotherDeviceChangesTheSecretWhileSheTypes_OpensAtTheFirstAttempt",
   await tab.sees("9 of 10 attempts left");
   await custody.changeSecret(SECRET, "another secret of hers");
   const attempts: string[] = [];
-  tab.page.context().on("request", (request) => request.url().endsWith("/Evaluate") && attempts.push(request.url()));
+  tab.page.context().on("request", (request) => isCall(request, "Evaluate") && attempts.push(request.url()));
   await tab.press("Unlock");
 
   await tab.page.getByRole("button", { name: "Add files" }).waitFor();

@@ -104,7 +104,7 @@ test("Years_CustodiansAreDownRetireAndClose_ThePersonKeepsTheKeyAndIsToldTheTrut
   await tab.sees("Custodians have closed, and too few of the others have your key");
   await tab.inspect("key-lost-inside");
   await tab.press("Choose a new secret");
-  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.chooseSecret(NEW_SECRET, "Save the new secret");
   await tab.sees("Your key is split among 3 custodians");
 
   await tab.page.reload();
@@ -151,7 +151,7 @@ test("Years_AllOfThePersonsCustodiansHaveClosed_TheyAreNotNewAndTheKeyFileLeadsT
   await choose(tab, "Choose the key file", keyFile(root));
   await tab.press("Choose a new secret");
   await choose(tab, "Choose the key file", keyFile(root));
-  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.chooseSecret(NEW_SECRET, "Save the new secret");
 
   await tab.sees("Your key is split among 5 custodians");
   expect((await (await person.custody()).recover(NEW_SECRET)).privateKey).toEqual(root);

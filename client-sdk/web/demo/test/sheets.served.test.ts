@@ -115,7 +115,7 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
   await anna.press(/^I have a recovery sheet/);
   await giveCode(anna, drawer);
   await anna.press("Open the sheet");
-  await anna.chooseSecret(NEW_SECRET, "Keep my key");
+  await anna.chooseSecret(NEW_SECRET, "Save the new secret");
   await eventually(() => rowsOf(anna)).toEqual(["passport.txt"]);
 
   // Somebody claims the second sheet.

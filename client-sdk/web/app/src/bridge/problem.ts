@@ -129,6 +129,13 @@ export function problemOf(thrown: unknown): Problem {
   };
 }
 
+/** For a result that lists silent servers instead of failing. If none has answered and the device is offline, they are not to blame. */
+export function throwIfOffline(outcomes: Iterable<NodeOutcome>): void {
+  if (!navigator.onLine && [...outcomes].every(({ condition }) => condition === "unreachable" || condition === "timedOut")) {
+    throw ProblemError.of("offline");
+  }
+}
+
 function kindOf(error: Error): ProblemKind {
   const kind = kindByName(error);
   const isUnreached = kind === "custody.tooFew" || kind === "vault.unavailable" || kind === "login.unavailable";

@@ -1,7 +1,7 @@
 /** What the worker tells the page unasked. The page always has the last value of each topic. */
 import type { CustodyStage } from "@custodian/client/custody";
 import type { PasskeyInput } from "@custodian/client/passkey";
-import type { VaultStage } from "@custodian/client/vault";
+import type { ListProgress, VaultStage } from "@custodian/client/vault";
 import type { Level } from "../settings/levels.js";
 import type { SheetStage } from "./held-sheet.js";
 import type { Problem } from "./problem.js";
@@ -31,7 +31,7 @@ export interface Topics {
 }
 
 export interface Step {
-  readonly name: CustodyStage | "resending" | "opening";
+  readonly name: CustodyStage | "resending" | "checking" | "opening" | ListProgress["stage"];
   readonly done: number;
   readonly total: number;
 }

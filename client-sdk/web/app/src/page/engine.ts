@@ -2,7 +2,7 @@
 import type { OpenIdUser } from "@custodian/client/login";
 import { type Remote, transfer, wrap } from "comlink";
 import { useSyncExternalStore } from "react";
-import { problemOf } from "../bridge/problem.js";
+import { ProblemError, problemOf } from "../bridge/problem.js";
 import { INITIAL_TOPICS, type Topics } from "../bridge/topics.js";
 import type { Engine } from "../engine/engine.js";
 import type { Settings } from "../settings/settings.js";
@@ -18,6 +18,7 @@ export const IDLE_MS = 15 * 60_000;
 
 const locking = new BroadcastChannel("lock");
 export const topics = new Store(INITIAL_TOPICS);
+let spare: Worker | undefined;
 let running: { readonly remote: RemoteEngine; stop(): Promise<void> | undefined; restart(): void } | undefined;
 /** If the tab stayed unlocked, this settles when the vault has deleted its half, or after a few seconds. */
 export let stopping: Promise<void> | undefined;
@@ -30,10 +31,23 @@ export function engine(): RemoteEngine {
   return running.remote;
 }
 
+/**
+ * Fetches the worker's first file, which a browser must validate at every visit, while the settings load. The worker loads the engine only
+ * once it is started. If this fails, {@link startEngine} tries again and shows the failure.
+ */
+export function prepareEngine(): void {
+  spare = Object.assign(newWorker(), { onerror: () => (spare = undefined) });
+}
+
+function newWorker(): Worker {
+  return new Worker(new URL("../engine/engine.worker.ts", import.meta.url), { type: "module" });
+}
+
 /** @param user Undefined for the holder of a recovery sheet who is not signed in. */
 export function startEngine(settings: Settings, user: OpenIdUser | undefined): void {
   void running?.stop();
-  const worker = new Worker(new URL("../engine/engine.worker.ts", import.meta.url), { type: "module" });
+  const worker = spare ?? newWorker();
+  spare = undefined;
   const { port1: calling, port2: served } = new MessageChannel();
   worker.postMessage(served, [served]);
   const remote = wrap(calling) as unknown as RemoteEngine;
@@ -42,7 +56,7 @@ export function startEngine(settings: Settings, user: OpenIdUser | undefined): v
   const fail = (thrown: unknown): void => topics.set({ ...INITIAL_TOPICS, stage: { name: "unknown", problem: problemOf(thrown) } });
   worker.onerror = () => {
     stopEngine();
-    fail(new Error("the app's worker has failed"));
+    fail(navigator.onLine ? new Error("the app's worker has failed") : ProblemError.of("offline"));
   };
   running = {
     remote,

@@ -23,7 +23,10 @@ export function useOnce<T>(read: () => Promise<T>, subject = ""): Query<T> {
   return useReading(read, subject, 0);
 }
 
-/** @param revision It reads again when this changes. The last answer stays meanwhile. */
+/**
+ * Reads something. After a failure, it reads again as soon as the device is back online.
+ * @param revision It also reads again when this changes. The last answer stays meanwhile.
+ */
 export function useReading<T>(read: () => Promise<T>, subject: string, revision: number | string): Query<T> {
   const [tries, setTries] = useState(0);
   const [last, setLast] = useState<{ subject: string; tries: number; data?: T; problem?: Problem }>();
@@ -41,6 +44,20 @@ export function useReading<T>(read: () => Promise<T>, subject: string, revision:
     };
   }, [subject, revision, tries]);
   const present = last?.subject === subject ? last : undefined;
+  const failure = present?.problem;
+  useEffect(() => {
+    if (!failure) {
+      return undefined;
+    }
+    const retry = (): void => setTries((count) => count + 1);
+    addEventListener("online", retry);
+    // The device may have come back while the failure was on its way.
+    const timer = failure.kind === "offline" && navigator.onLine ? setTimeout(retry, 1000) : undefined;
+    return () => {
+      removeEventListener("online", retry);
+      clearTimeout(timer);
+    };
+  }, [failure]);
   return { data: present?.data, problem: present?.tries === tries ? present.problem : undefined, retry: () => setTries(tries + 1) };
 }
 

@@ -12,7 +12,7 @@ import { useSite } from "../page/site.js";
 import { ClosingNotice } from "../ui/closing-notice.js";
 import { GateBanners } from "../ui/gate.js";
 import { KeyEndangered } from "./entrance/key-endangered.js";
-import { ChooseStart, FirstAddress, FirstTime, OpenWithKeyFile, OpenWithService } from "./entrance/lazy.js";
+import { ChooseStart, FirstAddress, FirstTime, loadFirstAddress, OpenWithKeyFile, OpenWithService } from "./entrance/lazy.js";
 import { LookingForKey, KeyUnknown } from "./entrance/looking-for-key.js";
 import { OrPasskey } from "./entrance/or-passkey.js";
 import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
@@ -73,11 +73,18 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
       ),
     [login],
   );
-  // The screens behind the secret load while the person types.
+  // The screens behind the secret load while the person types. A lock starts a new worker, which must warm up again.
   useEffect(() => {
-    addEventListener("input", warmUp, { once: true });
+    if (!hasKey) {
+      addEventListener("input", warmUp, { once: true });
+    }
     return () => removeEventListener("input", warmUp);
-  }, []);
+  }, [hasKey]);
+  useEffect(() => {
+    if (isFirstUse) {
+      loadFirstAddress().catch(() => undefined);
+    }
+  }, [isFirstUse]);
   const screen = <Suspense fallback={<LookingForKey />}>{screenOf()}</Suspense>;
   return (
     <GateBanners

@@ -1,28 +1,18 @@
 /** The screens that load only when they are needed, so that the first one comes quickly. */
-import { createElement, type FunctionComponent, lazy, memo, type ReactNode, useState } from "react";
+import { lazy, memo } from "react";
 import { engine } from "../page/engine.js";
 import { loadInsideTexts } from "../page/language.js";
+import { preloadable } from "../page/preloading.js";
 
-let loaded: FunctionComponent | undefined;
-
-async function loadVaultScreens(): Promise<{ default: FunctionComponent }> {
+export const [VaultScreens, loadVaultScreens] = preloadable<object>(async () => {
   const [screens] = await Promise.all([import("./frame/vault-screens.js"), loadInsideTexts()]);
   // The app is drawn again whenever work begins or ends. Without `memo`, the whole open vault would be drawn with it.
-  loaded = memo(screens.VaultScreens);
-  return { default: loaded };
-}
+  return memo(screens.VaultScreens);
+});
 
 /** Loads the screens and the worker's code for the open vault, while the person is still unlocking it. */
 export function warmUp(): void {
   Promise.all([loadVaultScreens(), engine().life.warmUp()]).catch(() => undefined);
-}
-
-const LazyVaultScreens = lazy(loadVaultScreens);
-
-/** A lazy component waits once even if its code is there, and React then keeps the fallback for 300 ms. */
-export function VaultScreens(): ReactNode {
-  const [screen] = useState(() => loaded ?? LazyVaultScreens);
-  return createElement(screen);
 }
 
 export const WithSheet = lazy(async () => {

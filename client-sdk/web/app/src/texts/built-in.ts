@@ -11,5 +11,8 @@ export const BUILT_IN = {
     lead: "What you stored is safe. Check your connection, and allow this site to store data. If a reload does not help, send this to support:",
     reload: "Reload",
   },
-  problems: { newVersion: ["There is a new version of this app", "Reload the page. What you stored is safe."] as Pair },
+  problems: {
+    newVersion: ["There is a new version of this app", "Reload the page. What you stored is safe."] as Pair,
+    offline: ["You are offline", "Connect to the internet, and try again."] as Pair,
+  },
 };

@@ -98,11 +98,17 @@ export function OldLoginNotice(): ReactNode {
   );
 }
 
+/** A device that is offline gets no button, because the query reads again by itself. */
+export function QueryProblem({ query: { problem, retry } }: { query: Query<unknown> }): ReactNode {
+  const t = useTexts().problemNotice;
+  return problem?.kind === "offline" ? <Waiting label={t.waitsForNetwork} /> : <ProblemNotice problem={problem} onRetry={retry} />;
+}
+
 /** Draws a query: its data, its problem, or that it is on its way. */
 export function Loaded<T>({ query, children }: { query: Query<T>; children: (data: T) => ReactNode }): ReactNode {
   return (
     <>
-      <ProblemNotice problem={query.problem} onRetry={query.retry} />
+      <QueryProblem query={query} />
       {query.data === undefined ? !query.problem && <Waiting /> : children(query.data)}
     </>
   );

@@ -23,6 +23,12 @@ export function CustodyProgress(): ReactNode {
   return <Progress label={t[step?.name ?? "describing"]} share={step && step.total > 1 ? step.done / step.total : undefined} />;
 }
 
+/** For the ways in that need no secret. It appears only while a long list of items is read. */
+export function ListProgress(): ReactNode {
+  const name = useTopic("step")?.name;
+  return (name === "downloading" || name === "decrypting") && <CustodyProgress />;
+}
+
 /** Stands in for something that is being read. */
 export function Waiting({ label }: { label?: string }): ReactNode {
   const t = useTexts().progress;

@@ -1,6 +1,7 @@
 /** What a person does in the app to get a new key. */
 import { NEW_SECRET, THIRD_SECRET } from "../../../sdk/test/harness/owner.js";
 import { breakAt } from "../../../sdk/test/harness/walker.js";
+import { isCall } from "./calls.js";
 import type { Tab } from "./tab.js";
 
 /** The Changes of a walk, counted from its last question on. */
@@ -11,7 +12,7 @@ export async function dieAt({ page }: Tab, point: string): Promise<void> {
   const isReached = breakAt(point);
   await page.context().route(/\/custodian\.[\w.]+\/\w+$/, (route) => {
     const { origin, pathname } = new URL(route.request().url());
-    return isReached(pathname.split("/").at(-1)!, origin) ? route.abort() : route.fallback();
+    return isCall(route.request()) && isReached(pathname.split("/").at(-1)!, origin) ? route.abort() : route.fallback();
   });
 }
 

@@ -2,7 +2,8 @@ import { CustodianAccount } from "@custodian/client/account";
 import { type CallOptions, CustodianClient, ServiceCustody } from "@custodian/client/custody";
 import { OpenIdTokens, type OpenIdUser } from "@custodian/client/login";
 import { IndexedDbVaultStore, type VaultOptions } from "@custodian/client/vault";
-import type { Publish } from "../../bridge/topics.js";
+import { stepAfter } from "../../bridge/steps.js";
+import type { Publish, Step } from "../../bridge/topics.js";
 import { type Servers, serversOf } from "../../settings/servers.js";
 import type { Settings } from "../../settings/settings.js";
 import { fetchInWorker } from "./contact-file.js";
@@ -24,7 +25,7 @@ export class Account {
   readonly newKeyFile = new NewKeyFile();
   /** Tells the page how far the custodians are. */
   readonly reporting: CallOptions = {
-    progress: ({ stage, isResend, done, total }) => this.publish("step", { name: isResend ? "resending" : stage, done, total }),
+    progress: ({ stage, isResend, done, total }) => this.report({ name: isResend ? "resending" : stage, done, total }),
   };
 
   /** It rises when a tab may have changed what the custodians keep. */
@@ -35,6 +36,7 @@ export class Account {
   readonly #person: string;
   readonly #otherTabs = new BroadcastChannel("key");
   #busy = 0;
+  #step: Step | undefined;
 
   constructor(
     readonly settings: Settings,
@@ -70,6 +72,7 @@ export class Account {
       fetchContactFile: fetchInWorker,
       // For an older vault, the person decides: they may still use a program that skips hybrid shares.
       publishHybridKey: "ifNew",
+      listProgress: ({ stage, done, total }) => this.report({ name: stage, done, total }),
       allowDowngrade: () => this.allowsDowngrade,
     };
     this.sdk = new CustodianAccount(
@@ -78,9 +81,18 @@ export class Account {
         notes: this.device,
         // A renewal in the background counts as busy. Somebody whom an email has called may close the tab right after unlocking.
         inTurn: (change) => this.changeKey(change),
-        onOpeningVault: () => publish("step", { name: "opening", done: 0, total: 1 }),
+        onOpeningVault: () => this.report({ name: "opening", done: 0, total: 1 }),
       },
     );
+  }
+
+  /** Tells the page how far the running work is. Undefined means that it has ended. */
+  report(step: Step | undefined): void {
+    const next = step && stepAfter(this.#step, step);
+    if (next !== this.#step) {
+      this.#step = next;
+      this.publish("step", next);
+    }
   }
 
   vaultOptionsOrThrow(): VaultOptions {
@@ -106,7 +118,7 @@ export class Account {
       try {
         return await navigator.locks.request(`custody ${this.#person}`, work);
       } finally {
-        this.publish("step", undefined);
+        this.report(undefined);
       }
     });
   }

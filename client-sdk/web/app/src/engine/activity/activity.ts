@@ -1,6 +1,6 @@
 import type { NodeCondition } from "@custodian/client/custody";
 import { readSheetHistory } from "@custodian/client/sheets";
-import { type Problem, problemOf } from "../../bridge/problem.js";
+import { type Problem, ProblemError, problemOf } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
 import { filingOf } from "../items/filing.js";
 import { entriesOf, type Entry, withSheets } from "./entries.js";
@@ -39,6 +39,9 @@ export class Activity {
       orNothing(vault.refresh().then(() => vault.history())),
       account.firstCustody && orNothing(readSheetHistory(account.firstCustody)),
     ]);
+    if (problems.some(({ kind }) => kind === "offline")) {
+      throw ProblemError.of("offline");
+    }
     const keepers = account.firstCustody?.custodians.participants;
     // A custodian that is too old for sheets has answered, and signs nothing.
     const hasVouched = (id: string): boolean =>

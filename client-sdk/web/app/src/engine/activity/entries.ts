@@ -12,9 +12,13 @@ const OF_SERVICE = ["enrolled", "attempt", "recovered"] as const;
 /** The steps of one renewal lie within this time, also by the clocks of different custodians. */
 const RENEWAL_MS = 5 * 60_000;
 
+/** A device recovers a key within this time after it has stored it, to check that the key comes back. */
+const TRIAL_MS = 60_000;
+
 export type EntryKind =
   | `key.${Exclude<HistoryEventKind, (typeof UNTOLD)[number]>}`
   | "key.storedAgain"
+  | "key.checked"
   | `vault.${Exclude<VaultEvent, "keyringChanged">}`
   | "vault.created"
   | "vault.readByMe"
@@ -67,7 +71,7 @@ export function entriesOf(
   const firstOwn = key.reduce((first, { time, isFromThisDevice }) => (isFromThisDevice ? Math.min(first, Number(time)) : first), Infinity);
   const creation = isVaultWhole && vault.at(-1)?.event === "keysChanged" ? vault.at(-1) : undefined;
   return [
-    ...key.flatMap((event) => ofKey(event, kindOf(event, key), deviceOf(event, firstOwn), isOfService)),
+    ...key.flatMap((event) => ofKey(event, kindOf(event, key, deviceOf(event, firstOwn)), deviceOf(event, firstOwn), isOfService)),
     ...withoutWrapping(vault).flatMap((event): Entry[] =>
       event === creation ? [{ time: event.time, kind: "vault.created" }] : ofVault(event, domains),
     ),
@@ -97,7 +101,7 @@ function deviceOf({ time, isFromThisDevice }: HistoryEvent, firstOwn: number): E
  * deletes the parts that it has just stored.
  * @param all The newest first.
  */
-function kindOf(event: HistoryEvent, all: readonly HistoryEvent[]): HistoryEventKind | "storedAgain" {
+function kindOf(event: HistoryEvent, all: readonly HistoryEvent[], device: Entry["device"]): HistoryEventKind | "storedAgain" | "checked" {
   const { kind, nodes, time } = event;
   const older = all.slice(all.indexOf(event) + 1);
   if (kind === "deleted") {
@@ -105,6 +109,10 @@ function kindOf(event: HistoryEvent, all: readonly HistoryEvent[]): HistoryEvent
     const isLeftOut = (node: string): boolean => renewals.some((renewal) => !renewal.nodes.includes(node));
     const isJustStored = (node: string): boolean => older.find((other) => other.nodes.includes(node))?.kind === "stored";
     return nodes.every((node) => isLeftOut(node) || isJustStored(node)) ? "removed" : kind;
+  }
+  const [before] = older;
+  if (kind === "recovered" && device !== "otherDevice" && before?.kind === "enrolled" && Number(time) - Number(before.time) < TRIAL_MS) {
+    return "checked";
   }
   const isAgain = kind === "enrolled" && older.find((other) => other.kind !== "stored")?.kind === "recovered";
   return isAgain ? "storedAgain" : kind;

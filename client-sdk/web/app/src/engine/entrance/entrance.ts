@@ -43,9 +43,9 @@ export class Entrance {
     }
   }
 
-  /** A new device fetches the vault's encrypted list while the person types. */
+  /** Does what needs no secret while the person types. */
   async readAhead(): Promise<void> {
-    return this.#key ? undefined : this.account.sdk.readAhead();
+    return this.#key ? undefined : this.account.sdk.readAhead({ withFolders: true });
   }
 
   /** Throws if the custodians would not take this as a new secret. */
@@ -64,7 +64,7 @@ export class Entrance {
 
   /** Goes on with the account that this way unlocks. */
   async enter(way: (sdk: CustodianAccount) => Promise<UnlockedAccount>): Promise<void> {
-    const unlocked = await way(this.account.sdk).finally(() => this.account.publish("step", undefined));
+    const unlocked = await way(this.account.sdk).finally(() => this.account.report(undefined));
     this.forget();
     this.#key = new HeldKey(this.account, unlocked);
     void this.account.busy(() => unlocked.settlement);
@@ -82,7 +82,7 @@ export class Entrance {
     const { account, key } = this;
     // The account keeps the failure, and the next screen shows it.
     await account.busy(async () => account.vaultOptions && key.unlocked[way]()).catch(() => undefined);
-    account.publish("step", undefined);
+    account.report(undefined);
     return this.#showKey();
   }
 

@@ -1,4 +1,5 @@
 import { type AddressChange, type AddressQuestion, FieldError, type NoticeOverview, parseAddress } from "@custodian/client/custody";
+import { throwIfOffline } from "../../bridge/problem.js";
 import type { HeldKey } from "../account/session.js";
 import { operatorsOf } from "../sheets/overview.js";
 import { type EmailView, emailViewOf, type TestMailView, testMailViewOf } from "./email-view.js";
@@ -8,7 +9,9 @@ export class EmailAlerts {
   constructor(private readonly key: HeldKey) {}
 
   async read(): Promise<EmailView> {
-    return this.#viewOf(await this.key.unlocked.notices.read());
+    const overview = await this.key.unlocked.notices.read();
+    throwIfOffline(overview.servers.map(({ outcome }) => outcome));
+    return this.#viewOf(overview);
   }
 
   /** The result names the servers that did not take the change. */

@@ -1,6 +1,6 @@
 import type { Attention } from "@custodian/client/account";
 import { madeFor } from "@custodian/client/new-key";
-import { ProblemError } from "../../bridge/problem.js";
+import { ProblemError, throwIfOffline } from "../../bridge/problem.js";
 import { type LockedStage, lockedStage } from "../../bridge/stage.js";
 import { withHints } from "../account/hints.js";
 import { type CustodyStatus, custodyStatusOf } from "../account/custody-status.js";
@@ -15,7 +15,9 @@ export class KeyActions {
   async custodyStatus(): Promise<CustodyStatus> {
     const { custody, unlocked } = this.key;
     await unlocked.idle();
-    return custodyStatusOf(custody.custodians, await custody.describe(), unlocked.record);
+    const description = await custody.describe();
+    throwIfOffline(description.nodes.values());
+    return custodyStatusOf(custody.custodians, description, unlocked.record);
   }
 
   /** The warnings that name custodians. They cost no attempt. */

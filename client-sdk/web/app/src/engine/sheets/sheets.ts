@@ -40,7 +40,9 @@ export class Sheets {
     const { account, key } = this.session;
     return account.busy(async () => {
       this.watch.endStop(id);
-      const { missing, isInEffect, retryAfterMs, nodes } = await work(key.unlocked.sheets).finally(() => this.tidy());
+      const { missing, isInEffect, retryAfterMs, nodes } = await work(key.unlocked.sheets).finally(() =>
+        this.tidy().catch(() => undefined),
+      );
       if (isLoginEnded(nodes)) {
         throw ProblemError.of("login.ended");
       }

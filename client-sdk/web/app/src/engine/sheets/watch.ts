@@ -1,5 +1,6 @@
 import type { CustodianClient } from "@custodian/client/custody";
 import { listSheets, type SheetChange, type SheetList, type SheetName, stopSheet, type TidiedSheets } from "@custodian/client/sheets";
+import { throwIfOffline } from "../../bridge/problem.js";
 import { isClaimed, type KnownUses } from "../../bridge/sheets.js";
 import type { Account } from "../account/account.js";
 import type { HeldKey } from "../account/session.js";
@@ -49,6 +50,7 @@ export class SheetWatch {
     }
     const turn = ++this.#begun;
     const list = await read(firstCustody);
+    throwIfOffline(list.nodes.values());
     // A browser that cannot keep notes must still show a claim.
     await this.#remember(list).catch(() => undefined);
     if ("withoutPass" in list) {

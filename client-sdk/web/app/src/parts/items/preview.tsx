@@ -1,5 +1,5 @@
 import { Copy, TriangleAlert } from "lucide-react";
-import { type ReactNode, useCallback, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { useFormats } from "../../page/formats.js";
 import { useLocale, useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
@@ -9,6 +9,7 @@ import { Loaded } from "../../ui/problem-notice.js";
 import { toast } from "../../ui/toast.js";
 import { dayOf, displayOf, essenceOf, formatOf } from "./content.js";
 import { ENCODINGS, readText } from "./encodings.js";
+import { Image } from "./image.js";
 import { NoPreview } from "./no-preview.js";
 import { Pdf } from "./pdf/pdf.js";
 import "./preview.css";
@@ -59,20 +60,6 @@ function Picture({ name, type, read }: PreviewProps): ReactNode {
   // With the type of a picture, the address stays harmless if the person opens it in a tab.
   const query = useOnce(async () => new Blob([await read()], { type: essenceOf(type) }));
   return <Loaded query={query}>{(picture) => <Image name={name} picture={picture} />}</Loaded>;
-}
-
-function Image({ name, picture }: { name: string; picture: Blob }): ReactNode {
-  const t = useTexts().preview;
-  const [isBroken, setIsBroken] = useState(false);
-  const show = useCallback(
-    (image: HTMLImageElement) => {
-      const address = URL.createObjectURL(picture);
-      image.src = address;
-      return () => URL.revokeObjectURL(address);
-    },
-    [picture],
-  );
-  return isBroken ? <NoPreview>{t.broken}</NoPreview> : <img ref={show} alt={name} onError={() => setIsBroken(true)} />;
 }
 
 function PlainText({ read }: PreviewProps): ReactNode {

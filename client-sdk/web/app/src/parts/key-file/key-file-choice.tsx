@@ -5,6 +5,7 @@ import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
+import { ListProgress } from "../../ui/progress.js";
 
 interface KeyFileChoiceProps {
   /** Its problem is shown. Only the worker may read the file. */
@@ -24,6 +25,7 @@ export function KeyFileChoice({ onFile, label }: KeyFileChoiceProps): ReactNode 
   return (
     <>
       <ProblemNotice problem={problem} />
+      {isRunning && <ListProgress />}
       <FileTrigger onSelect={(files) => take(files?.[0])}>
         <Button look={label ? "plain" : "primary"} icon={FileKey} isPending={isRunning}>
           {label ?? t.choose}

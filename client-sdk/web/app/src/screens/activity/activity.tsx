@@ -102,15 +102,17 @@ function Verification({ story: { custodians, sheets, isVaultSigned } }: { story:
   );
 }
 
-function Days({ story: { entries, custodians, sheets, isCutOff } }: { story: ActivityView }): ReactNode {
+function Days({ story: { entries, custodians, sheets, isCutOff, problem } }: { story: ActivityView }): ReactNode {
   const t = useTexts().activity;
   const { date } = useFormats();
   const [count, setCount] = useState(AT_ONCE);
   if (entries.length === 0) {
     return (
-      <Empty icon={History} title={t.empty}>
-        {t.emptyAdvice}
-      </Empty>
+      !problem && (
+        <Empty icon={History} title={t.empty}>
+          {t.emptyAdvice}
+        </Empty>
+      )
     );
   }
   const days = new Map<string, Entry[]>();

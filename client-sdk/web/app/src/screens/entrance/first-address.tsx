@@ -8,7 +8,7 @@ import { type Addresses, useAddresses } from "../../parts/email/use-addresses.js
 import { Button } from "../../ui/button.js";
 import { Form } from "../../ui/fields.js";
 import { Gate } from "../../ui/gate.js";
-import { ProblemNotice } from "../../ui/problem-notice.js";
+import { ProblemNotice, QueryProblem } from "../../ui/problem-notice.js";
 import { Waiting } from "../../ui/progress.js";
 
 /** The last step of the first use, if some server sends mail. The key is kept by now, and every state has a button that leads on. */
@@ -18,14 +18,14 @@ export function FirstAddress({ onDone }: { onDone: () => void }): ReactNode {
   const addresses = useAddresses();
   const { data: view, problem, lastChange } = addresses;
   const isSaved = lastChange?.add !== undefined && view?.present.length === 1 && !view.servers.some(({ failure }) => failure);
-  const cannotAsk = !lastChange && (problem !== undefined || view?.sendsMail === false);
+  const cannotAsk = !lastChange && ((problem !== undefined && problem.kind !== "offline") || view?.sendsMail === false);
   const isNeedless = isSaved || cannotAsk;
   useEffect(() => (isNeedless ? onDone() : undefined), [isNeedless, onDone]);
 
   if (!view || isNeedless) {
     return (
       <Gate title={looking}>
-        <Waiting />
+        {problem?.kind === "offline" ? <QueryProblem query={addresses} /> : <Waiting />}
         <Button look="quiet" onPress={onDone}>
           {t.next}
         </Button>

@@ -12,6 +12,7 @@ import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
+import { ListProgress } from "../../ui/progress.js";
 import { RequestWaits } from "./request-waits.js";
 
 export { canUsePasskeys } from "@custodian/client/passkey";
@@ -53,6 +54,7 @@ export function UnlockWithPasskey({ offer, onAsking, onOtherWay }: UnlockWithPas
     <Gate icon={Fingerprint} title={t.title}>
       <RequestWaits />
       <ProblemNotice problem={problem} />
+      {isRunning && <ListProgress />}
       <Button autoFocus look="primary" isPending={isRunning} onPress={() => run(unlock)}>
         {t.unlock}
       </Button>

@@ -11,6 +11,7 @@ import { LEVEL_ICONS, useLevelTexts } from "../../parts/levels/level-texts.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
+import { ListProgress } from "../../ui/progress.js";
 import { CantGetIn } from "../rescue/lazy.js";
 import { RequestWaits } from "./request-waits.js";
 import { SignIn } from "./sign-in.js";
@@ -26,6 +27,7 @@ export function OpenWithService(): ReactNode {
     <Gate icon={LEVEL_ICONS.service} title={t.welcome} lead={`${present}.`}>
       <RequestWaits />
       <ProblemNotice problem={problem} />
+      {isRunning && <ListProgress />}
       <Button autoFocus look="primary" isPending={isRunning} onPress={() => run(() => engine().waysIn.openWithService())}>
         {t.open}
       </Button>

@@ -24,7 +24,7 @@ export function Banners(): ReactNode {
   );
 }
 
-/** Reads the changes of other devices now and then. It shows a vault that cannot be reached or trusted, and a login that has ended. */
+/** Reads the changes of other devices now and then. It shows a device that is offline, a vault that fails, and an ended login. */
 function Refreshing(): ReactNode {
   const [round, setRound] = useState(0);
   const { problem, retry } = useOnce(async () => round > 0 && engine().alerts.refresh(), String(round));
@@ -32,7 +32,7 @@ function Refreshing(): ReactNode {
   useEffect(() => {
     const next = (): void => setRound((last) => (document.hidden ? last : last + 1));
     const ended = new AbortController();
-    addEventListener("online", next, { signal: ended.signal });
+    ["online", "offline"].forEach((name) => addEventListener(name, next, { signal: ended.signal }));
     document.addEventListener("visibilitychange", next, { signal: ended.signal });
     const timer = setInterval(next, REFRESH_MS);
     return () => {
@@ -40,7 +40,14 @@ function Refreshing(): ReactNode {
       clearInterval(timer);
     };
   }, []);
-  return <ProblemNotice problem={problem} onRetry={retry} />;
+  const { problems, problemNotice } = useTexts();
+  return problem?.kind === "offline" ? (
+    <Notice tone="warning" title={problems.offline[0]}>
+      {problemNotice.untilOnline}
+    </Notice>
+  ) : (
+    <ProblemNotice problem={problem} onRetry={retry} />
+  );
 }
 
 function NotStored(): ReactNode {

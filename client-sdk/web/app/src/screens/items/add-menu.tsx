@@ -3,7 +3,8 @@ import type { ReactNode } from "react";
 import { useTexts } from "../../page/language.js";
 import { Button } from "../../ui/button.js";
 import { Menu, MenuItem } from "../../ui/menu.js";
-import { addFiles, addMany } from "./adding-files.js";
+import { addMany } from "./adding-files.js";
+import { useCamera } from "./camera.js";
 import { filesOfFolder } from "./dropped.js";
 import type { PickFiles } from "./file-picker.js";
 
@@ -20,12 +21,7 @@ interface AddMenuProps {
 export function AddMenu({ look, into, pick, onFiles, onFact, onFolder }: AddMenuProps): ReactNode {
   const { itemsOverview: t, addingFiles: ofFiles, folders: ofFolders } = useTexts();
   const uploadFolder = (): void => pick({ webkitdirectory: true }, (files) => addMany(filesOfFolder(files), into));
-  const takePhoto = (): void => pick({ accept: "image/*", capture: "environment" }, (photos) => addFiles(photos.map(namedByTime), into));
-  function namedByTime(photo: File): File {
-    // An iPhone names every photo "image.jpg". Sweden writes times in an order that sorts.
-    const time = new Date().toLocaleString("sv").replaceAll(":", ".");
-    return new File([photo], `${ofFiles.photo} ${time}${/\.\w+$/.exec(photo.name)?.[0] ?? ""}`, { type: photo.type });
-  }
+  const takePhoto = useCamera(pick, into);
   return (
     <Menu
       button={
@@ -35,8 +31,7 @@ export function AddMenu({ look, into, pick, onFiles, onFact, onFolder }: AddMenu
       }
     >
       <MenuItem icon={Upload} label={t.addFiles} onAction={onFiles} />
-      {/* A computer would open its dialog for files in place of the camera. */}
-      {matchMedia("(pointer: coarse)").matches && <MenuItem icon={Camera} label={ofFiles.takePhoto} onAction={takePhoto} />}
+      {takePhoto && <MenuItem icon={Camera} label={ofFiles.takePhoto} onAction={takePhoto} />}
       <MenuItem icon={StickyNote} label={t.addFact} onAction={onFact} />
       <MenuItem icon={FolderUp} label={ofFolders.addFolder} onAction={uploadFolder} />
       {onFolder && <MenuItem icon={FolderPlus} label={ofFolders.newFolder} onAction={() => onFolder(into)} />}

@@ -1,5 +1,5 @@
 import type { VaultQuota } from "@custodian/client/vault";
-import { CalendarClock, ChevronRight, FolderInput, FolderLock, Pencil, Trash2, Upload } from "lucide-react";
+import { CalendarClock, Camera, ChevronRight, FolderInput, FolderLock, Pencil, Trash2, Upload } from "lucide-react";
 import { type ReactNode, use, useMemo, useState } from "react";
 import type { Listing } from "../../engine/items/filing.js";
 import { useTopic } from "../../page/engine.js";
@@ -12,6 +12,7 @@ import { Loaded } from "../../ui/problem-notice.js";
 import { Empty, Screen } from "../../ui/screen.js";
 import { AddMenu } from "./add-menu.js";
 import { addFiles, DropArea } from "./adding-files.js";
+import { useCamera } from "./camera.js";
 import { AddFactDialog } from "./edit-dialogs.js";
 import { type FolderEntry, folderEntries, isWithin } from "./entries.js";
 import { useFilePicker } from "./file-picker.js";
@@ -27,7 +28,7 @@ interface OverviewProps extends ListState {
 
 export function Overview({ query, folderId, ...looking }: OverviewProps): ReactNode {
   const t = useTexts().itemsOverview;
-  const ofSheet = useTexts().sheetVault;
+  const { sheetVault: ofSheet, addingFiles } = useTexts();
   const listing = query.data;
   const folders = useMemo(() => (listing ? folderEntries(listing.folders, listing.items) : []), [listing]);
   const folder = folders.find(({ id }) => id === folderId);
@@ -39,13 +40,19 @@ export function Overview({ query, folderId, ...looking }: OverviewProps): ReactN
   const hasAny = listing !== undefined && listing.items.length + folders.length + listing.trash.length > 0;
   const [picker, pick] = useFilePicker();
   const onFiles = (): void => pick({ multiple: true }, (files) => addFiles(files, into));
+  const takePhoto = useCamera(pick, into);
   const onFolder = listing?.canFile ? filing.makeFolder : undefined;
   const actions = !isReadOnly && listing && (
     <AddMenu look={hasAny ? "primary" : "plain"} {...{ into, pick, onFiles, onFolder }} onFact={() => setIsAdding(true)} />
   );
   const firstStep = !isReadOnly && (
     <>
-      <Button look="primary" icon={Upload} onPress={onFiles}>
+      {takePhoto && (
+        <Button look="primary" icon={Camera} onPress={takePhoto}>
+          {addingFiles.takePhoto}
+        </Button>
+      )}
+      <Button look={takePhoto ? "plain" : "primary"} icon={Upload} onPress={onFiles}>
         {t.addFiles}
       </Button>
       <CalendarOffer />

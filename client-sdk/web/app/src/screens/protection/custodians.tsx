@@ -7,7 +7,7 @@ import { useSite } from "../../page/site.js";
 import { type Query, useReading } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Badge, Notice, type Tone } from "../../ui/notice.js";
-import { Loaded, ProblemNotice } from "../../ui/problem-notice.js";
+import { Loaded, QueryProblem } from "../../ui/problem-notice.js";
 import { Region } from "../../ui/region.js";
 import { Row, Rows } from "../../ui/screen.js";
 
@@ -20,10 +20,11 @@ function useCustodyStatus(): Query<CustodyStatus> {
 /** One sentence, and the next step if the custodians need one. */
 export function CustodySummary(): ReactNode {
   const t = useTexts().custodyStatus;
-  const { data: found, problem, retry } = useCustodyStatus();
+  const query = useCustodyStatus();
+  const { data: found, problem, retry } = query;
   return (
     <>
-      {problem ? <ProblemNotice problem={problem} /> : <p className="custody-summary muted">{found && t.split(found.parts)}</p>}
+      {problem ? <QueryProblem query={query} /> : <p className="custody-summary muted">{found && t.split(found.parts)}</p>}
       {found?.advice && <NextStep advice={found.advice} onCheck={retry} />}
     </>
   );

@@ -37,6 +37,7 @@ export const activityEntries: typeof english.activityEntries = {
     "key.enrolled": "Ihr Schlüssel wurde unter einem Geheimnis verwahrt",
     "key.storedAgain": "Ihr Schlüssel wurde neu verwahrt, zur Erneuerung oder für ein neues Geheimnis",
     "key.attempt": "Ein Geheimnis wurde erfolglos versucht",
+    "key.checked": "Ihr Geheimnis wurde geprüft, gleich nach dem Verwahren Ihres Schlüssels",
     "key.recovered": "Mit Ihrem Geheimnis entsperrt",
     "service.enrolled": "Ihr Schlüssel wurde beim Dienst hinterlegt",
     "service.attempt": "Ihr Schlüssel wurde beim Dienst abgeholt, ohne Bestätigung",

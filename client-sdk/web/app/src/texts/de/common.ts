@@ -27,6 +27,9 @@ export const progress: typeof english.progress = {
   confirming: "Die Verwahrer bestätigen …",
   retiring: "Der frühere Schlüssel wird vernichtet …",
   deleting: "Der Schlüssel wird vernichtet …",
+  checking: "Wir prüfen, ob Ihr Schlüssel zurückkommt …",
+  downloading: "Die Liste Ihrer Einträge wird geladen …",
+  decrypting: "Die Liste wird entschlüsselt und geprüft …",
   opening: "Ihr Tresor wird geöffnet und geprüft …",
 };
 

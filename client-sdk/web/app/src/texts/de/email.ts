@@ -9,7 +9,7 @@ export const email: typeof english.email = {
       ? "Erhalten Sie eine E-Mail, wenn jemand Ihr Geheimnis zu erraten versucht, Ihren Schlüssel ersetzt oder Ihre Daten löscht."
       : "Erhalten Sie eine E-Mail, wenn jemand Ihren Schlüssel ersetzt oder Ihren Tresor zurücksetzt oder löscht.",
   address: "E-Mail-Adresse",
-  advice: "Wählen Sie ein Postfach, das sich nicht mit Ihrer Anmeldung öffnen lässt.",
+  advice: "Nehmen Sie eine andere Adresse als die, mit der Sie sich anmelden.",
   mistake: "Geben Sie eine Adresse wie name@example.com ein. Vor dem @ darf sie keine Umlaute oder Akzente haben.",
   save: "Adresse speichern",
   skip: "Jetzt nicht",

@@ -20,6 +20,7 @@ export const preview: typeof english.preview = {
   zoomOut: "Verkleinern",
   guessed: "Die App hat die Kodierung dieses Textes geraten. Wenn Buchstaben falsch aussehen, wählen Sie eine andere.",
   encoding: "Kodierung",
+  enlarge: "Bild vergrößern",
   copy: "Kopieren",
   copied: "Kopiert",
   notCopied: "Dieser Browser lässt die App nicht kopieren. Markieren Sie den Text und kopieren Sie ihn selbst.",

@@ -4,6 +4,8 @@ export const problemNotice: typeof english.problemNotice = {
   retry: "Erneut versuchen",
   signIn: "Erneut anmelden",
   reload: "Neu laden",
+  untilOnline: "Verbinden Sie sich mit dem Internet. Die Seite lädt dann von selbst weiter.",
+  waitsForNetwork: "Das wird geladen, sobald Sie wieder online sind.",
   serversFault:
     "Ihre Verbindung funktioniert, aber ein Server ist ausgefallen oder lässt diese App nicht zu. Nichts ist verloren. Wenn es so bleibt, sagen Sie es dem Support.",
   details: "Angaben für den Support",

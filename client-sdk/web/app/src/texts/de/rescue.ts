@@ -51,7 +51,7 @@ export const withKeyFile: typeof english.withKeyFile = {
 export const forgottenSecret: typeof english.forgottenSecret = {
   formerEnds: "Das frühere Geheimnis gilt danach nicht mehr.",
   formerStays: "Das frühere Geheimnis wird nicht ungültig. Könnte es jemand kennen, wählen Sie danach „Mein Gerät wurde gestohlen“.",
-  keep: "Schlüssel verwahren",
+  save: "Neues Geheimnis speichern",
 };
 
 export const chooseStart: typeof english.chooseStart = {

@@ -39,6 +39,7 @@ export const activityEntries = {
     "key.enrolled": "Your key was stored under a secret",
     "key.storedAgain": "Your key was stored again, for a renewal or a new secret",
     "key.attempt": "A secret was tried without success",
+    "key.checked": "Your secret was checked, right after your key was stored",
     "key.recovered": "Unlocked with your secret",
     "service.enrolled": "Your key was stored with the service",
     "service.attempt": "Your key was fetched from the service, without a confirmation",

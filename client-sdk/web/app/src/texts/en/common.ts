@@ -26,6 +26,9 @@ export const progress: Record<Step["name"] | "loading", string> = {
   confirming: "Confirming with the custodians…",
   retiring: "Destroying the former key…",
   deleting: "Destroying the key…",
+  checking: "Checking that your key comes back…",
+  downloading: "Downloading the list of your items…",
+  decrypting: "Decrypting and checking the list…",
   opening: "Opening and checking your vault…",
 };
 

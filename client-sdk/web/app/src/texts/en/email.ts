@@ -12,7 +12,7 @@ export const email = {
       ? "Get an email if somebody tries to guess your secret, replaces your key, or deletes your data."
       : "Get an email if somebody replaces your key, or resets or deletes your vault.",
   address: "Email address",
-  advice: "Choose a mailbox that your sign-in does not open.",
+  advice: "Use a different address from the one you sign in with.",
   mistake: "Type one address, such as name@example.com. Before the @, it can have no accents or umlauts.",
   save: "Save the address",
   skip: "Not now",

@@ -18,6 +18,7 @@ export const preview = {
   zoomOut: "Zoom out",
   guessed: "The app has guessed this text's encoding. If letters look wrong, choose another one.",
   encoding: "Encoding",
+  enlarge: "Enlarge the picture",
   copy: "Copy",
   copied: "Copied",
   notCopied: "This browser does not let the app copy. Select the text, and copy it yourself.",

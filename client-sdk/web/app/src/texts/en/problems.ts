@@ -7,6 +7,8 @@ export const problemNotice = {
   retry: "Try again",
   signIn: "Sign in again",
   reload: "Reload",
+  untilOnline: "Connect to the internet. This page then loads again by itself.",
+  waitsForNetwork: "This will load once you are back online.",
   serversFault: "Your connection works, but a server is down or refuses this app. Nothing is lost. If this lasts, tell support.",
   details: "Details for support",
   help: "Get help",
@@ -17,7 +19,7 @@ export const problemNotice = {
 export const problems: Record<ProblemKind, Pair> = {
   cancelled: ["It was cancelled", "You can begin again."],
   unexpected: ["Something went wrong", "Try again. If it keeps happening, reload the page, or tell support."],
-  offline: ["You are offline", "Connect to the internet, and try again."],
+  offline: BUILT_IN.problems.offline,
   serviceFails: ["The service that keeps your key did not do that", "Nothing is lost. Try again in a few minutes, or tell support."],
   serviceLocked: ["The service cannot take a new key", "Somebody has locked your key there. Choose who keeps the new one."],
   cannotUndo: ["That cannot be undone with this key", "Nothing is lost. Go back, and press “Begin again”."],

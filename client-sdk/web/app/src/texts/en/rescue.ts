@@ -50,7 +50,7 @@ export const withKeyFile = {
 export const forgottenSecret = {
   formerEnds: "The former secret stops working.",
   formerStays: "The former secret is not cancelled. If somebody else may know it, use “My device was stolen” afterwards.",
-  keep: "Keep my key",
+  save: "Save the new secret",
 };
 
 export const chooseStart = {
