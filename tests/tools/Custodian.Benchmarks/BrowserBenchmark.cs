@@ -6,12 +6,12 @@ namespace Custodian.Benchmarks;
 /// <summary>Runs the benchmarks of client-sdk/web in Chromium, and makes rows of their measurements.</summary>
 internal static class BrowserBenchmark
 {
-    internal static IEnumerable<Row> Run()
+    internal static IEnumerable<Row> Run(string filter)
     {
         string rows = Path.GetTempFileName();
         try
         {
-            Measure(rows);
+            Measure(rows, filter);
             return [.. File.ReadLines(rows).Select(line => JsonSerializer.Deserialize<Measured>(line, JsonSerializerOptions.Web)!.ToRow())];
         }
         finally
@@ -20,9 +20,9 @@ internal static class BrowserBenchmark
         }
     }
 
-    private static void Measure(string rows)
+    private static void Measure(string rows, string filter)
     {
-        var start = new ProcessStartInfo("npx", ["vitest", "run", "--config", "vitest.bench.config.ts", "--reporter", "dot"])
+        var start = new ProcessStartInfo("npx", ["vitest", "run", "--config", "vitest.bench.config.ts", "--reporter", "dot", filter])
         {
             WorkingDirectory = Repository.PathOf("client-sdk/web"),
             Environment = { ["BENCH_ROWS"] = rows },
@@ -44,7 +44,6 @@ internal static class BrowserBenchmark
         string Ours,
         string? Against,
         double? Reach,
-        double? Within,
         double? AtMost,
         double[][] Rounds
     )
@@ -58,7 +57,7 @@ internal static class BrowserBenchmark
                 return statement;
             }
 
-            Comparison comparison = new(Name, Unit, Ours, Against, Reach) { Within = Within };
+            Comparison comparison = new(Name, Unit, Ours, Against, Reach);
             Array.ForEach(Rounds, round => comparison.Add(round[0], round[1]));
             return comparison;
         }

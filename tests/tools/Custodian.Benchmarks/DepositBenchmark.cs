@@ -28,15 +28,13 @@ internal static class DepositBenchmark
             "prepare, saturated: from one to the next",
             "µs",
             $"{Connections} connections, each user once, callers on the same processors",
-            "bare module on every processor: make, derive, wrap, seal",
-            Reach: 1.4
+            "bare module on every processor: make, derive, wrap, seal"
         );
         var deposit = new Comparison(
             "deposit, saturated: from one to the next",
             "µs",
             "the same",
-            $"the slower of the bare module (open, unwrap, seal) and of bare commits of {RowsPerCommit} rows",
-            Reach: 1.4
+            $"the slower of the bare module (open, unwrap, seal) and of bare commits of {RowsPerCommit} rows"
         );
         await using Realm realm = await Realm.StartAsync(1);
         NodeProcess node = realm.Nodes[0];

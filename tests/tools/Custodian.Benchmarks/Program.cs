@@ -59,7 +59,8 @@ for (int i = 1; isUnderstood && i < args.Length; i += 2)
     ("transfer", TransferBenchmark.Run),
     ("s3", BucketBenchmark.Run),
     ("news", ReceivedBenchmark.Run),
-    ("browser", BrowserBenchmark.Run),
+    ("browser", () => BrowserBenchmark.Run("--exclude=**/distance.bench.ts")),
+    ("distance", () => BrowserBenchmark.Run("distance.bench.ts")),
 ];
 
 if (args is ["isolation", .. var rest])

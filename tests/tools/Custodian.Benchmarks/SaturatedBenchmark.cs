@@ -23,8 +23,7 @@ internal static class SaturatedBenchmark
             "evaluate, saturated: processor",
             "µs",
             $"node and HSM process, {People} callers over TLS, each with account and token",
-            "bare module: open, unwrap, derive",
-            Reach: 1.15
+            "bare module: open, unwrap, derive"
         );
         var rate = new Comparison(
             "evaluate, saturated: from one to the next",

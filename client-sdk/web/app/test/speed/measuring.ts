@@ -25,10 +25,15 @@ export async function vaultOptionsOf(app: App, person: Person): Promise<VaultOpt
 
 /** Somebody with a key under the usual stretching and so many items, at a vault that lets the items in quickly. */
 export async function personWith(app: App, count: number, root = makeRoot("custodians")): Promise<Person> {
-  const vault_id = `vault-${count}`;
+  const vault_id = `vault-${crypto.randomUUID().slice(0, 8)}`;
   const limits = { account_rate: 0, address_rate: 0, account_writes_per_minute: 0 };
   const issuers = [{ issuer: realm.provider, client_ids: ["web"] }];
-  const server = await startVault(realm.folder, vault_id, { issuers, web: { origins: [APP] }, limits, quota: { attributes: 15_000 } });
+  const server = await startVault(realm.folder, vault_id, {
+    issuers,
+    web: { origins: [APP] },
+    limits,
+    quota: { attributes: 15_000, version_mib: 1024 },
+  });
   onTestFinished(server.stop);
   app.settings.vault = { ...realm.vault, vault_id, address: server.address };
   const person = new Person();

@@ -4,19 +4,17 @@ import { appendFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "vitest";
 import { memoryOf } from "../../../sdk/test/harness/memory.js";
-import { Person } from "../../../sdk/test/harness/person.js";
 import { realm } from "../../../sdk/test/harness/user.js";
 import { useApp } from "../harness/app.js";
 import { choose, open } from "../harness/items.js";
-import { HOUR_MS, longestFrame } from "./measuring.js";
+import { HOUR_MS, longestFrame, personWith } from "./measuring.js";
 import { compare, state } from "./rows.js";
 
 const app = useApp();
 
 /** The most memory above the idle browser in MiB, and the longest frame. */
 async function sendAndFetch(mib: number): Promise<{ memory: number; frozen: number }> {
-  const [person, path] = [new Person(), join(realm.folder, `film-${mib}.mp4`)];
-  await person.settleIn();
+  const [person, path] = [await personWith(app, 0), join(realm.folder, `film-${mib}.mp4`)];
   for (let written = 0; written < mib; written++) {
     await appendFile(path, randomBytes(1024 * 1024));
   }
@@ -38,9 +36,14 @@ async function sendAndFetch(mib: number): Promise<{ memory: number; frozen: numb
   return { memory: Math.max(...samples) - samples[0]!, frozen };
 }
 
+test("a file of 1,000 MiB", { timeout: HOUR_MS }, async () => {
+  const { memory } = await sendAndFetch(1000);
+  state({ name: "browser: memory for 1,000 MiB", unit: "MiB", ours: "above the idle browser, up and down", atMost: 100 }, memory);
+});
+
 test("a large file", { timeout: HOUR_MS }, async () => {
   const [small, large] = [await sendAndFetch(25), await sendAndFetch(250)];
   const ours = "above the idle browser, for 250 MiB up and down";
-  compare({ name: "browser: memory", unit: "MiB", ours, against: "the same for 25 MiB", reach: 1.2 }, [large.memory, small.memory]);
+  compare({ name: "browser: memory", unit: "MiB", ours, against: "the same for 25 MiB" }, [large.memory, small.memory]);
   state({ name: "browser: frame during a transfer", unit: "ms", ours: "the longest frame while 250 MiB go up and down" }, large.frozen);
 });

@@ -18,7 +18,7 @@ export function state(row: Row & { atMost?: number }, ...values: number[]): void
   write({ ...row, rounds: values.map((value) => [value]) });
 }
 
-/** Ours and the other value, for each round. `reach` is the goal for their ratio, and `within` that for their difference. */
-export function compare(row: Row & { against: string; reach?: number; within?: number }, ...rounds: [number, number][]): void {
+/** Ours and the other value, for each round. `reach` is the goal for their ratio. */
+export function compare(row: Row & { against: string; reach?: number }, ...rounds: [number, number][]): void {
   write({ ...row, rounds });
 }

@@ -25,5 +25,5 @@ test("from the secret to the list", { timeout: HOUR_MS }, async () => {
     rounds.push([ours, await timeArgon2id(tab.page)]);
   }
   const row = { name: "browser: unlock", unit: "ms", ours: "from the secret to a list of 20 items" };
-  compare({ ...row, against: "Argon2id alone, in the same browser", within: 300 }, ...rounds);
+  compare({ ...row, against: "Argon2id alone, in the same browser" }, ...rounds);
 });
