@@ -27,6 +27,15 @@ groups:
           summary: "{{ $labels.instance }} is not ready"
           runbook: docs/operators/runbook.md#not-ready
 
+      - alert: CustodianOverloaded
+        # More than twelve refused calls a minute. A slow TPM serves only about a hundred.
+        expr: sum without (limit) (rate(custodian_overloads_total[5m])) > 0.2
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} keeps refusing calls as overloaded"
+          runbook: docs/operators/runbook.md#overload
+
       - alert: CustodianHsmRestarts
         expr: sum without (cause) (increase(custodian_hsm_failures_total[1h])) > 2.5
         labels: { severity: ticket }

@@ -8,10 +8,12 @@ internal abstract class Hsm(HsmOptions options) : IHsm
     private readonly AdmissionGate gate = new(options);
     private int disposed;
 
-    public virtual ValueTask<HsmAdmission?> AdmitAsync(CancellationToken cancellationToken)
+    public ValueTask<HsmAdmission?> AdmitAsync(CancellationToken cancellationToken) => AdmitAsync(default, cancellationToken);
+
+    public virtual ValueTask<HsmAdmission?> AdmitAsync(HsmTurn turn, CancellationToken cancellationToken)
     {
         RequireOpen();
-        return gate.EnterAsync(this, cancellationToken);
+        return gate.EnterAsync(this, turn, cancellationToken);
     }
 
     public ValueTask<PreparedKey> PrepareAsync(

@@ -1,7 +1,7 @@
 namespace Custodian.Hsm;
 
 /// <summary>
-/// A place for one operation of an <see cref="IHsm"/>, from <see cref="IHsm.AdmitAsync"/>. Disposing it gives the place back. If its
+/// A place for one operation of an <see cref="IHsm"/>, from <see cref="IHsm.AdmitAsync(HsmTurn, CancellationToken)"/>. Disposing it gives the place back. If its
 /// operation still runs then, the end of the operation gives the place back.
 /// </summary>
 internal sealed class HsmAdmission : IDisposable

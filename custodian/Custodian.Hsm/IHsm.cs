@@ -20,6 +20,9 @@ internal interface IHsm : IAsyncDisposable
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>Null if no place became free in time. Then the caller answers OVERLOADED, and nothing was charged.</returns>
     /// <exception cref="OperationCanceledException">The wait was cancelled.</exception>
+    ValueTask<HsmAdmission?> AdmitAsync(HsmTurn turn, CancellationToken cancellationToken);
+
+    /// <summary>The same with the highest priority.</summary>
     ValueTask<HsmAdmission?> AdmitAsync(CancellationToken cancellationToken);
 
     /// <summary>Makes a new P-256 key k and evaluates it at a point. Nothing stays in the HSM.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 
 namespace Custodian.Server;
@@ -7,8 +8,10 @@ internal sealed class CallMetrics
 {
     private readonly Counter<long> _calls;
     private readonly Histogram<double> _callSeconds;
-    private readonly Counter<long> _overloads;
     private readonly TimeProvider _time;
+
+    /// <summary>One limit is there from the start, so that the alert finds the metric.</summary>
+    private readonly ConcurrentDictionary<string, long> _overloads = new() { ["calls"] = 0 };
 
     public CallMetrics(IMeterFactory meters, ServiceProfile service, TimeProvider time)
     {
@@ -27,14 +30,18 @@ internal sealed class CallMetrics
             tags: null,
             DurationBuckets.Advice
         );
-        _overloads = meter.CreateCounter<long>(
+        meter.CreateObservableCounter(
             "custodian.overloads",
+            () => _overloads.Select(Measure),
             "{call}",
             "Calls refused at a limit: address, account, account_writes, issuer, calls, address_calls, account_calls, key_lookups, "
                 + "plain_calls, account_hsm_calls, hsm or store. key_lookups means a flood of tokens of recovery sheets, or a slow "
                 + "database. Labels: limit."
         );
     }
+
+    /// <summary>How many calls the limits have turned away since the start.</summary>
+    internal long Overloads => _overloads.Values.Sum();
 
     /// <summary>Counts a call that ended.</summary>
     internal void CallEnded(string method, string outcome, long started)
@@ -45,5 +52,8 @@ internal sealed class CallMetrics
     }
 
     /// <summary>Counts a call that a limit turned away.</summary>
-    internal void Overloaded(string limit) => _overloads.Add(1, new KeyValuePair<string, object?>("limit", limit));
+    internal void Overloaded(string limit) => _overloads.AddOrUpdate(limit, 1, (_, count) => count + 1);
+
+    private static Measurement<long> Measure(KeyValuePair<string, long> refused) =>
+        new(refused.Value, new KeyValuePair<string, object?>("limit", refused.Key));
 }

@@ -260,3 +260,17 @@ tests:
             exp_annotations: { summary: c cannot deliver its notices by mail, runbook: docs/operators/runbook.md#notices-failing }
           - exp_labels: { severity: ticket, instance: e, way: mail }
             exp_annotations: { summary: e cannot deliver its notices by mail, runbook: docs/operators/runbook.md#notices-failing }
+
+  - name: a short burst of refusals, and a flood that two limits refuse
+    interval: 1m
+    input_series:
+      - { series: 'custodian_overloads_total{instance="a",limit="hsm"}', values: "0x4 500x30" }
+      - { series: 'custodian_overloads_total{instance="b",limit="hsm"}', values: "0+10x30" }
+      - { series: 'custodian_overloads_total{instance="b",limit="account"}', values: "0+10x30" }
+    alert_rule_test:
+      - { eval_time: 8m, alertname: CustodianOverloaded, exp_alerts: [] }
+      - eval_time: 20m
+        alertname: CustodianOverloaded
+        exp_alerts:
+          - exp_labels: { severity: ticket, instance: b }
+            exp_annotations: { summary: b keeps refusing calls as overloaded, runbook: docs/operators/runbook.md#overload }

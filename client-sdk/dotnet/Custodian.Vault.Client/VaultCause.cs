@@ -64,4 +64,7 @@ public enum VaultCause
 
     /// <summary>The vault shows no hybrid key of the reader, and the <see cref="VaultOptions"/> do not allow the classical one.</summary>
     NoHybridKey,
+
+    /// <summary>The account has uploaded several times its quota lately. Deleting does not help, but waiting does.</summary>
+    UploadLimit,
 }

@@ -125,6 +125,10 @@ public sealed class VaultException : Exception
         {
             VaultCause.ContentTooLarge => "this is larger than the vault allows",
             VaultCause.AccountFull => "your vault is full, or has as many items or permissions as it allows",
+            VaultCause.UploadLimit => string.Create(
+                CultureInfo.InvariantCulture,
+                $"your account has uploaded as much as the vault allows for now; this upload fits in {Math.Ceiling(outcome.Refusal!.RetryAfter!.Value.TotalHours)} h"
+            ),
             VaultCause.Suspended => "the vault's operator has suspended this account",
             VaultCause.TokenRejected when outcome.Refusal is { IsLoginEnded: true } or { ClockAhead: not null } =>
                 $"the vault {outcome.Explanation}",
@@ -244,6 +248,7 @@ public sealed class VaultException : Exception
             : outcome.Refusal?.Reason switch
             {
                 RefusalReason.TokenRejected or RefusalReason.ScopeMissing => VaultCause.TokenRejected,
+                RefusalReason.QuotaExceeded when outcome.Refusal.RetryAfter is not null => VaultCause.UploadLimit,
                 RefusalReason.QuotaExceeded => VaultCause.AccountFull,
                 RefusalReason.TooLarge => VaultCause.ContentTooLarge,
                 RefusalReason.WrongState => VaultCause.Suspended,

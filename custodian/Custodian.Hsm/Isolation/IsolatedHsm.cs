@@ -49,13 +49,13 @@ internal sealed class IsolatedHsm : Hsm
         }
     }
 
-    public override async ValueTask<HsmAdmission?> AdmitAsync(CancellationToken cancellationToken)
+    public override async ValueTask<HsmAdmission?> AdmitAsync(HsmTurn turn, CancellationToken cancellationToken)
     {
         RequireOpen();
 
         // If the HSM is away, nothing is decided or charged. It may have gone while the caller waited.
         supervisor.RequireServing();
-        var admission = await base.AdmitAsync(cancellationToken).ConfigureAwait(false);
+        var admission = await base.AdmitAsync(turn, cancellationToken).ConfigureAwait(false);
         try
         {
             supervisor.RequireServing();

@@ -1,78 +1,114 @@
-using System.Threading.Channels;
-
 namespace Custodian.Hsm.Sessions;
 
 /// <summary>
 /// Limits how many admissions there are, how many callers wait for one, and for how long. A call that cannot be served in time is refused
-/// before anything is decided or charged. It is refused at once if it would wait too long at the present pace.
+/// before anything is decided or charged. It is refused at once if it would wait too long at the present pace. Thread-safe.
 /// </summary>
-internal sealed class AdmissionGate
+internal sealed class AdmissionGate(HsmOptions options)
 {
-    // Each item is a free place. Reading one takes a place, and writing one gives it back. Readers get them in their order.
-    private readonly Channel<byte> places = Channel.CreateUnbounded<byte>();
-    private readonly HsmOptions options;
-    private readonly QueueWaitEstimate pace;
-    private int waiting;
+    private readonly Lock gate = new();
+    private readonly QueueWaitEstimate pace = new(options.TimeProvider);
 
-    public AdmissionGate(HsmOptions options)
-    {
-        this.options = options;
-        pace = new QueueWaitEstimate(options.TimeProvider);
-        for (var i = 0; i < options.MaxAdmitted; i++)
-        {
-            places.Writer.TryWrite(0);
-        }
-    }
+    // Sorted by rank, and within a rank by arrival.
+    private readonly List<Waiter> line = [];
+    private int admitted;
+    private bool closed;
 
     /// <summary>Waits for an admission. Returns null if the queue is full or too slow, the wait is over, or the gate is closed.</summary>
-    public async ValueTask<HsmAdmission?> EnterAsync(object owner, CancellationToken cancellationToken)
+    public async ValueTask<HsmAdmission?> EnterAsync(object owner, HsmTurn turn, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        var entered = places.Reader.TryRead(out _) || await WaitInLineAsync(cancellationToken).ConfigureAwait(false);
-        return entered ? new HsmAdmission(owner, GiveBack) : null;
+        var waiter = new Waiter(turn);
+        Join(waiter);
+        if (!waiter.Task.IsCompleted)
+        {
+            await WaitAsync(waiter, cancellationToken).ConfigureAwait(false);
+        }
+        if (await waiter.Task.ConfigureAwait(false))
+        {
+            return new HsmAdmission(owner, GiveBack);
+        }
+        cancellationToken.ThrowIfCancellationRequested();
+        return null;
     }
 
     /// <summary>Refuses everybody who waits or comes.</summary>
-    public void Close() => places.Writer.TryComplete();
-
-    private void GiveBack()
+    public void Close()
     {
-        pace.Freed(waited: Volatile.Read(ref waiting) > 0);
-        places.Writer.TryWrite(0);
+        lock (gate)
+        {
+            closed = true;
+            line.ForEach(waiter => waiter.SetResult(false));
+            line.Clear();
+        }
     }
 
-    private async Task<bool> WaitInLineAsync(CancellationToken cancellationToken)
+    /// <summary>Admits the caller, refuses it, or puts it into the line. If that is full, its last caller is refused.</summary>
+    private void Join(Waiter waiter)
     {
-        try
+        lock (gate)
         {
-            var position = Interlocked.Increment(ref waiting);
-            return position <= options.MaxWaiting && IsInTime(position) && await WaitForPlaceAsync(cancellationToken).ConfigureAwait(false);
-        }
-        finally
-        {
-            Interlocked.Decrement(ref waiting);
+            var ahead = line.FindLastIndex(other => other.Turn.Rank <= waiter.Turn.Rank) + 1;
+            if (closed || !IsInTime(ahead + 1))
+            {
+                waiter.SetResult(false);
+                return;
+            }
+            line.Insert(ahead, waiter);
+            AdmitNext();
+            if (line.Count > options.MaxWaiting)
+            {
+                Refuse(line[^1]);
+            }
         }
     }
 
     // The first in the queue always waits. Otherwise nobody would wait, and the pace would never be measured again.
     private bool IsInTime(int position) => position == 1 || pace.WaitAt(position) is not { } wait || wait <= options.AdmissionWait;
 
-    private async Task<bool> WaitForPlaceAsync(CancellationToken cancellationToken)
+    private async Task WaitAsync(Waiter waiter, CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(options.AdmissionWait, options.TimeProvider);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
-        try
+        using var leaving = either.Token.Register(() => Refuse(waiter));
+        await waiter.Task.ConfigureAwait(false);
+    }
+
+    /// <summary>Does nothing if the caller has been admitted or refused already.</summary>
+    private void Refuse(Waiter waiter)
+    {
+        lock (gate)
         {
-            await places.Reader.ReadAsync(either.Token).ConfigureAwait(false);
-            return true;
+            if (line.Remove(waiter))
+            {
+                waiter.SetResult(false);
+            }
         }
-        catch (ChannelClosedException)
+    }
+
+    private void GiveBack()
+    {
+        lock (gate)
         {
-            return false;
+            pace.Freed(waited: line.Count > 0);
+            admitted--;
+            AdmitNext();
         }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+    }
+
+    private void AdmitNext()
+    {
+        while (line is [var next, ..] && admitted < options.MaxAdmitted && (next.Turn.Places == 0 || admitted < next.Turn.Places))
         {
-            return false;
+            line.RemoveAt(0);
+            admitted++;
+            next.SetResult(true);
         }
+    }
+
+    /// <summary>A caller in the line. Its result is whether it was admitted.</summary>
+    private sealed class Waiter(HsmTurn turn) : TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously)
+    {
+        internal HsmTurn Turn => turn;
     }
 }

@@ -35,4 +35,13 @@ internal sealed class ClaimKeys(NodeProfile profile, NodeStore store) : IKeyDire
         );
         return found is { Account.Length: RowMacs.Size } ? new ClaimKeyHolder(found.Account, token.PublicKey) : null;
     }
+
+    public async Task<Caller> FindCallerAsync(KeyHolder holder, CancellationToken waiting)
+    {
+        (ReadOnlyMemory<byte> row, ReadOnlyMemory<byte> key) = (ClaimKeyHolder)holder;
+        (Account account, _) = await store.ReadWithStandingAsync(row, waiting);
+        return account.Active is { Sheet: { } sheet } live && account.FindSheet(key.Span)?.Id == live.Id
+            ? Caller.OfSheets(store.RowOf(sheet.Owner).Span)
+            : Caller.OfDeletedSheets;
+    }
 }

@@ -25,6 +25,8 @@ internal static class CustodyServices
         services.AddSingleton(profile);
         services.AddSingleton<HsmCallMetrics>();
         services.AddSingleton<HsmQueue>();
+        services.AddSingleton<LoadWatch>();
+        services.AddSingleton<CallerWatch>(provider => provider.GetRequiredService<LoadWatch>().Count);
         services.AddSingleton<WriteRate>();
         services.AddSingleton<StorageWatch>();
         services.AddSingleton<CustodyFailures>();

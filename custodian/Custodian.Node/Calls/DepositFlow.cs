@@ -28,7 +28,7 @@ internal sealed class DepositFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
             return early;
         }
 
-        using HsmUserSlot place = await queue.EnterAsync(scope);
+        using HsmUserSlot place = await queue.EnterAsync(scope, HsmPurpose.Other);
         AdoptedKey adopted = await SealAsync(place.Admission, account, call);
         if (adopted.SealedRecord is not { } sealedPart)
         {

@@ -36,7 +36,7 @@ internal sealed class EvaluateFlow(
             return new Refusal(RefusalReason.StorageUnavailable);
         }
 
-        using HsmUserSlot place = await queue.EnterAsync(scope);
+        using HsmUserSlot place = await queue.EnterAsync(scope, HsmPurpose.Recovery);
         var holder = scope.Holder as ClaimKeyHolder;
         Func<Account, Decision<EvaluateGrant>> decide = now => Decide(now, account.Set, pointed, scope);
         Decision<EvaluateGrant> decision = await (

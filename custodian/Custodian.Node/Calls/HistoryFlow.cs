@@ -50,7 +50,7 @@ internal sealed class HistoryFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
 
         if (!statements.Signatures.TryGetValue(account, out HsmSignature? signature))
         {
-            using HsmUserSlot place = await queue.EnterAsync(scope);
+            using HsmUserSlot place = await queue.EnterAsync(scope, HsmPurpose.Other);
             signature = await hsm.SignAsync(page.Statement(profile.Node, account, row.Span));
             statements.Signatures.TryAdd(account, signature);
         }

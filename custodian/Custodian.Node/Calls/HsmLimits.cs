@@ -13,6 +13,12 @@ internal sealed record HsmLimits
     /// <summary>How many of these may use the HSM or wait in the common queue. The others wait in the account's own queue.</summary>
     internal int PlacesOfAccount { get; init; }
 
+    /// <summary>
+    /// A heavy or throttled user's call is admitted only while fewer calls than this are at the HSM. So however many such users there are,
+    /// the others wait for no more calls than one user could have.
+    /// </summary>
+    internal int HeavyPlaces { get; init; }
+
     /// <summary>How many of <see cref="CallsOfAccount"/> one access token may have.</summary>
     internal int CallsOfLogin => OfLogin(CallsOfAccount);
 
@@ -26,20 +32,22 @@ internal sealed record HsmLimits
     /// <param name="places">How many calls of all accounts may use the HSM or wait for it. By default one account gets a quarter.</param>
     /// <param name="wait">How long a call may wait for the HSM.</param>
     /// <setting name="limits:account_hsm_places" default="a quarter of `hsm:max_admitted`, at least 1">Calls of one user at the HSM, or in
-    /// the common queue for it.</setting>
+    /// the common queue for it. All <see href="docs/operators/runbook.md#overload">heavy users</see> together get as many, but at least
+    /// the default.</setting>
     /// <setting name="limits:account_hsm_calls">All calls of one user that need the HSM, including those that wait for a place.</setting>
-    internal static HsmLimits Read(SettingsReader settings, int places, TimeSpan wait) =>
-        new()
+    internal static HsmLimits Read(SettingsReader settings, int places, TimeSpan wait)
+    {
+        int quarter = Math.Max(1, places / 4);
+        int calls = settings.Number("limits:account_hsm_calls", 64, 0, 1_000_000);
+        int ofAccount = settings.Number(settings.Renamed("limits:account_hsm_share", "limits:account_hsm_places"), quarter, 0, 1_000_000);
+        return new()
         {
-            CallsOfAccount = settings.Number("limits:account_hsm_calls", 64, 0, 1_000_000),
-            PlacesOfAccount = settings.Number(
-                settings.Renamed("limits:account_hsm_share", "limits:account_hsm_places"),
-                Math.Max(1, places / 4),
-                0,
-                1_000_000
-            ),
+            CallsOfAccount = calls,
+            PlacesOfAccount = ofAccount,
+            HeavyPlaces = ofAccount == 0 ? 0 : Math.Max(quarter, ofAccount),
             Wait = wait,
         };
+    }
 
     /// <summary>Nine tenths, rounded up. So below 10, a user with one device has all.</summary>
     private static int OfLogin(int ofAccount) => ofAccount - (ofAccount / 10);

@@ -16,22 +16,25 @@ internal sealed class HsmUserSlot(HsmAdmission admission, Action leave) : IDispo
 }
 
 /// <summary>
-/// Admits calls to the HSM. The HSM serves calls in their order and does not know users, so one user with many calls could block the
+/// Admits calls to the HSM. The HSM does not know users, so one user with many calls could block the
 /// others. Therefore each user gets only a part of the HSM's slots. Their other calls wait in a queue of their own. One access token gets
-/// only a part of what its user has, so whoever has another token of the user cannot keep the user's own devices out.
+/// only a part of what its user has, so whoever has another token of the user cannot keep the user's own devices out. In the common queue,
+/// <see cref="HsmTurnRule"/> gives the order.
 /// </summary>
 /// <remarks>Counts by user and not by account, because a user can have many accounts: one for each set_id.</remarks>
 internal sealed class HsmQueue(IHsm hsm, HsmLimits limits, CallMetrics metrics, TimeProvider time)
 {
+    private const int RememberedUsers = 65_536;
+
+    private readonly Buckets _recent = new(HsmTurnRule.Recent, RememberedUsers, time);
     private readonly AccountQueues<UInt128> _users = new(limits.PlacesOfAccount, limits.CallsOfAccount);
     private readonly AccountQueues<UInt128> _logins = new(limits.PlacesOfLogin, limits.CallsOfLogin);
 
     /// <summary>Waits for a slot.</summary>
     /// <exception cref="RefusedException">OVERLOADED: there is none in time. The call has changed nothing.</exception>
-    internal async ValueTask<HsmUserSlot> EnterAsync(CallScope scope)
+    internal async ValueTask<HsmUserSlot> EnterAsync(CallScope scope, HsmPurpose purpose)
     {
-        UInt128 user = CallRates.KeyOf(scope.Caller);
-        UInt128 login = CallRates.KeyOf(scope.Login);
+        (_, UInt128 user, UInt128 login) = scope.Origin;
         if (!await EnterOwnQueuesAsync(user, login, scope.Waiting))
         {
             throw NoPlace("account_hsm_calls");
@@ -39,7 +42,12 @@ internal sealed class HsmQueue(IHsm hsm, HsmLimits limits, CallMetrics metrics, 
 
         try
         {
-            return new HsmUserSlot(await hsm.AdmitAsync(scope.Waiting) ?? throw NoPlace("hsm"), Leave);
+            HsmTurn turn = HsmTurnRule.Decide(purpose, _recent.TakenOf(user), scope.Origin.IsThrottled, limits.HeavyPlaces);
+            HsmAdmission admission = await hsm.AdmitAsync(turn, scope.Waiting) ?? throw NoPlace("hsm");
+
+            // A refused call does not count, so nobody becomes heavy by trying again.
+            _recent.Take(user);
+            return new HsmUserSlot(admission, Leave);
         }
         catch
         {

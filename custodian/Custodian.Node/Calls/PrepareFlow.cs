@@ -20,7 +20,7 @@ internal sealed class PrepareFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
             throw new RefusedException(RefusalReason.StorageUnavailable);
         }
 
-        using HsmUserSlot place = await queue.EnterAsync(scope);
+        using HsmUserSlot place = await queue.EnterAsync(scope, HsmPurpose.Other);
         byte[] aad = SealedContext.OfPrepare(profile.Node, store.RowOf(account).Span, call.Record);
         long expires = (store.Time.GetUtcNow() + Limits.SealedKeyLifetime).ToUnixTimeMilliseconds();
         PreparedKey prepared = await metrics.TimeAsync("prepare", () => hsm.PrepareAsync(place.Admission, call.Point, expires, aad));

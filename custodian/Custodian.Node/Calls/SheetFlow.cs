@@ -29,17 +29,20 @@ internal sealed class SheetFlow(NodeProfile profile, NodeStore store, WitnessedL
             : Decision<StoredRecord>.Refuse(RefusalReason.StorageUnavailable);
     }
 
+    /// <summary>A full queue of the database does not refuse a Stop, because the claim's wait goes on.</summary>
     internal Task<Outcome<SheetStatus>> StopAsync(SheetRequest wire, Caller caller, CallScope scope) =>
-        DecideAsync(wire, caller, scope, SheetRule.Stop);
+        DecideAsync(wire, caller, scope, SheetRule.Stop, WriteTurn.Patient);
 
     internal Task<Outcome<SheetStatus>> ResumeAsync(SheetRequest wire, Caller caller, CallScope scope) =>
-        DecideAsync(wire, caller, scope, SheetRule.Resume);
+        DecideAsync(wire, caller, scope, SheetRule.Resume, WriteTurn.IfRoom);
 
-    private async Task<Outcome<SheetStatus>> DecideAsync(SheetRequest wire, Caller caller, CallScope scope, Rule rule)
+    private async Task<Outcome<SheetStatus>> DecideAsync(SheetRequest wire, Caller caller, CallScope scope, Rule rule, WriteTurn turn)
     {
         AccountName name = profile.NameOf(caller, wire.SetId);
         RecordId record = RequestParser.Sheet(wire, name);
-        return ToOutcome(await store.DecideAsync(name, account => rule(account, record, store.NowMs()).By(scope.Login), scope.Waiting));
+        return ToOutcome(
+            await store.DecideAsync(name, account => rule(account, record, store.NowMs()).By(scope.Login), turn, scope.Waiting)
+        );
     }
 
     private Outcome<SheetStatus> ToOutcome(Decision<StoredRecord> decision) =>

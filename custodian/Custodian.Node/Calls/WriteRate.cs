@@ -17,7 +17,7 @@ internal sealed class WriteRate(CallRates rates)
                 or AuditKind.Deposited
                 or AuditKind.SheetEvaluatedByToken
                 or AuditKind.SheetEvaluatedByLogin
-        && rates.ByWrites(CallRates.KeyOf(scope.Caller)) is { } refusal
+        && rates.ByWrites(scope.Origin) is { } refusal
             ? Decision<T>.Refuse(refusal)
             : decision;
 }

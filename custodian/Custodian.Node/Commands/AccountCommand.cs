@@ -4,7 +4,7 @@ using Custodian.Server.Operating;
 
 namespace Custodian.Node.Commands;
 
-/// <summary><c>custodian account show|destroy</c>.</summary>
+/// <summary><c>custodian account show|destroy|throttle</c>.</summary>
 internal static class AccountCommand
 {
     private const string AddTampered =
@@ -15,10 +15,14 @@ internal static class AccountCommand
     private sealed record Order(Func<Account, Decision<StateAnswer>> Rule, bool IsConfirmed, bool EvenIfTampered, bool Json);
 
     internal static Command Build() =>
-        new("account", "Shows or destroys the records of one user at this node. Both are written to the audit log.")
+        new(
+            "account",
+            "Shows, destroys or throttles the account of one user at this node. Only the first two are written to the audit log."
+        )
         {
             BuildShow(),
             BuildDestroy(),
+            ThrottleCommand.Build(),
         };
 
     private static Command BuildShow()

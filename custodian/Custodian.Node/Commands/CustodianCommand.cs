@@ -17,6 +17,7 @@ internal static class CustodianCommand
           custodian audit   --config node.json                prints the audit log
           custodian log     keys|checkpoint --config node.json   prints what others need to check that log
           custodian account show|destroy --config node.json   shows or destroys one user's records
+          custodian account throttle --config node.json       serves a user who floods the node last
           custodian backup  --config node.json --to FILE      copies the database, also while the node serves
           custodian restore --config node.json --from FILE    restores a backup
           custodian keys    list|rotate|reseal|adopt|retire|import --config node.json    manages the HSM's keys

@@ -29,6 +29,7 @@ internal static class StatusCommand
         DateTime? LastBackup,
         Keys Keys,
         Tampered Tampered,
+        IReadOnlyList<ThrottleCommand.Throttled>? Throttled,
         WitnessReport Witnesses,
         RestorationReport? Restored,
         DateTime? CertificateEnds,
@@ -52,6 +53,7 @@ internal static class StatusCommand
             issuers have keys, whether other nodes witness the audit log, and since when a restored database lacks attempts.
             Shows the age of the last backup, and warns if backups are overdue, or if a new servers.json needs a restart.
             Names accounts that the node refused because their rows were edited. Only 'custodian verify' checks all accounts.
+            Lists the throttled accounts.
             For each retired or gone node, counts the records and sheets here that still name it. A retired node says whether it may close.
             With replicas, lists the live ones and their leader, and asks only the one at 'listen'.
             Exit status 4: the node does not answer or is not ready. 5: it is ready, but its HSM lacks the key of some records, or the last backup is older than backup:max_age_days.
@@ -127,6 +129,7 @@ internal static class StatusCommand
             backup?.Last,
             KeysOf(keys, use),
             TamperedOf(store),
+            await ThrottleCommand.ReadAllAsync(runtime.Store, cancellation),
             WitnessReport.Of(await runtime.Store.Database.ReadAsync(LogTable.ReadSafe, cancellation), runtime.Store.Time.GetUtcNow()) with
             {
                 Unreached = unreached,
@@ -220,6 +223,11 @@ internal static class StatusCommand
                 : $"tampered  {status.Tampered.Noticed} accounts were refused, the first at {status.Tampered.FirstNoticed}; {status.Tampered.StillRefused} "
                     + "of them are still refused; 'custodian verify' names what is wrong"
         );
+        foreach (ThrottleCommand.Throttled account in status.Throttled ?? [])
+        {
+            text.WriteLine($"throttled {account.Name}, until {account.Until}");
+        }
+
         text.WriteLine(
             status.CertificateEnds is { } end
                 ? $"tls       the certificate ends at {end:u}, in {Quantity.Of((long)Math.Floor((end - TimeProvider.System.GetUtcNow()).TotalDays), "day")}"

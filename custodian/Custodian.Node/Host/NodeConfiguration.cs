@@ -106,7 +106,8 @@ internal sealed record NodeConfiguration : ServerSettings
         HsmLimits hsmLimits = HsmLimits.Read(settings, hsm.MaxAdmitted, TimeSpan.FromMilliseconds(hsm.WaitMs));
         ImmutableArray<SetId> sets = ReadSets(settings);
         var deployment = Deployment.Read(settings, node.Value, isVault: false);
-        foreach (SetId set in deployment?.Content?.SetsOf(node.Value).Select(set => set.Id!.Value).Except(sets) ?? [])
+        SetId[] listed = [.. deployment?.Content?.SetsOf(node.Value).Select(set => set.Id!.Value) ?? []];
+        foreach (SetId set in listed.Except(sets))
         {
             settings.Warn("sets", $"lacks {set}, in which {deployment!.Path} lists this node; the node refuses the users of that set");
         }
@@ -136,9 +137,27 @@ internal sealed record NodeConfiguration : ServerSettings
             MaxDatabasePages = settings.Number("database:max_pages", 0, 0, int.MaxValue),
             AcceptsUnnoticedRollback = settings.Flag(AcceptRollback),
         };
+        if (FindSignOfSeveralServices(sets, listed, configuration.Issuers) is { } sign)
+        {
+            settings.Warn(
+                "sets",
+                $"has {sets.Length} sets, and {sign}. If they belong to different services, give each service a node of its own: "
+                    + "on a shared node, the logins of one service can use up attempts at the other"
+            );
+        }
+
         settings.RefuseUnknown();
         return settings.Mistakes.Count == 0 ? configuration : null;
     }
+
+    /// <summary>A node serves one service: nothing ties an issuer, a client or a witness to a single set. Null if nothing suggests more.</summary>
+    /// <param name="listed">The sets in which servers.json lists this node.</param>
+    private static string? FindSignOfSeveralServices(ImmutableArray<SetId> sets, SetId[] listed, ImmutableArray<IssuerSettings> issuers) =>
+        sets.Length < 2 ? null
+        : sets.Except(listed).Any() ? "no servers.json lists this node in all of them"
+        : issuers.Length > 1 ? "the node has several issuers"
+        : issuers.Any(issuer => issuer.Logins?.ClientIds.Length > 1) ? "the node has several client ids"
+        : null;
 
     private static TimeSpan LongestCallOf(TimeSpan wait, TimeSpan operation) => wait + operation + Commits;
 
@@ -156,7 +175,8 @@ internal sealed record NodeConfiguration : ServerSettings
         return id;
     }
 
-    /// <setting name="sets">The <c>set_id</c> of each set that the node serves. At least one.</setting>
+    /// <setting name="sets">The <c>set_id</c> of each set that the node serves. At least one. All must belong to one
+    /// service.</setting>
     private static ImmutableArray<SetId> ReadSets(SettingsReader settings)
     {
         var sets = ImmutableArray.CreateBuilder<SetId>();

@@ -176,6 +176,7 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
             Configuration.Deadlines.CallWait
         );
         services.AddLoop<WarningLoop>();
+        services.AddHostedService(provider => provider.GetRequiredService<LoadWatch>());
         foreach (DepartedNodes set in Configuration.Departures)
         {
             services.AddSingleton<IHostedService>(provider => ActivatorUtilities.CreateInstance<ReminderLoop>(provider, set));

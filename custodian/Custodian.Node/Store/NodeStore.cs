@@ -202,7 +202,16 @@ internal sealed class NodeStore : ServerStore
 
     /// <summary>The same, and stores the notices of the change in its transaction.</summary>
     internal Task<Decision<T>> DecideAsync<T>(AccountName name, Func<Account, Decision<T>> decide, CancellationToken waiting)
-        where T : class => DecideAsync(RowMacs.NameOf(_secrets, name.Id), decide, WriteTurn.IfRoom, waiting, new KeyNotices(this, name));
+        where T : class => DecideAsync(name, decide, WriteTurn.IfRoom, waiting);
+
+    /// <summary>The same, and the caller chooses whether it waits for room in the writer's queue.</summary>
+    internal Task<Decision<T>> DecideAsync<T>(
+        AccountName name,
+        Func<Account, Decision<T>> decide,
+        WriteTurn turn,
+        CancellationToken waiting
+    )
+        where T : class => DecideAsync(RowMacs.NameOf(_secrets, name.Id), decide, turn, waiting, new KeyNotices(this, name));
 
     /// <summary>The same for an account with this row name.</summary>
     internal Task<Decision<T>> DecideAsync<T>(ReadOnlyMemory<byte> row, Func<Account, Decision<T>> decide, CancellationToken waiting)

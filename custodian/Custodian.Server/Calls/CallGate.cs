@@ -2,7 +2,6 @@ using System.Net;
 using Custodian.Server.Limits;
 using Custodian.Server.Tokens;
 using Grpc.AspNetCore.Server;
-using Microsoft.AspNetCore.Http.Features;
 
 namespace Custodian.Server.Calls;
 
@@ -21,10 +20,13 @@ internal sealed class CallGate(
     BoundedCallLog log,
     CallMetrics metrics,
     TimeProvider time,
-    ILogger<CallGate> logger
+    ILogger<CallGate> logger,
+    CallerWatch? watch = null
 )
 {
-    private readonly ConcurrentCallLimits _slots = new(limits);
+    private readonly ConcurrentCallLimits _usual = new(limits);
+    private readonly ConcurrentCallLimits _reserve = new(limits.OfSmallPool());
+    private readonly ConcurrentCallLimits _ofThrottled = new(limits.OfSmallPool());
 
     /// <summary>Puts this in front of every method of a service, and of every guard that was put there before.</summary>
     internal void Guard(IEndpointConventionBuilder methods) =>
@@ -37,51 +39,75 @@ internal sealed class CallGate(
             }
         });
 
+    /// <summary>
+    /// Whether people defend themselves with this call: they find and stop a sheet, end a thief's login, or get their attempts back. It has
+    /// a reserve of places, so that neither a flood nor a throttle refuses it.
+    /// </summary>
+    private static bool IsDefence(string method) => method is "Sheets" or "Stop" or "EndLogins" or "Confirm";
+
     private async Task InvokeAsync(HttpContext context, RequestDelegate call, string method)
     {
         long started = time.GetTimestamp();
-        IPAddress? client = context.Connection.RemoteIpAddress;
-        if ((rates.ByAddress(client) ?? await CheckCallerAsync(context, method)) is { } unwelcome)
+        (CallSlot? slot, Refusal? refusal) = await AdmitAsync(context, method);
+        using (slot)
         {
-            await RefuseAsync(context, method, unwelcome, started);
-            return;
+            context.Features.Set(slot);
+            await (slot is null ? RefuseAsync(context, method, refusal!, started) : call(context));
         }
-
-        CallOrigin origin = OriginOf(context);
-        if (_slots.TryTake(origin) is { } limit)
-        {
-            metrics.Overloaded(limit);
-            await RefuseAsync(context, method, Overload.Refusal, started);
-            return;
-        }
-
-        using var slot = new CallSlot(_slots, origin);
-        context.Features.Set(slot);
-        await call(context);
     }
 
-    /// <summary>Returns null if the token is good and its user may call now. Then <see cref="CallPipeline"/> finds the decision.</summary>
-    private async ValueTask<Refusal?> CheckCallerAsync(HttpContext context, string method)
+    /// <summary>Returns a slot if the token is good and its user may call now. Then <see cref="CallPipeline"/> finds the decision.</summary>
+    private async ValueTask<(CallSlot? Slot, Refusal? Refusal)> AdmitAsync(HttpContext context, string method)
     {
+        IPAddress? client = context.Connection.RemoteIpAddress;
+        if (rates.ByAddress(client) is { } tooOften)
+        {
+            return (null, tooOften);
+        }
+
         AccessDecision decision = await (
             keys.TokenOf(context) is { } token ? keys.CheckAsync(token, context, method) : checkAccess(context)
         );
         context.Features.Set(decision);
+        if (decision.Caller is not { } caller)
+        {
+            return (null, decision.Refusal ?? new Refusal(RefusalReason.TokenRejected));
+        }
 
         // An ended login must not use up the rate of its account.
-        return decision.Caller is { } caller
-            ? ended.RefusalOf(caller, decision.Issued, decision.Authenticated) ?? rates.ByCaller(caller, decision.Login)
-            : decision.Refusal ?? new Refusal(RefusalReason.TokenRejected);
+        if (ended.RefusalOf(caller, decision.Issued, decision.Authenticated) is { } isEnded)
+        {
+            return (null, isEnded);
+        }
+
+        bool isDefence = IsDefence(method);
+        CallOrigin origin = CallOrigin.Of(client, caller, decision.Login) with { IsThrottled = watch?.Invoke(caller) == true };
+
+        // The account comes first, so that one above its rate uses up nothing of its issuer's.
+        if ((rates.ByAccount(origin) ?? (isDefence ? null : rates.ByIssuer(caller))) is { } overRate)
+        {
+            return (null, overRate);
+        }
+
+        return await TryTakeSlotAsync(context, origin, isDefence) is { } slot ? (slot, null) : (null, Overload.Refusal);
     }
 
-    private static CallOrigin OriginOf(HttpContext context)
+    private async ValueTask<CallSlot?> TryTakeSlotAsync(HttpContext context, CallOrigin origin, bool isDefence)
     {
-        AccessDecision decision = context.Features.GetRequiredFeature<AccessDecision>();
-        return new(
-            ClientAddress.KeyOf(context.Connection.RemoteIpAddress),
-            CallRates.KeyOf(decision.Caller),
-            CallRates.KeyOf(decision.Login)
-        );
+        ConcurrentCallLimits slots = origin.IsThrottled ? _ofThrottled : _usual;
+        if (slots.TryTake(origin) is not { } limit)
+        {
+            return new CallSlot(slots, origin);
+        }
+
+        // Only a request that has arrived gets a place of the reserve, so nobody can hold these by keeping calls open.
+        if (isDefence && await RequestFraming.ArrivesAtOnceAsync(context.Request, service, time) && _reserve.TryTake(origin) is null)
+        {
+            return new CallSlot(_reserve, origin);
+        }
+
+        metrics.Overloaded(limit);
+        return null;
     }
 
     private Task RefuseAsync(HttpContext context, string method, Refusal refusal, long started)

@@ -32,6 +32,9 @@ internal sealed class CallScope(string requestId, CancellationToken waiting) : I
     /// <summary>See <see cref="AccessDecision.Holder"/>.</summary>
     internal KeyHolder? Holder { get; set; }
 
+    /// <summary>Who the limits count the call against.</summary>
+    internal Limits.CallOrigin Origin => CallSlot?.Origin ?? default;
+
     /// <summary>Its slot among the calls at once.</summary>
     internal Limits.CallSlot? CallSlot { get; set; }
 

@@ -17,4 +17,7 @@ internal interface IKeyDirectory
     /// query by an index, and must refuse nothing that depends on the key.
     /// </summary>
     Task<KeyHolder?> FindAsync(KeyToken token, CancellationToken waiting);
+
+    /// <summary>Says whose limits the calls of a key count against. It is asked only after the token's signature was checked.</summary>
+    Task<Caller> FindCallerAsync(KeyHolder holder, CancellationToken waiting);
 }

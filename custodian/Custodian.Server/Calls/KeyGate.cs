@@ -38,17 +38,19 @@ internal sealed class KeyGate(
     /// <summary>Never throws for anything a caller sent.</summary>
     internal async ValueTask<AccessDecision> CheckAsync(KeyToken token, HttpContext context, string method)
     {
-        (KeyHolder? holder, Refusal? failure) = await FindAsync(token, context, method);
+        (KeyHolder? holder, Refusal? failure) = await LookUpAsync(waiting => FindInTurnAsync(token, waiting), context, method);
         if (holder is null || !token.IsSigned())
         {
             return new AccessDecision(null, failure ?? Unknown);
         }
 
-        // No issuer has an empty name. So this caller has rates of its own, no account, and no login that could be ended.
-        byte[] digest = SHA256.HashData(token.PublicKey);
-        return RefusalOf(token, method) is { } refusal
-            ? new AccessDecision(null, refusal)
-            : new AccessDecision(new Caller("", Convert.ToHexStringLower(digest)), null) { Login = digest, Holder = holder };
+        if (RefusalOf(token, method) is { } refusal)
+        {
+            return new AccessDecision(null, refusal);
+        }
+
+        (Caller? caller, failure) = await LookUpAsync(waiting => keys!.FindCallerAsync(holder, waiting), context, method);
+        return new AccessDecision(caller, failure) { Login = SHA256.HashData(token.PublicKey), Holder = holder };
     }
 
     public void Dispose() => _turn.Dispose();
@@ -59,7 +61,12 @@ internal sealed class KeyGate(
             : LoginRules.RefusalOf(token.Issued, token.Expires, time.GetUtcNow())
                 ?? (keys.Allows(method) ? null : new Refusal(RefusalReason.ScopeMissing, new FieldFault("typ", "that of a login")));
 
-    private async ValueTask<(KeyHolder? Holder, Refusal? Failure)> FindAsync(KeyToken token, HttpContext context, string method)
+    private async ValueTask<(T? Found, Refusal? Failure)> LookUpAsync<T>(
+        Func<CancellationToken, Task<T>> find,
+        HttpContext context,
+        string method
+    )
+        where T : class?
     {
         UInt128 address = ClientAddress.KeyOf(context.Connection.RemoteIpAddress);
         if (_waiting.TryTake(address) != SlotLimit.None)
@@ -70,7 +77,9 @@ internal sealed class KeyGate(
 
         try
         {
-            return (await FindInTurnAsync(token, context.RequestAborted), null);
+            using var limit = new CancellationTokenSource(service.LongestWait, time);
+            using var waiting = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, context.RequestAborted);
+            return (await find(waiting.Token), null);
         }
         catch (Exception failure)
         {
@@ -82,14 +91,12 @@ internal sealed class KeyGate(
         }
     }
 
-    private async Task<KeyHolder?> FindInTurnAsync(KeyToken token, CancellationToken gone)
+    private async Task<KeyHolder?> FindInTurnAsync(KeyToken token, CancellationToken waiting)
     {
-        using var limit = new CancellationTokenSource(service.LongestWait, time);
-        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, gone);
-        await _turn.WaitAsync(waiting.Token);
+        await _turn.WaitAsync(waiting);
         try
         {
-            return await keys!.FindAsync(token, waiting.Token);
+            return await keys!.FindAsync(token, waiting);
         }
         finally
         {

@@ -35,12 +35,19 @@ internal sealed class RequestFraming(RequestDelegate next, ServiceProfile servic
     /// <summary>Whether the request of this call was bad, and was replaced by an empty message.</summary>
     internal static bool IsBroken(HttpContext context) => context.Items.ContainsKey(Mark);
 
+    /// <summary>Whether the request is short, and arrives whole within two seconds. Such a wait needs no place among the calls.</summary>
+    internal static Task<bool> ArrivesAtOnceAsync(HttpRequest request, ServiceProfile service, TimeProvider time) =>
+        IsSoundAsync(request, service with { LongestWait = TimeSpan.FromSeconds(2), MaxRequestBytes = 1024 }, time);
+
     /// <summary>Replaces the request by an empty message, and leaves the caller's bytes unread.</summary>
     private static void Empty(HttpContext context) => context.Features.Set<IRequestBodyPipeFeature>(new EmptyRequest());
 
     private async Task InvokeAsync(HttpContext context)
     {
-        if (TypeOf(context) is { } type && !(HasSoundHead(context.Request) && (IsStream(type) || await IsSoundAsync(context.Request))))
+        if (
+            TypeOf(context) is { } type
+            && !(HasSoundHead(context.Request) && (IsStream(type) || await IsSoundAsync(context.Request, service, time)))
+        )
         {
             context.Items[Mark] = Mark;
             Empty(context);
@@ -65,12 +72,12 @@ internal sealed class RequestFraming(RequestDelegate next, ServiceProfile servic
     private static bool HasSoundHead(HttpRequest request) =>
         HttpMethods.IsPost(request.Method) && (request.Headers.GrpcEncoding is not { Count: > 0 } encoding || encoding == "identity");
 
-    private async Task<bool> IsSoundAsync(HttpRequest request)
+    private static async Task<bool> IsSoundAsync(HttpRequest request, ServiceProfile service, TimeProvider time)
     {
         using var limit = new CancellationTokenSource(service.LongestWait, time);
         try
         {
-            return await ReadAsync(request.BodyReader, limit.Token);
+            return await ReadAsync(request.BodyReader, service.MaxRequestBytes, limit.Token);
         }
         catch (Exception e) when (e is IOException or OperationCanceledException)
         {
@@ -81,12 +88,12 @@ internal sealed class RequestFraming(RequestDelegate next, ServiceProfile servic
 
     // Consumes nothing, so that gRPC can read the message again. Examined bytes reopen the client's window, so the server must hold the
     // whole message.
-    private async Task<bool> ReadAsync(PipeReader body, CancellationToken limit)
+    private static async Task<bool> ReadAsync(PipeReader body, int longest, CancellationToken limit)
     {
         while (true)
         {
             ReadResult read = await body.ReadAsync(limit);
-            bool? sound = Judge(read.Buffer, read.IsCompleted);
+            bool? sound = Judge(read.Buffer, read.IsCompleted, longest);
             body.AdvanceTo(read.Buffer.Start, read.Buffer.End);
             if (sound is { } known)
             {
@@ -96,7 +103,7 @@ internal sealed class RequestFraming(RequestDelegate next, ServiceProfile servic
     }
 
     /// <returns>Null if more bytes are needed to decide.</returns>
-    private bool? Judge(in ReadOnlySequence<byte> body, bool isWhole)
+    private static bool? Judge(in ReadOnlySequence<byte> body, bool isWhole, int longest)
     {
         if (body.Length < PrefixLength)
         {
@@ -107,7 +114,7 @@ internal sealed class RequestFraming(RequestDelegate next, ServiceProfile servic
         body.Slice(0, PrefixLength).CopyTo(prefix);
         long message = BinaryPrimitives.ReadUInt32BigEndian(prefix[1..]);
         long missing = PrefixLength + message - body.Length;
-        if (prefix[0] != 0 || message > service.MaxRequestBytes || missing < 0)
+        if (prefix[0] != 0 || message > longest || missing < 0)
         {
             return false;
         }

@@ -26,8 +26,8 @@ internal sealed record MailRow(
     MailRow.Recipient? To
 )
 {
-    /// <summary>Whether it has events that share a mail with others.</summary>
-    internal bool IsMerged => Events > 0 && MergeRule.Merged.Any(kind => (long)kind == Kind);
+    /// <summary>Whether it has events of one of these kinds.</summary>
+    internal bool IsOf(IEnumerable<NoticeKind> kinds) => Events > 0 && kinds.Any(kind => (long)kind == Kind);
 
     /// <param name="Id">The key of the address's row.</param>
     /// <param name="Address">Sealed.</param>

@@ -7,12 +7,12 @@ namespace Custodian.Server.Delivery;
 /// <param name="App">The app's name, from the settings.</param>
 /// <param name="Server">The server's name, from the settings.</param>
 /// <param name="Now">The time of sending.</param>
-/// <param name="Events">At least one. If there are several, all are of merged kinds.</param>
+/// <param name="Events">At least one. If there are several, either all are warnings or none is.</param>
 internal sealed record MailFacts(string Language, string App, string Server, DateTimeOffset Now, IReadOnlyList<MailEvent> Events)
 {
     /// <summary>The gravest kind comes first, and within a kind the earliest event.</summary>
     internal IEnumerable<MailEvent> ByGravity =>
-        Events.OrderBy(one => MergeRule.Merged.IndexOf(one.Kind)).ThenBy(one => one.First).ThenBy(one => one.Sheet);
+        Events.OrderBy(one => MergeRule.GravityOf(one.Kind)).ThenBy(one => one.First).ThenBy(one => one.Sheet);
 
     /// <summary>It gives the mail its subject and its thread.</summary>
     internal MailEvent Gravest => ByGravity.First();

@@ -12,6 +12,7 @@ internal sealed class MailLoop(NoticeSettings settings, DeliveryContext context)
     private static readonly long LastMs = DateTimeOffset.MaxValue.ToUnixTimeMilliseconds();
 
     private readonly MailSender _sender = new(settings.Mail!, settings.ServerName, context.Time);
+    private readonly MailLimit _limit = new(settings.Mail!.AddressBurst, context.Time);
 
     public override async ValueTask DisposeAsync()
     {
@@ -36,8 +37,10 @@ internal sealed class MailLoop(NoticeSettings settings, DeliveryContext context)
     protected override async Task<PageEnd> SendPageAsync(CancellationToken stop)
     {
         PageEnd end = PageEnd.Idle;
-        List<DueMail> page = await ReadDueAsync(MailQueue.Read, stop);
-        foreach (DueMail mail in page.DistinctBy(due => due.Rows.Min(row => row.Id)).TakeWhile(_ => IsLeader))
+        List<DueMail> page = await ReadDueAsync(ReadPage, stop);
+
+        // A mail can include the address's other rows, so an address gets one from each page. First mails go before further ones.
+        foreach (DueMail mail in page.DistinctBy(AddressOf).OrderBy(due => _limit.RecentOf(due.Due)).TakeWhile(_ => IsLeader))
         {
             if (!await TrySendAsync(mail, stop))
             {
@@ -56,6 +59,13 @@ internal sealed class MailLoop(NoticeSettings settings, DeliveryContext context)
         return end;
     }
 
+    /// <summary>A row that causes no mail stands for itself.</summary>
+    private static (bool IsAddress, long Id) AddressOf(DueMail mail) =>
+        mail.Due is { Events: > 0, To: { } to } ? (true, to.Id) : (false, mail.Due.Id);
+
+    private List<DueMail> ReadPage(Sql sql, (long, long) due) =>
+        MailQueue.Read(sql, due).ConvertAll(row => new DueMail(row, MailQueue.ReadAlong(sql, row, _limit.KindsAlong(row))));
+
     /// <summary>Deals with the rows of one mail. Returns false if the mail server is away, or asks for a pause.</summary>
     private async Task<bool> TrySendAsync(DueMail mail, CancellationToken stop)
     {
@@ -70,12 +80,20 @@ internal sealed class MailLoop(NoticeSettings settings, DeliveryContext context)
             return true;
         }
 
+        if (_limit.WaitOf(mail.Due) is { } pause)
+        {
+            long endMs = After(DeliveryPace.Longer(pause, DeliveryPace.Idle));
+            Note(sql => MailQueue.Hold(sql, mail.Due, endMs));
+            return true;
+        }
+
         DeliveryFailure? failure = await _sender.SendAsync(letter, stop);
         Report(failure);
         long next = After(failure is null ? DeliveryPace.Day : DeliveryPace.OfMail(mail.Due.Tries, failure));
         switch (failure?.Stage)
         {
             case null:
+                _limit.CountSent(mail.Due);
                 NoteEach(mail.Rows, (sql, row) => MailQueue.NoteSent(sql, row, next));
                 return true;
             case FailureStage.Refused when IsGivenUp(mail.Due.To!, failure):

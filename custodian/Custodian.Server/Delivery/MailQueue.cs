@@ -26,17 +26,38 @@ internal static class MailQueue
     private const string Columns =
         "m.id, kind, topic, events, first_ms, last_ms, until_ms, due_ms, tries, a.id, account, place, a.address, language, ends_ms";
 
-    private static readonly string IsMerged = $"kind IN ({string.Join(", ", MergeRule.Merged.Select(kind => (int)kind))})";
+    private static readonly string IsMerged = IsOf(MergeRule.Merged);
 
-    private static readonly string IsReminder = $"kind IN ({(int)NoticeKind.KeyRenewalDue}, {(int)NoticeKind.SheetRenewalDue})";
+    private static readonly string IsReminder = IsOf([NoticeKind.KeyRenewalDue, NoticeKind.SheetRenewalDue]);
 
     /// <summary>
-    /// A page of mails whose <c>due_ms</c> is in a range, the earliest first. Rows without events are among them. Reminders wait while any
-    /// other mail is due, because that mail may warn of a claim.
+    /// The rows of a page, by priority: one warning of each address, then all mails but reminders, and then reminders. One address can have
+    /// dozens of warnings, which must not push those of others off the page.
     /// </summary>
-    /// <remarks>If several merged rows of an address are due, each gives a mail with the same rows.</remarks>
-    internal static List<DueMail> Read(Sql sql, (long From, long To) due) =>
-        Read(sql, due, $"NOT {IsReminder}") is [_, ..] warnings ? warnings : Read(sql, due, IsReminder);
+    private static readonly string[] Priorities =
+    [
+        $"id IN (SELECT min(id) FROM notice_mails WHERE due_ms BETWEEN ?1 AND ?2 AND events > 0 AND {IsOf(MergeRule.Warnings)} GROUP BY address)",
+        $"NOT {IsReminder}",
+        IsReminder,
+    ];
+
+    /// <summary>A page of the rows whose <c>due_ms</c> is in a range, the earliest first. Rows without events are among them.</summary>
+    internal static List<MailRow> Read(Sql sql, (long From, long To) due) =>
+        Priorities.Select(rows => Read(sql, due, rows)).FirstOrDefault(page => page.Count > 0, []);
+
+    /// <summary>The address's other rows that have events of these kinds. Only damage makes more than the limit.</summary>
+    internal static List<MailRow> ReadAlong(Sql sql, MailRow due, IReadOnlyList<NoticeKind> kinds) =>
+        kinds.Count == 0 || due.To is not { } to
+            ? []
+            : sql.ReadAll(
+                $"""
+                SELECT {Columns} FROM notice_mails AS m JOIN notice_addresses AS a ON a.id = m.address
+                WHERE m.address = ?1 AND m.id <> ?2 AND events > 0 AND {IsOf(kinds)} ORDER BY m.id LIMIT 100
+                """,
+                RowOf,
+                to.Id,
+                due.Id
+            );
 
     /// <summary>
     /// Counts the reminders that were sent within the last day, or that still wait. A reminder that has failed for days no longer counts:
@@ -49,18 +70,17 @@ internal static class MailQueue
             nowMs - (3 * AddressRule.DayMs)
         );
 
-    private static List<DueMail> Read(Sql sql, (long From, long To) due, string kinds) =>
+    private static List<MailRow> Read(Sql sql, (long From, long To) due, string rows) =>
         sql.ReadAll(
-                $"""
-                SELECT {Columns}
-                FROM (SELECT * FROM notice_mails WHERE due_ms BETWEEN ?1 AND ?2 AND {kinds} ORDER BY due_ms LIMIT {PageSize}) AS m
-                LEFT JOIN notice_addresses AS a ON a.id = m.address ORDER BY due_ms, m.id
-                """,
-                RowOf,
-                due.From,
-                due.To
-            )
-            .ConvertAll(row => new DueMail(row, row is { IsMerged: true, To: { } to } ? ReadAlong(sql, to.Id, row.Id) : []));
+            $"""
+            SELECT {Columns}
+            FROM (SELECT * FROM notice_mails WHERE due_ms BETWEEN ?1 AND ?2 AND {rows} ORDER BY due_ms LIMIT {PageSize}) AS m
+            LEFT JOIN notice_addresses AS a ON a.id = m.address ORDER BY due_ms, m.id
+            """,
+            RowOf,
+            due.From,
+            due.To
+        );
 
     /// <summary>Takes the events of a sent mail off the row. Events that came during the mail wait until the given time.</summary>
     internal static void NoteSent(Sql sql, MailRow row, long nextMs) =>
@@ -74,6 +94,10 @@ internal static class MailQueue
             row.Events,
             nextMs
         );
+
+    /// <summary>Lets a row wait for the end of its address's pause. That is no failure, so it does not count as a backlog.</summary>
+    internal static void Hold(Sql sql, MailRow row, long nextMs) =>
+        sql.Run("UPDATE notice_mails SET due_ms = ?3, tries = 0 WHERE id = ?1 AND due_ms = ?2", row.Id, row.DueMs, nextMs);
 
     internal static void Postpone(Sql sql, MailRow row, long nextMs, bool isBadAddress) =>
         sql.Run(
@@ -118,17 +142,7 @@ internal static class MailQueue
             (long)merge.TotalMilliseconds
         )!;
 
-    /// <summary>The other merged rows of an address that have events. Only damage makes more than the limit.</summary>
-    private static List<MailRow> ReadAlong(Sql sql, long address, long due) =>
-        sql.ReadAll(
-            $"""
-            SELECT {Columns} FROM notice_mails AS m JOIN notice_addresses AS a ON a.id = m.address
-            WHERE m.address = ?1 AND m.id <> ?2 AND events > 0 AND {IsMerged} ORDER BY m.id LIMIT 100
-            """,
-            RowOf,
-            address,
-            due
-        );
+    private static string IsOf(IEnumerable<NoticeKind> kinds) => $"kind IN ({string.Join(", ", kinds.Select(kind => (int)kind))})";
 
     private static MailRow RowOf(Rows row) =>
         new(

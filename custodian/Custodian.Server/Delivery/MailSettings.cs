@@ -14,6 +14,7 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
     private const string Credential = "mail-password";
 
     private const int UsualReminders = 1000;
+    private const int UsualAddressBurst = 3;
 
     /// <summary>The app promises the first mail within this time.</summary>
     private const int LongestMergeS = 15 * 60;
@@ -35,6 +36,9 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
     /// <inheritdoc cref="NoticeWays.RemindersPerDay"/>
     internal int RemindersPerDay { get; init; } = UsualReminders;
 
+    /// <summary>See <see cref="MailLimit"/>.</summary>
+    internal int AddressBurst { get; init; } = UsualAddressBurst;
+
     /// <summary>The mail server's name in messages.</summary>
     internal string Name => Host.Contains(':') ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
 
@@ -51,6 +55,8 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
     /// <setting name="notices:mail:ca_file" default="the system's authorities">Certificates to trust for the mail server.</setting>
     /// <setting name="notices:mail:wait_s">How long a connection, and each mail, may take.</setting>
     /// <setting name="notices:mail:merge_s">How long the server collects events that are not urgent for one mail.</setting>
+    /// <setting name="notices:mail:address_burst">How many warnings, and how many other mails, one address of an account gets in a row.
+    /// After that, it gets one of each every 12 hours, with all events that have waited.</setting>
     /// <setting name="notices:mail:reminders_per_day">About how many reminders to renew a node mails in a day. Set it to half of your
     /// mail quota, so that warnings still go out. A vault sends no reminders.</setting>
     internal static MailSettings? Read(SettingsReader settings)
@@ -70,6 +76,7 @@ internal sealed record MailSettings(string Host, int Port, bool StartsPlain, str
             Authorities = AuthorityFile.Find(settings, $"{Section}:ca_file"),
             Patience = TimeSpan.FromSeconds(settings.Number($"{Section}:wait_s", 30, 1, 600)),
             Merge = TimeSpan.FromSeconds(settings.Number($"{Section}:merge_s", LongestMergeS, 0, LongestMergeS)),
+            AddressBurst = settings.Number($"{Section}:address_burst", UsualAddressBurst, 1, 1000),
             RemindersPerDay = settings.Number($"{Section}:reminders_per_day", UsualReminders, 1, 10_000_000),
         };
         if (read.User is not null)

@@ -40,18 +40,22 @@ internal sealed class Buckets(Rate rate, int capacity, TimeProvider time)
 
         lock (_gate)
         {
-            long now = time.GetTimestamp();
-            long next = Math.Max(FullAt(key), now) + _interval;
-            long early = next - now - (_interval * rate.Burst);
-            if (early > 0)
+            TimeSpan? wait = WaitOf(key);
+            if (wait is null)
             {
-                return time.GetElapsedTime(0, early);
+                Charge(key, 1);
             }
 
-            Note(key, next);
-            return null;
+            return wait;
         }
     }
+
+    /// <summary>Answers as <see cref="Take"/> would, and takes nothing.</summary>
+    internal TimeSpan? WaitOf(UInt128 key) =>
+        UntilFull(key) - (_interval * (rate.Burst - 1L)) is > 0 and var early ? time.GetElapsedTime(0, early) : null;
+
+    /// <summary>How many permits the key's bucket lacks. One that is partly back still counts.</summary>
+    internal int TakenOf(UInt128 key) => _interval == 0 ? 0 : (int)((UntilFull(key) + _interval - 1) / _interval);
 
     /// <summary>Takes further permits of the key, even if it has too few. Its next <see cref="Take"/> then waits longer.</summary>
     internal void Charge(UInt128 key, int permits)
@@ -59,6 +63,15 @@ internal sealed class Buckets(Rate rate, int capacity, TimeProvider time)
         lock (_gate)
         {
             Note(key, Math.Max(FullAt(key), time.GetTimestamp()) + (_interval * permits));
+        }
+    }
+
+    private long UntilFull(UInt128 key)
+    {
+        lock (_gate)
+        {
+            long now = time.GetTimestamp();
+            return Math.Max(FullAt(key), now) - now;
         }
     }
 

@@ -17,7 +17,7 @@ internal sealed record CallLimits
     /// Calls with one access token that pass when <see cref="Account"/> is used up: a tenth of it. So whoever has another token of the user
     /// cannot keep the user's own devices out.
     /// </summary>
-    internal Rate Login => Account with { Burst = Account.Burst / 10, Seconds = Account.Seconds * 10 };
+    internal Rate Login => Account.Tenth;
 
     /// <summary>New attempts and new records of one account. They make the audit log grow.</summary>
     internal Rate AccountWrites { get; init; } = Rate.None;
@@ -38,7 +38,11 @@ internal sealed record CallLimits
     /// Calls at once with one access token: nine tenths of <see cref="CallsOfAccount"/>. So whoever has another token of the user cannot keep
     /// the user's own devices out.
     /// </summary>
-    internal int CallsOfLogin => CallsOfAccount - (CallsOfAccount / 10);
+    internal int CallsOfLogin
+    {
+        get => field > 0 ? field : CallsOfAccount - (CallsOfAccount / 10);
+        private init;
+    }
 
     /// <summary>
     /// An access token gets another place only while this many times as many are free as it holds. Ten, or fewer if a token could otherwise
@@ -55,6 +59,19 @@ internal sealed record CallLimits
 
     /// <summary>The accounts with limits of their own.</summary>
     internal ImmutableArray<NamedAccount> Accounts { get; init; } = [];
+
+    /// <summary>
+    /// The limits of a smaller pool of places beside the usual one: a quarter as many, and few for each user. A device makes up to ten calls
+    /// at once.
+    /// </summary>
+    internal CallLimits OfSmallPool() =>
+        new()
+        {
+            Calls = (Calls + 3) / 4,
+            CallsOfAddress = (CallsOfAddress + 3) / 4,
+            CallsOfAccount = 20,
+            CallsOfLogin = 10,
+        };
 
     /// <summary>The limits that hold for each of <see cref="Accounts"/>, by its key.</summary>
     internal Dictionary<UInt128, CallLimits> OfNamedAccounts() =>

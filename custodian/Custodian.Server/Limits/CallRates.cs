@@ -25,22 +25,36 @@ internal sealed class CallRates(CallLimits limits, CallMetrics metrics, TimeProv
     /// <summary>OVERLOADED, or null.</summary>
     internal Refusal? ByAddress(IPAddress? address) => Refusal(_addresses.Take(ClientAddress.KeyOf(address)), "address");
 
-    /// <summary>
-    /// OVERLOADED, or null if the caller may call now. Checks the account first, so that an account above its limit uses up nothing of its
-    /// issuer's limit.
-    /// </summary>
-    /// <param name="login">See <see cref="AccessDecision.Login"/>. Its own rate counts only while the account's is used up.</param>
-    internal Refusal? ByCaller(Caller caller, ReadOnlyMemory<byte> login) =>
-        Refusal(TakeOfAccount(caller, login), "account") ?? Refusal(_issuers.Take(KeyOf(caller.Issuer, "")), "issuer");
+    /// <summary>OVERLOADED, or null if the user may call now. The token's own rate counts only while the user's is used up.</summary>
+    internal Refusal? ByAccount(CallOrigin origin)
+    {
+        AccountRates rates = RatesOf(origin.Account);
+        return rates.Calls.Take(origin.Account) is { } wait && rates.Logins.Take(origin.Login) is not null
+            ? Refusal(wait, "account")
+            : null;
+    }
+
+    /// <summary>OVERLOADED, or null if one more user of the caller's issuer may call now.</summary>
+    internal Refusal? ByIssuer(Caller caller) => Refusal(_issuers.Take(KeyOf(caller.Issuer, "")), "issuer");
 
     /// <summary>OVERLOADED, or null if the user may cause one more durable write.</summary>
     /// <param name="user">The user's key (see <see cref="KeyOf(Caller?)"/>).</param>
     internal Refusal? ByWrites(UInt128 user) => Refusal(RatesOf(user).Writes.Take(user), "account_writes");
 
+    /// <summary>The same for a call that a sheet can make. If the person's other sheets have used up the rate, it has a tenth.</summary>
+    internal Refusal? ByWrites(CallOrigin origin)
+    {
+        AccountRates rates = RatesOf(origin.Account);
+        TimeSpan? wait = rates.Writes.Take(origin.Account);
+        return wait is not null && origin.IsLiveSheet && rates.SheetWrites.Take(origin.Login) is null
+            ? null
+            : Refusal(wait, "account_writes");
+    }
+
     /// <summary>The same for writes that need no signature. They have a count of their own, so a thief cannot use up the others.</summary>
     internal Refusal? ByUnsignedWrites(UInt128 user) => Refusal(RatesOf(user).Writes.Take(~user), "account_writes");
 
-    /// <summary>Counts further writes of a user, after one that <see cref="ByWrites"/> allowed has cost as much as several.</summary>
+    /// <summary>Counts further writes of a user, after one that <see cref="ByWrites(UInt128)"/> allowed has cost as much as several.</summary>
     internal void CountWrites(UInt128 user, int further) => RatesOf(user).Writes.Charge(user, further);
 
     /// <summary>The key of an access token (see <see cref="AccessDecision.Login"/>).</summary>
@@ -48,14 +62,6 @@ internal sealed class CallRates(CallLimits limits, CallMetrics metrics, TimeProv
 
     /// <summary>The key of a user. All unknown users have the same one.</summary>
     internal static UInt128 KeyOf(Caller? caller) => caller is null ? default : KeyOf(caller.Issuer, caller.Subject);
-
-    /// <summary>Takes a permit of the account; if there is none, one of the login.</summary>
-    private TimeSpan? TakeOfAccount(Caller caller, ReadOnlyMemory<byte> login)
-    {
-        UInt128 user = KeyOf(caller);
-        AccountRates rates = RatesOf(user);
-        return rates.Calls.Take(user) is { } wait && rates.Logins.Take(KeyOf(login)) is not null ? wait : null;
-    }
 
     private AccountRates RatesOf(UInt128 user) => _named.GetValueOrDefault(user, _usual);
 
@@ -88,5 +94,7 @@ internal sealed class CallRates(CallLimits limits, CallMetrics metrics, TimeProv
         internal Buckets Logins { get; } = new(limits.Login, RememberedLogins, time);
 
         internal Buckets Writes { get; } = new(limits.AccountWrites, RememberedAccounts, time);
+
+        internal Buckets SheetWrites { get; } = new(limits.AccountWrites.Tenth, RememberedLogins, time);
     }
 }

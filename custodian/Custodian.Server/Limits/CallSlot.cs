@@ -8,6 +8,8 @@ internal sealed class CallSlot(ConcurrentCallLimits slots, CallOrigin origin) : 
 {
     private int _isGivenBack;
 
+    internal CallOrigin Origin => origin;
+
     public void Dispose()
     {
         if (Interlocked.Exchange(ref _isGivenBack, 1) == 0)

@@ -1,11 +1,5 @@
 namespace Custodian.Server.Limits;
 
-/// <summary>Who makes a call.</summary>
-/// <param name="Address">The key of the client's address.</param>
-/// <param name="Account">The key of the token's user.</param>
-/// <param name="Login">The key of the access token.</param>
-internal readonly record struct CallOrigin(UInt128 Address, UInt128 Account, UInt128 Login);
-
 /// <summary>
 /// Limits the calls at once: all together, those from one address, those of one account, and those with one access token. Nobody waits for
 /// a slot. Thread-safe.
@@ -46,7 +40,8 @@ internal sealed class ConcurrentCallLimits(CallLimits limits)
     private bool TryTakeOfAccount(CallOrigin origin)
     {
         CallLimits own = _named.GetValueOrDefault(origin.Account, limits);
-        if (_accounts.TryTake(origin.Account, own.CallsOfAccount, freeForEach: 0) != SlotLimit.None)
+        bool isSheetsMinimum = origin.IsLiveSheet && !_logins.Holds(origin.Login);
+        if (_accounts.TryTake(origin.Account, isSheetsMinimum ? 0 : own.CallsOfAccount, freeForEach: 0) != SlotLimit.None)
         {
             return false;
         }

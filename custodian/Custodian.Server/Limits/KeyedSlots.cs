@@ -38,6 +38,14 @@ internal sealed class KeyedSlots(int all, int each, int freeForEachHeld = 0)
         }
     }
 
+    internal bool Holds(UInt128 key)
+    {
+        lock (_gate)
+        {
+            return _held.ContainsKey(key);
+        }
+    }
+
     /// <summary>Takes a slot. If there was one, the caller must give it back.</summary>
     internal SlotLimit TryTake(UInt128 key) => TryTake(key, each, freeForEachHeld);
 

@@ -42,7 +42,7 @@ internal sealed record LimitSettings(int Connections, int AddressConnections, Ca
     /// <setting name="limits:address_burst">Calls from one address at once after a pause.</setting>
     /// <setting name="limits:account_rate">Calls a second of one user.</setting>
     /// <setting name="limits:account_burst">Calls of one user at once after a pause.</setting>
-    /// <setting name="limits:issuer_rate">Calls a second of all users of one issuer, for a node that several apps use.</setting>
+    /// <setting name="limits:issuer_rate">Calls a second of all users of one issuer. All recovery sheets count as one issuer.</setting>
     /// <setting name="limits:issuer_burst">Calls of one issuer's users at once after a pause.</setting>
     /// <setting name="limits:calls">Calls in progress with a good token.</setting>
     /// <setting name="limits:address_calls">Calls in progress with a good token from one address.</setting>

@@ -8,4 +8,7 @@ internal readonly record struct Rate(int Times, int Burst, int Seconds = 1)
 {
     /// <summary>No limit.</summary>
     internal static Rate None => default;
+
+    /// <summary>A tenth of this rate, and of its burst.</summary>
+    internal Rate Tenth => this with { Burst = Burst / 10, Seconds = Seconds * 10 };
 }

@@ -31,7 +31,7 @@ internal sealed class LoginEnding(ServerStore store, EndedLogins ended)
     internal async Task<T> EndAsync<T>(Caller caller, CallScope scope, Func<Sql, Written<T>> answer)
     {
         byte[] person = store.NameOf(caller);
-        T result = await store.Database.WriteAsync(sql => Write(sql, person, scope, answer), WriteTurn.IfRoom, scope.Waiting);
+        T result = await store.Database.WriteAsync(sql => Write(sql, person, scope, answer), WriteTurn.Patient, scope.Waiting);
         ended.Add(person, scope.Issued);
         if (scope.Authenticated is { } authenticated)
         {

@@ -24,6 +24,9 @@ internal sealed class PassAccess(VaultStore store, RollbackGate database, CallRa
         return await store.Database.ReadAsync(sql => AccountTable.FindByPass(sql, holder.Row, holder.Key), waiting) is null ? null : holder;
     }
 
+    public Task<Caller> FindCallerAsync(Custodian.Server.KeyHolder holder, CancellationToken waiting) =>
+        Task.FromResult(Caller.OfSheets(((PassHolder)holder).Row));
+
     /// <summary>The account that holds the pass, as of this transaction.</summary>
     /// <exception cref="RefusedException">The pass was removed since its token was checked.</exception>
     internal static AccountHead AccountOf(Sql sql, PassHolder holder) =>
@@ -81,7 +84,7 @@ internal sealed class PassAccess(VaultStore store, RollbackGate database, CallRa
             return;
         }
 
-        if (rates.ByWrites(CallRates.KeyOf(scope.Caller)) is { } often)
+        if (rates.ByWrites(scope.Origin) is { } often)
         {
             throw new RefusedException(often);
         }

@@ -36,6 +36,11 @@ internal sealed partial class UploadFlow(
     private readonly WaitingCalls _calls = new(CallsAtOnce, CallsOfCaller, limits);
     private readonly Throttle _reports = new(time);
 
+    /// <summary>Null without a bucket, because a folder frees a deleted content at once.</summary>
+    private readonly UploadAllowance? _allowance = (store.Whole as BucketContents)?.Settings is { UploadQuotas: > 0 } bucket
+        ? new(bucket.UploadQuotas * profile.Quotas.AccountBytes, bucket.KeepDeleted)
+        : null;
+
     internal Task<Outcome<UploadResponse>> ExecuteAsync(RequestStream<UploadPart> request, Caller caller, CallScope scope) =>
         _calls.RunAsync(scope, end => TakeAsync(request, caller, scope, end), request.Gone);
 
@@ -110,13 +115,24 @@ internal sealed partial class UploadFlow(
             UploadTable.Forget(sql, upload);
         }
 
+        if (_allowance is not null)
+        {
+            UploadAllowanceRow.Expect(sql, row);
+        }
+
         if (UploadTable.Find(sql, row, hash) is { } begun)
         {
             return new(begun, surplus.Count > 0 ? WriteEffect.Changed : WriteEffect.None);
         }
 
         RequireRoom(size);
-        return new(UploadTable.Insert(sql, row, hash, size, time.GetUtcNow().ToUnixTimeMilliseconds()));
+        long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
+        if (_allowance is not null)
+        {
+            UploadAllowanceRow.Take(sql, row, _allowance, size, nowMs);
+        }
+
+        return new(UploadTable.Insert(sql, row, hash, size, nowMs));
     }
 
     /// <summary>

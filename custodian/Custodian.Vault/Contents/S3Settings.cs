@@ -34,6 +34,9 @@ internal sealed record S3Settings
     /// <summary>How long an object stays after the last row that names it is gone. Default 35 days.</summary>
     internal required TimeSpan KeepDeleted { get; init; }
 
+    /// <summary>A person's <see cref="UploadAllowance"/>, in quotas. 0 sets no limit.</summary>
+    internal int UploadQuotas { get; init; }
+
     /// <summary>How long the store may be silent during a request. Default 20 s: devices wait 30 s for the vault.</summary>
     internal required TimeSpan Silence { get; init; }
 
@@ -49,6 +52,8 @@ internal sealed record S3Settings
     /// <setting name="contents:s3:ca_file" default="the system's authorities">The only certificates to trust for the store.</setting>
     /// <setting name="contents:s3:keep_deleted_days">How long a deleted content stays in the bucket. It must be longer than the age of your
     /// oldest backup of the database.</setting>
+    /// <setting name="contents:s3:upload_quotas">How many times <c>quota:account_mib</c> a person may upload in a row. That allowance comes
+    /// back evenly within <c>keep_deleted_days</c>, and so bounds the deleted contents in the bucket. 0 means no limit.</setting>
     /// <setting name="contents:s3:silence_s">How long the store may be silent during a request.</setting>
     internal static S3Settings? Read(SettingsReader settings, Quotas quotas)
     {
@@ -72,6 +77,7 @@ internal sealed record S3Settings
             SecretKey = SecretFile.Find(settings, $"{Section}:secret_key_file", Credential),
             CaFile = settings.OptionalPath($"{Section}:ca_file"),
             KeepDeleted = TimeSpan.FromDays(settings.Number($"{Section}:keep_deleted_days", 35, 0, 3650)),
+            UploadQuotas = settings.Number($"{Section}:upload_quotas", 3, 0, 1000),
             Silence = TimeSpan.FromSeconds(settings.Number($"{Section}:silence_s", 20, 1, 600)),
         };
     }

@@ -43,6 +43,53 @@ public sealed class AdmissionTests : IDisposable
     }
 
     [Fact]
+    public async Task Enter_SeveralRanks_AdmitsTheLowestFirstAndEachRankInItsOrder()
+    {
+        var gate = Gate(places: 1, line: 4);
+        var held = await EnterAsync(gate);
+        Task<HsmAdmission?>[] waiting = [.. ((int[])[2, 1, 0, 1]).Select(rank => EnterAsync(gate, new HsmTurn(rank)))];
+
+        foreach (var next in (int[])[2, 1, 3, 0])
+        {
+            held!.Dispose();
+            held = await waiting[next];
+            Assert.NotNull(held);
+        }
+    }
+
+    [Fact]
+    public async Task Enter_LineFullOfAHigherRank_TurnsAwayItsLastCaller()
+    {
+        var gate = Gate(places: 1, line: 2);
+        var held = await EnterAsync(gate);
+        var (first, last) = (EnterAsync(gate, new HsmTurn(1)), EnterAsync(gate, new HsmTurn(1)));
+
+        var urgent = EnterAsync(gate);
+
+        Assert.Null(await last);
+        held!.Dispose();
+        Assert.NotNull(await urgent);
+        Assert.False(first.IsCompleted);
+    }
+
+    [Fact]
+    public async Task Enter_WithFewerPlaces_WaitsUntilTheHsmHasFewerCallsAndHoldsUpNobody()
+    {
+        var gate = Gate(places: 4, line: 4);
+        var heavy = new HsmTurn(Rank: 3, Places: 1);
+        var first = await EnterAsync(gate, heavy);
+        var second = EnterAsync(gate, heavy);
+
+        var urgent = await EnterAsync(gate);
+        first!.Dispose();
+        Assert.Single(time.Waits);
+        Assert.False(second.IsCompleted);
+        urgent!.Dispose();
+
+        Assert.NotNull(await second);
+    }
+
+    [Fact]
     public async Task Enter_TurnedAway_TakesNoPlaceInLine()
     {
         var gate = Gate(places: 1, line: 1);
@@ -96,7 +143,7 @@ public sealed class AdmissionTests : IDisposable
         var gate = Gate(places: 1, line: 1);
         var first = await EnterAsync(gate);
         using var cancellation = new CancellationTokenSource();
-        var waiting = gate.EnterAsync(this, cancellation.Token).AsTask();
+        var waiting = gate.EnterAsync(this, default, cancellation.Token).AsTask();
 
         await cancellation.CancelAsync();
 
@@ -221,7 +268,8 @@ public sealed class AdmissionTests : IDisposable
         }
     }
 
-    private Task<HsmAdmission?> EnterAsync(AdmissionGate gate) => gate.EnterAsync(this, CancellationToken.None).AsTask();
+    private Task<HsmAdmission?> EnterAsync(AdmissionGate gate, HsmTurn turn = default) =>
+        gate.EnterAsync(this, turn, CancellationToken.None).AsTask();
 
     private AdmissionGate Gate(int places, int line) =>
         new(

@@ -89,7 +89,8 @@ export class Trial {
     const issuer = { issuer: login.origin, client_ids: [APP_CLIENT] };
     const pem = (name: string): string => readFileSync(join(folder, name), "utf8");
     const inbox = (this.#inbox = new Inbox({ key: pem("inbox/tls.key"), cert: pem("inbox/tls.pem") }));
-    const mail = { ...(await inbox.open()), merge_s: mergeS };
+    // The demo's short waits bring the mails of weeks within minutes.
+    const mail = { ...(await inbox.open()), merge_s: mergeS, address_burst: 1000 };
     const common = (operator: string): object => ({
       issuers: [issuer],
       web: { origins: admitted },

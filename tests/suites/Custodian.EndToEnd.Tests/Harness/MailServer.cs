@@ -28,7 +28,7 @@ internal sealed class MailServer : IAsyncDisposable
         WriteSecret(Path.Combine(_folder, "password"), "the mail's pässword\n");
     }
 
-    /// <summary>The settings of a server that sends here, as <c>name=value</c>. No mail waits for further events.</summary>
+    /// <summary>The settings of a server that sends here, as <c>name=value</c>. No mail waits for further events, or for a pause.</summary>
     internal string[] Settings =>
         [
             $"notices:mail:host={_address.Address}",
@@ -40,6 +40,7 @@ internal sealed class MailServer : IAsyncDisposable
             $"notices:mail:ca_file={_caFile}",
             $"notices:mail:wait_s={(int)Patience.Limit.TotalSeconds}",
             "notices:mail:merge_s=0",
+            "notices:mail:address_burst=1000",
         ];
 
     internal ChildProcess Process => _process!;

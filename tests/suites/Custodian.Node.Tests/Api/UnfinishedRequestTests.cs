@@ -21,7 +21,7 @@ public sealed class UnfinishedRequestTests
         using var end = new CancellationTokenSource();
         Task<HttpResponseMessage>[] strangers =
         [
-            .. Enumerable.Range(0, 4).Select(_ => SendUnfinishedAsync(limited.Node, "/custodian.v1.Custody/Describe", end)),
+            .. Enumerable.Range(0, 4).Select(_ => UnfinishedRequest.SendAsync(limited.Node, "/custodian.v1.Custody/Describe", end)),
         ];
 
         // The clock stands still, so no time limit ends these requests.
@@ -40,7 +40,7 @@ public sealed class UnfinishedRequestTests
         [
             .. Enumerable
                 .Range(0, 4)
-                .Select(_ => SendUnfinishedAsync(limited.Node, "/custodian.v1.Custody/Describe", end, subject: "greedy")),
+                .Select(_ => UnfinishedRequest.SendAsync(limited.Node, "/custodian.v1.Custody/Describe", end, token: "greedy")),
         ];
 
         await Eventually.HoldsAsync(() => held.Count(h => h.IsCompleted) == 2);
@@ -60,7 +60,7 @@ public sealed class UnfinishedRequestTests
         string thief = user.TokenOf("thief").GetValue("authorization")!["Bearer ".Length..];
         Task<HttpResponseMessage>[] held =
         [
-            .. Enumerable.Range(0, 20).Select(_ => SendUnfinishedAsync(limited.Node, "/custodian.v1.Custody/Describe", end, thief)),
+            .. Enumerable.Range(0, 20).Select(_ => UnfinishedRequest.SendAsync(limited.Node, "/custodian.v1.Custody/Describe", end, thief)),
         ];
 
         await Eventually.HoldsAsync(() => held.Count(h => h.IsCompleted) == 11);
@@ -85,7 +85,7 @@ public sealed class UnfinishedRequestTests
         };
         await using Limited limited = await Limited.StartAsync(node);
         using var end = new CancellationTokenSource();
-        Task<HttpResponseMessage> held = SendUnfinishedAsync(node, "/witness/newest", end);
+        Task<HttpResponseMessage> held = UnfinishedRequest.SendAsync(node, "/witness/newest", end);
         await node.Clock.WaitsAsync(wait => wait == TimeSpan.FromSeconds(30));
 
         await node.NewUser().DescribeAsync();
@@ -119,28 +119,6 @@ public sealed class UnfinishedRequestTests
     }
 
     /// <summary>Sends the start of a request, and nothing more until the token is cancelled.</summary>
-    private static Task<HttpResponseMessage> SendUnfinishedAsync(
-        TestNode node,
-        string path,
-        CancellationTokenSource end,
-        string? subject = null
-    )
-    {
-        var request = new HttpRequestMessage(HttpMethod.Post, path)
-        {
-            Content = new UnfinishedRequest([0, 0, 0], end, goes: false) { Headers = { ContentType = new("application/grpc") } },
-            Version = HttpVersion.Version20,
-            VersionPolicy = HttpVersionPolicy.RequestVersionExact,
-        };
-        request.Headers.Add("te", "trailers");
-        if (subject is not null)
-        {
-            request.Headers.Add("authorization", $"Bearer {subject}");
-        }
-
-        return node.Http.SendAsync(request, end.Token);
-    }
-
     /// <summary>Applies conventions to an endpoint at once.</summary>
     private sealed class Conventions(EndpointBuilder endpoint) : IEndpointConventionBuilder
     {

@@ -86,7 +86,7 @@ public sealed class MailLoopTests() : DeliveryTests(isMail: true)
     public async Task Writes_ThatComeTwiceOrLate_LoseNoEvent()
     {
         await AddAsync(Anna);
-        MailRow read = Assert.Single(_folder.Options.Read(sql => MailQueue.Read(sql, (0, NowMs)))).Due;
+        MailRow read = Assert.Single(_folder.Options.Read(sql => MailQueue.Read(sql, (0, NowMs))));
         _folder.Tamper("UPDATE notice_mails SET events = 2");
 
         await WriteAsync(sql => MailQueue.Drop(sql, read));

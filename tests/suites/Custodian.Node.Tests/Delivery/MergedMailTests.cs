@@ -1,18 +1,13 @@
 using Custodian.Server.Delivery;
 using Custodian.Server.Notices;
-using MimeKit;
 
 namespace Custodian.Node.Tests.Delivery;
 
 /// <summary>From the event to the mail, with the default merge time.</summary>
 [Trait("Database", "Both")]
-public sealed class MergedMailTests() : DeliveryTests(isMail: true)
+public sealed class MergedMailTests : MailTests
 {
-    private const string Anna = "anna@example.com";
     private const string Made = "You have a new recovery sheet";
-
-    private static readonly TimeSpan Merge = TimeSpan.FromMinutes(15);
-    private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(1);
 
     [Fact]
     public async Task FirstDay_AnAddressAndThreeSheets_BringsOneMailAfterFifteenMinutes_AndIsNoBacklogBefore()
@@ -44,7 +39,7 @@ public sealed class MergedMailTests() : DeliveryTests(isMail: true)
             .. "key.attempts key.locked key.deleted vault.reset vault.deleted addresses.removed sheet.claimed sheet.halfway".Split(),
             .. "sheet.last_warning sheet.evaluated vault.pass_used addresses.tested key.renewal_due sheet.renewal_due".Split(),
         ];
-        await using MailLoop loop = await BeginAsync();
+        await using MailLoop loop = await BeginAsync("notices:mail:address_burst=100");
         NoticeKind[] kinds = Enum.GetValues<NoticeKind>();
         foreach (NoticeKind kind in kinds)
         {
@@ -156,49 +151,4 @@ public sealed class MergedMailTests() : DeliveryTests(isMail: true)
 
         Assert.Equal([9, 9, 9, 9, 9, 9], (await MailsAfterAsync(loop, TimeSpan.Zero)).Select(mail => mail.Body.Split("\n- ").Length - 1));
     }
-
-    private static NoticeAccount AccountOf(byte account, int sheet = 0) => new([account], "acme", Names: null, sheet);
-
-    private async Task<MailLoop> BeginAsync()
-    {
-        NoticeSettings settings = _settings
-            .Load(
-                "notices:mail:host=127.0.0.1",
-                $"notices:mail:port={_peer.Port}",
-                "notices:mail:security=tls",
-                "notices:mail:from=notices@acme.example",
-                "notices:mail:ca_file=ca.pem"
-            )
-            .Notices;
-        _store.NoticeWays = settings.Ways;
-        await AddAddressAsync(account: 1);
-        return new MailLoop(settings, Context());
-    }
-
-    private Task AddAddressAsync(byte account) =>
-        WriteAsync(sql => AddressTable.Add(sql, _store, AccountOf(account), new(Id: 0, Anna, "en", IsRemoved: false, EndsMs: 0), NowMs));
-
-    private Task TellAsync(NoticeKind kind, int sheet = 0, byte account = 1) =>
-        WriteAsync(sql => NoticeWriter.For(sql, _store, () => AccountOf(account, sheet), NowMs)!.Tell(kind));
-
-    private async Task<(double Waiting, double Age)> BacklogAsync(MailLoop loop) =>
-        (await MetricAsync(loop, "waiting way=mail"), await MetricAsync(loop, "age way=mail"));
-
-    /// <summary>Lets time pass, and takes the mails that go then.</summary>
-    private async Task<List<Sent>> MailsAfterAsync(MailLoop loop, TimeSpan time)
-    {
-        _clock.Advance(time);
-        await DrainAsync(loop);
-        List<Sent> mails = [];
-        while (_peer.Taken.TryDequeue(out string? text))
-        {
-            using var bytes = new MemoryStream(Encoding.ASCII.GetBytes(text));
-            using MimeMessage mail = await MimeMessage.LoadAsync(bytes);
-            mails.Add(new(mail.Subject!, mail.InReplyTo!, mail.TextBody!));
-        }
-
-        return mails;
-    }
-
-    private sealed record Sent(string Subject, string Thread, string Body);
 }

@@ -53,7 +53,16 @@ public sealed class ConfigurationTests : IDisposable
             configuration.Limits.Calls
         );
         Assert.Empty(configuration.Limits.Calls.Accounts);
-        Assert.Equal(new HsmLimits { CallsOfAccount = 64, PlacesOfAccount = configuration.Hsm.MaxAdmitted / 4 }, configuration.HsmLimits);
+        int quarter = configuration.Hsm.MaxAdmitted / 4;
+        Assert.Equal(
+            new HsmLimits
+            {
+                CallsOfAccount = 64,
+                PlacesOfAccount = quarter,
+                HeavyPlaces = quarter,
+            },
+            configuration.HsmLimits
+        );
         Assert.Equal(
             new DeadlineSettings(
                 CallWait: Seconds(30),

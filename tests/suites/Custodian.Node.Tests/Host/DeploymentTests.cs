@@ -292,6 +292,26 @@ public sealed class DeploymentTests : IDisposable
         );
     }
 
+    [Theory]
+    [InlineData("node-3", null, "issuers:0:client_ids:0=app")]
+    [InlineData("node-3", "several client ids", "issuers:0:client_ids:0=app", "issuers:0:client_ids:1=other")]
+    [InlineData("node-3", "several issuers", "issuers:0:client_ids:0=app", "issuers:1:issuer=https://login.other.example")]
+    [InlineData("node-1", "no servers.json lists this node in all of them", "issuers:0:client_ids:0=app")]
+    public void Load_OfANodeWithTwoSets_WarnsIfTheyMayBeOfTwoServices(string node, string? sign, params string[] more)
+    {
+        string[] warnings =
+        [
+            .. _settings
+                .Warnings([Named, $"node_id={node}", "sets:1=other", $"issuers:0:issuer={Issuer}", .. more])
+                .Select(warning => warning.ToString()),
+        ];
+
+        Assert.Equal(sign is null ? 0 : 1, warnings.Length);
+        Assert.All(warnings, warning =>
+            Assert.Contains($"{sign}. If they belong to different services", warning, StringComparison.Ordinal)
+        );
+    }
+
     [Fact]
     public void CompareKeys_OwnKeysDiffer_SaysHow()
     {

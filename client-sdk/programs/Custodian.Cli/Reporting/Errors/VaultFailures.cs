@@ -57,6 +57,12 @@ internal static class VaultFailures
                 "custody vault list --versions shows what takes the room; custody vault remove NAME frees it, or with --old-versions that "
                     + "of old versions; custody vault trash --empty frees that of the trash"
             ),
+            VaultCause.UploadLimit => new(
+                ExitCode.Failed,
+                "too_large",
+                message,
+                "try again then; removing items does not help. If you did not upload that much, somebody else may have your login"
+            ),
             VaultCause.ContentTooLarge => new(
                 ExitCode.Failed,
                 "too_large",

@@ -34,6 +34,8 @@ export type VaultCause =
   | "tokenRejected"
   | "accountFull"
   | "contentTooLarge"
+  /** The account has uploaded several times its quota lately. Deleting does not help, but waiting does: see `outcome.refusal`. */
+  | "uploadLimit"
   /** The vault shows other keys than a contact's invitation. The contact may have replaced them, so the user should ask for a new one. */
   | "contactKeysDiffer"
   /** The browser has no room for the encrypted file. Uploads that wait take some. */
@@ -100,9 +102,10 @@ export class VaultError extends Error {
 
 export function errorOf(outcome: NodeOutcome): VaultError {
   const [failure, cause] = FAILURES.get(outcome.refusal?.reason) ?? [isTransient(outcome) ? "unavailable" : "refused"];
+  const isUploadLimit = cause === "accountFull" && outcome.refusal?.retryAfterMs !== undefined;
   return new VaultError(failure, `the vault failed: ${outcome.explanation}`, {
     outcome,
-    cause: isTokenTrouble(outcome) ? "tokenRejected" : cause,
+    cause: isTokenTrouble(outcome) ? "tokenRejected" : isUploadLimit ? "uploadLimit" : cause,
   });
 }
 

@@ -57,15 +57,21 @@ internal sealed class CuedHsm(IHsm inner) : IHsm
     /// <summary>Makes the next evaluation wait until it is released.</summary>
     internal Stall StallEvaluation() => _evaluation = new Stall();
 
-    public async ValueTask<HsmAdmission?> AdmitAsync(CancellationToken cancellationToken)
+    /// <summary>The priority of the latest request for a place.</summary>
+    internal HsmTurn LatestTurn { get; private set; }
+
+    public ValueTask<HsmAdmission?> AdmitAsync(CancellationToken cancellationToken) => AdmitAsync(default, cancellationToken);
+
+    public async ValueTask<HsmAdmission?> AdmitAsync(HsmTurn turn, CancellationToken cancellationToken)
     {
+        LatestTurn = turn;
         Interlocked.Increment(ref _admissions);
         if (Interlocked.Exchange(ref _admission, null) is { } stall)
         {
             await stall.PassAsync(cancellationToken);
         }
 
-        return IsFull || Interlocked.Decrement(ref _places) < 0 ? null : await inner.AdmitAsync(cancellationToken);
+        return IsFull || Interlocked.Decrement(ref _places) < 0 ? null : await inner.AdmitAsync(turn, cancellationToken);
     }
 
     public async ValueTask<PreparedKey> PrepareAsync(

@@ -175,6 +175,10 @@ export const problems: typeof english.problems = {
   "vault.unconfirmed": ["Das müssen Sie erst bestätigen", "Geht es um einen Kontakt, fügen Sie dessen Link unter „Kontakte“ erneut hinzu."],
   "vault.requestRefused": ["Diese Anfrage lässt sich nicht beantworten", "Bitten Sie den Absender um einen neuen Link."],
   "vault.accountFull": ["Ihr Tresor ist voll", "Löschen Sie Einträge oder alte Versionen, die Sie nicht mehr brauchen."],
+  "vault.uploadLimit": [
+    "Sie haben zuletzt sehr viel hochgeladen",
+    "Versuchen Sie es morgen wieder oder mit einer kleineren Datei. Einträge zu löschen hilft nicht.",
+  ],
   "vault.contentTooLarge": ["Diese Datei ist zu groß", "Ihr Tresor nimmt nur kleinere Dateien an."],
   "vault.contactKeysDiffer": [
     "Der Link dieses Kontakts ist veraltet",

@@ -118,6 +118,7 @@ export const problems: Record<ProblemKind, Pair> = {
   "vault.unconfirmed": ["This needs your confirmation first", "If it is about a contact, add their link again under Contacts."],
   "vault.requestRefused": ["This request cannot be answered", "Ask the sender for a new link."],
   "vault.accountFull": ["Your vault is full", "Delete items or old versions that you no longer need."],
+  "vault.uploadLimit": ["You have uploaded a lot lately", "Try again tomorrow, or with a smaller file. Deleting items does not help."],
   "vault.contentTooLarge": ["That file is too large", "Your vault takes only smaller files."],
   "vault.contactKeysDiffer": ["This contact's link is out of date", "Ask them for a new link, and add it under Contacts."],
   "vault.noHybridKey": [

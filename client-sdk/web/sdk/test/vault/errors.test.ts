@@ -1,0 +1,11 @@
+import { expect, test } from "vitest";
+import { errorOf } from "../../src/vault/errors.js";
+
+test.each([
+  [undefined, "accountFull"],
+  [3_600_000, "uploadLimit"],
+])("a refusal for the quota with the retry time %s has the cause %s", (retryAfterMs, cause) => {
+  const error = errorOf({ condition: "refused", explanation: "", refusal: { reason: "QUOTA_EXCEEDED", retryAfterMs } } as any);
+
+  expect(error).toMatchObject({ failure: "tooLarge", cause, isTransient: false });
+});

@@ -1,0 +1,30 @@
+namespace Custodian.Vault.Service.Store;
+
+/// <summary>Stores when a person's <see cref="UploadAllowance"/> will be whole again.</summary>
+/// <remarks>
+/// The time is a row of <c>reads</c>, with a name that no reading has. Every version deletes such a row soon after its time, and none deletes
+/// it with the account, so a new account gives no new allowance. A table of its own would need a new schema, from which an operator cannot
+/// go back.
+/// </remarks>
+internal static class UploadAllowanceRow
+{
+    private const string Find = "SELECT coalesce(max(logged_ms), 0) FROM reads WHERE reader = ?1 AND read = ?2";
+
+    private static readonly byte[] Name = "uploads"u8.ToArray();
+
+    /// <summary>Announces <see cref="Take"/>.</summary>
+    internal static void Expect(Sql sql, byte[] row) => sql.Expect(Find, row, Name);
+
+    /// <summary>Counts a new upload.</summary>
+    /// <exception cref="RefusedException">It does not fit into what is left of the allowance.</exception>
+    internal static void Take(Sql sql, byte[] row, UploadAllowance allowance, long size, long nowMs) =>
+        sql.Run(
+            $"""
+            INSERT INTO reads (id, reader, read, logged_ms) VALUES ({RowKeys.Next("reads")}, ?1, ?2, ?3)
+            ON CONFLICT (reader, read) DO UPDATE SET logged_ms = ?3
+            """,
+            row,
+            Name,
+            allowance.Take(size, sql.Number(Find, row, Name), nowMs)
+        );
+}
