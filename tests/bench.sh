@@ -18,6 +18,7 @@ takes about an hour, and 3 GB of disk while it runs. Nothing else should run at 
                   deposit     Prepare and Deposit with 64 callers, against the bare module and bare commits
                   overload    a node that gets four times what it can do, against the same node at its capacity
                   tpm         Evaluate on swtpm against its bare commands, and a node whose TPM is slow and overloaded
+                  crowd       recoveries and Stops at a node with the slow TPM, while five logins flood it with all their sheets
                   kms         the calls to AWS KMS that an Evaluate makes, counted at moto
                   recovery    from the secret to the key at simulated round trips
                   command     custody recover, native, as the installed tool and on .NET, against clevis decrypt
@@ -105,7 +106,7 @@ prepare_browser() {
 measure() {
   local peers programs=()
   mapfile -t peers < <(lacking argon2:argon2 /usr/libexec/tangd:tang-common clevis:clevis socat:socat curl:curl age:age)
-  if wants tpm; then mapfile -t -O ${#peers[@]} peers < <(lacking "${tpm_packages[@]}"); fi
+  if wants tpm || wants crowd; then mapfile -t -O ${#peers[@]} peers < <(lacking "${tpm_packages[@]}"); fi
   # If need_packages cannot install them, it ends its shell. So it runs in a subshell.
   (need_packages "${peers[@]}") || echo "without ${peers[*]}: their rows are skipped" >&2
 

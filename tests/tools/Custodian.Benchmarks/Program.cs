@@ -44,6 +44,7 @@ for (int i = 1; isUnderstood && i < args.Length; i += 2)
     ("deposit", DepositBenchmark.Run),
     ("overload", OverloadBenchmark.Run),
     ("tpm", () => [TpmBenchmark.Run(), .. SlowTpmBenchmark.Run()]),
+    ("crowd", CrowdBenchmark.Run),
     ("kms", KmsBenchmark.Run),
     ("replicas", ReplicasBenchmark.Run),
     ("recovery", RecoveryBenchmark.Run),

@@ -28,6 +28,16 @@ internal static class SlowTpmBenchmark
             ? [new Comparison("slow tpm", "", "", "") { Note = missing }]
             : RunAsync().GetAwaiter().GetResult();
 
+    /// <summary>Delays each further command of the TPM.</summary>
+    internal static void Slow(Swtpm tpm) =>
+        tpm.Before = _ =>
+        {
+#pragma warning disable RS0030 // The tap's own thread stands for a chip that is busy.
+            Thread.Sleep(CommandDelay);
+#pragma warning restore RS0030
+            return 0;
+        };
+
     private static async Task<Row[]> RunAsync()
     {
         using Swtpm tpm = await Swtpm.StartAsync();
@@ -50,13 +60,7 @@ internal static class SlowTpmBenchmark
 
     private static async Task<Row[]> MeasureAsync(Realm realm, Swtpm tpm, List<SoloUser> users)
     {
-        tpm.Before = _ =>
-        {
-#pragma warning disable RS0030 // The tap's own thread stands for a chip that is busy.
-            Thread.Sleep(CommandDelay);
-#pragma warning restore RS0030
-            return 0;
-        };
+        Slow(tpm);
         tpm.Exchanges.Clear();
         long started = Stopwatch.GetTimestamp();
         ConcurrentBag<LoadedCall> calls = [];

@@ -16,6 +16,9 @@ internal sealed partial class SoloRecord
         /// <summary>The account's record that this one replaces; null if there is none.</summary>
         internal SoloRecord? Replaces { get; init; }
 
+        /// <summary>The claim key and the wait, if the record is a recovery sheet.</summary>
+        internal (SigningKey ClaimKey, TimeSpan Wait)? Sheet { get; init; }
+
         internal PrepareRequest Prepare()
         {
             _blinded ??= new Blinded(account, _record, node);
@@ -56,8 +59,11 @@ internal sealed partial class SoloRecord
                     Commitment = keys.Commitment.ToArray(),
                     OwnerPublicKey = keys.Owner.PublicKey.ToArray(),
                     ConfirmPublicKey = keys.Confirm.PublicKey.ToArray(),
-                    MaxAttempts = MaxAttempts,
+                    MaxAttempts = Sheet is null ? MaxAttempts : 100,
                     EnvelopeDigest = Envelope.Digest(envelope),
+                    Sheet = Sheet is var (key, wait)
+                        ? new SheetFields(key.PublicKey.ToArray(), keys.Confirm.PublicKey.ToArray(), wait, Protocol.Wire.SheetKind.Trusted)
+                        : null,
                 }
             );
             byte[] masked = [.. recoveryKey.Zip(mask, (share, m) => (byte)(share ^ m))];
@@ -71,6 +77,11 @@ internal sealed partial class SoloRecord
                 SetId = set.Value,
                 DepositSignature = solo.Sign(keys.Owner, SignaturePurpose.Deposit, SignatureBody.Deposit(header.Hash.Span, masked)),
             };
+            if (Sheet is { } sheet)
+            {
+                deposit.ClaimSignature = solo.Sign(sheet.ClaimKey, SignaturePurpose.Sheet, SignatureBody.Deposit(header.Hash.Span, masked));
+            }
+
             if (Replaces is not null)
             {
                 deposit.ReplacesRecordId = Replaces.Id;
