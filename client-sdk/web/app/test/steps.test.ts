@@ -15,6 +15,7 @@ function shownFor(reports: string): string {
 test.each([
   ["describing, describing 3, stretching, describing 4, evaluating, describing 5", "describing, describing 3, stretching, evaluating"],
   ["confirming, opening, evaluating 5, confirming 1, retiring", "confirming, opening"],
+  ["opening, decrypting 4/4, describing, describing 3", "opening, decrypting 100"],
   ["downloading 1/9, stretching, downloading 2/9", "stretching"],
   ["opening, downloading 500/1000, downloading 501/1000, decrypting 1/4, downloading 2/2", "opening, downloading 50, decrypting 25"],
   ["activating, describing, describing 1, stretching, evaluating, confirming, opening", "activating, checking, opening"],

@@ -3,6 +3,7 @@ import type { Step } from "./topics.js";
 
 const OF_VAULT: readonly Step["name"][] = ["opening", "downloading", "decrypting"];
 const OF_RECOVERY: readonly Step["name"][] = ["describing", "stretching", "evaluating", "confirming"];
+const IN_BACKGROUND: readonly Step["name"][] = ["confirming", "retiring", "describing"];
 const CHECKING: Step = { name: "checking", done: 0, total: 1 };
 
 /**
@@ -19,7 +20,7 @@ export function stepAfter(shown: Step | undefined, report: Step): Step | undefin
     return isAwaited && isNews ? { name: report.name, done: percent, total: 100 } : shown;
   }
   const isLate = report.done > 0 && report.name !== shown?.name;
-  const isInBackground = vaultStep >= 0 && (report.name === "confirming" || report.name === "retiring");
+  const isInBackground = vaultStep >= 0 && IN_BACKGROUND.includes(report.name);
   if (isLate || isInBackground) {
     return shown;
   }
