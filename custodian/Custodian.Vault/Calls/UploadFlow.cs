@@ -68,7 +68,7 @@ internal sealed partial class UploadFlow(
         using ActiveUploads.Turn turn = await active.TakeOverAsync(upload.File, end, waiting.Token);
         try
         {
-            return new UploadResponse { Received = (ulong)await ReceiveAsync(request, upload, hash, (long)start.Offset, turn.End) };
+            return new UploadResponse { Received = (ulong)await ReceiveAsync(request, row, upload, hash, (long)start.Offset, turn.End) };
         }
         catch (OperationCanceledException) when (!end.IsCancellationRequested)
         {
@@ -129,7 +129,8 @@ internal sealed partial class UploadFlow(
         long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
         if (_allowance is not null)
         {
-            UploadAllowanceRow.Take(sql, row, _allowance, size, nowMs);
+            // Only bytes that arrive count, because a thief could announce much and send nothing.
+            UploadAllowanceRow.Check(sql, row, _allowance, size, nowMs);
         }
 
         return new(UploadTable.Insert(sql, row, hash, size, nowMs));
@@ -187,6 +188,7 @@ internal sealed partial class UploadFlow(
     /// <returns>How many bytes of the upload the vault has now.</returns>
     private async Task<long> ReceiveAsync(
         RequestStream<UploadPart> request,
+        byte[] row,
         StoredUpload upload,
         ObjectHash hash,
         long offset,
@@ -201,6 +203,16 @@ internal sealed partial class UploadFlow(
             if (received < upload.Size)
             {
                 return received;
+            }
+
+            if (_allowance is not null)
+            {
+                // A crash after this leaves the upload counted, and the same call stores it.
+                await store.Database.WriteAsync(
+                    sql => UploadAllowanceRow.Take(sql, row, _allowance, upload, time.GetUtcNow().ToUnixTimeMilliseconds()),
+                    WriteTurn.IfRoom,
+                    end
+                );
             }
 
             // A long PUT can outlast the caller's patience. If its next call ended the PUT, the upload would never finish.

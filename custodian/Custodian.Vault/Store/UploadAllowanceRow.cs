@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>Stores when a person's <see cref="UploadAllowance"/> will be whole again.</summary>
@@ -12,19 +14,30 @@ internal static class UploadAllowanceRow
 
     private static readonly byte[] Name = "uploads"u8.ToArray();
 
-    /// <summary>Announces <see cref="Take"/>.</summary>
+    /// <summary>Announces <see cref="Check"/>.</summary>
     internal static void Expect(Sql sql, byte[] row) => sql.Expect(Find, row, Name);
 
-    /// <summary>Counts a new upload.</summary>
+    /// <summary>Returns when the allowance would be whole again after an upload of this size, and counts nothing.</summary>
     /// <exception cref="RefusedException">It does not fit into what is left of the allowance.</exception>
-    internal static void Take(Sql sql, byte[] row, UploadAllowance allowance, long size, long nowMs) =>
-        sql.Run(
-            $"""
-            INSERT INTO reads (id, reader, read, logged_ms) VALUES ({RowKeys.Next("reads")}, ?1, ?2, ?3)
-            ON CONFLICT (reader, read) DO UPDATE SET logged_ms = ?3
-            """,
-            row,
-            Name,
-            allowance.Take(size, sql.Number(Find, row, Name), nowMs)
-        );
+    internal static long Check(Sql sql, byte[] row, UploadAllowance allowance, long size, long nowMs) =>
+        allowance.Take(size, sql.Number(Find, row, Name), nowMs);
+
+    /// <summary>Counts an upload that is about to go into the bucket. If that fails, a further try within an hour is free.</summary>
+    /// <inheritdoc cref="Check"/>
+    internal static void Take(Sql sql, byte[] row, UploadAllowance allowance, StoredUpload upload, long nowMs)
+    {
+        Expect(sql, row);
+        if (ReadTable.TryAdd(sql, row, [.. Name, .. Encoding.ASCII.GetBytes(upload.File)], nowMs))
+        {
+            sql.Run(
+                $"""
+                INSERT INTO reads (id, reader, read, logged_ms) VALUES ({RowKeys.Next("reads")}, ?1, ?2, ?3)
+                ON CONFLICT (reader, read) DO UPDATE SET logged_ms = ?3
+                """,
+                row,
+                Name,
+                Check(sql, row, allowance, upload.Size, nowMs)
+            );
+        }
+    }
 }

@@ -52,6 +52,21 @@ public sealed class UploadAllowanceTests : SharedBucketTests
         Assert.Equal("QUOTA_EXCEEDED", (await Device.RefusalOf(() => anna.UploadAsync(_content[1..]))).Split(' ', ':')[0]);
     }
 
+    [Fact]
+    public async Task Uploads_BegunWhileEachStillFits_AreStoredOnlyAsFarAsTheAllowanceReaches()
+    {
+        Device anna = AnnaAt(await StartSecondAsync("quota:account_mib=1", "contents:s3:upload_quotas=1"));
+        await anna.UploadAsync(_content, until: 0);
+        await anna.UploadAsync(_content[1..], until: 0);
+
+        await anna.UploadAsync(_content);
+
+        // The second try shows that the refusal has not marked the upload as counted.
+        Assert.StartsWith("QUOTA_EXCEEDED", await Device.RefusalOf(() => anna.UploadAsync(_content[1..])), StringComparison.Ordinal);
+        Assert.StartsWith("QUOTA_EXCEEDED", await Device.RefusalOf(() => anna.UploadRestAsync(_content[1..])), StringComparison.Ordinal);
+        Assert.Single(await ListAsync());
+    }
+
     private static Task<VaultClient> OpenAsync(ServedVault vault, string user) =>
         VaultClient.OpenAsync(People.RootOf(user), vault.OptionsFor(user));
 
