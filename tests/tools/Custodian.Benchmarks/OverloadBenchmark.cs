@@ -34,7 +34,10 @@ internal static class OverloadBenchmark
 
         using SlowHsm hsm = await SlowHsm.MakeAsync(HsmDelay);
         string[] narrow = [$"hsm:module={hsm.Module}", "hsm:sessions=2", $"hsm:max_admitted={Admitted}", "hsm:wait_ms=200"];
-        await using Realm realm = await Realm.StartAsync(1, settings: [.. narrow, "limits:address_rate=0", "limits:address_calls=0"]);
+
+        // One address and 64 accounts stand for many people, so none of them may count as a heavy user.
+        string[] unlimited = ["limits:address_rate=0", "limits:address_calls=0", "limits:account_hsm_places=0"];
+        await using Realm realm = await Realm.StartAsync(1, settings: [.. narrow, .. unlimited]);
         await realm.EnrolAsync("patient", Secret, realm.NewKey());
         using var load = new Load(realm, accounts: 64);
         double before = MemoryBenchmark.ResidentMegabytes(realm.Nodes[0].Process.Id);
