@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Custodian.Client.Tests.Cli;
 
-/// <summary>Runs the commands with which docs/custody.md changes the root, line by line, as after a theft.</summary>
+/// <summary>Runs the commands with which docs/custody/secret-and-key.md changes the root, line by line, as after a theft.</summary>
 [Trait("Stage", "client")]
 public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
 {
@@ -250,7 +250,7 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
 
     private static string[] PrintedLines()
     {
-        string page = Repository.Read("docs/custody.md");
+        string page = Repository.Read("docs/custody/secret-and-key.md");
         string section = page[page.IndexOf("To change to another key", StringComparison.Ordinal)..];
         string[] lines = [.. Line().Matches(section).Select(line => line.Groups["command"].Value).Take(4)];
         Assert.Equal(

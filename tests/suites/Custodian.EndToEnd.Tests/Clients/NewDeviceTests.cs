@@ -6,7 +6,8 @@ using Custodian.EndToEnd.Tests.Node;
 namespace Custodian.EndToEnd.Tests.Clients;
 
 /// <summary>
-/// A person at a terminal, with five real nodes and a real login server. The person types only the commands that docs/custody.md shows.
+/// A person at a terminal, with five real nodes and a real login server. The person types only the commands that docs/custody.md
+/// and its task pages show.
 /// </summary>
 [Collection(LoginServer.Collection)]
 [Trait("Stage", "endtoend-rest")]
@@ -17,7 +18,12 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
 
     private const string AddressOnThePage = "https://acme.example/custodians.json";
 
-    private static readonly string Page = File.ReadAllText(Path.Combine(Programs.Root, "docs/custody.md"));
+    private static readonly string Pages = string.Concat(
+        Directory
+            .GetFiles(Path.Combine(Programs.Root, "docs/custody"), "*.md")
+            .Append(Path.Combine(Programs.Root, "docs/custody.md"))
+            .Select(page => File.ReadAllText(page))
+    );
 
     private Realm _realm = null!;
 
@@ -200,10 +206,10 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
         return setup["current"]!.ToJsonString();
     }
 
-    /// <summary>A command of the page, with the address that the custodians have here.</summary>
+    /// <summary>A command of the pages, with the address that the custodians have here.</summary>
     private string AsShown(string command)
     {
-        Assert.Matches($"(\n *|`){Regex.Escape(command)}", Page);
+        Assert.Matches($"(\n *|`){Regex.Escape(command)}", Pages);
         return command.Replace(AddressOnThePage, _realm.SetFile, StringComparison.Ordinal);
     }
 

@@ -154,7 +154,7 @@ internal static class SettingsPage
 
         A business's server logs in with a client id and a secret, and gets an access token. If its issuer has `client_ids`, set
         `issuers:N:access_tokens` to `true` at the vault. Put the `audience`, `resource` and `scope` that the provider needs into the
-        business's [`vault.json`](docs/custody.md#the-vaults-file).
+        business's [`vault.json`](docs/custody/scripts.md#the-vaults-file).
 
         A call `Received` that waits for new events does not count as in progress. Up to 4096 can wait, 32 of each usual account. A load
         balancer must let a call be silent for more than 30 s.
