@@ -100,9 +100,9 @@ public sealed partial class CustodianClient
     /// <summary>
     /// Replaces the record that was just recovered. Use it for a new key, or if the nodes of the set have changed. It also updates nodes
     /// that missed earlier changes, and can repeat an interrupted change from the older record. An owner key alone can do neither. If the
-    /// secret opened several keys, pass the one to keep: this removes the others. So look at <see cref="RecoverResult.OtherKeys"/> before
-    /// you pass <see cref="RecoverResult.PrivateKey"/>. A record that the secret did not open is removed only if the new secret shows that
-    /// it holds this key or the recovered one, or with <see cref="EnrollOptions.RemoveOtherRecords"/>.
+    /// secret opened several keys, pass the one to keep: this removes the others. So call <see
+    /// cref="RecoverResult.ThrowIfChangeMayLoseKey"/> first. A record that the secret did not open is removed only if the new secret shows
+    /// that it holds this key or the recovered one, or with <see cref="EnrollOptions.RemoveOtherRecords"/>.
     /// </summary>
     /// <inheritdoc cref="ReplaceAsync(SecretBytes, ReadOnlySpan{byte}, ReadOnlySpan{char}, EnrollOptions, IProgress{CustodyProgress},
     /// CancellationToken)" path="/remarks"/>

@@ -58,16 +58,7 @@ public sealed partial class UnlockedAccount
             newSecret,
             async typed =>
             {
-                // The change is refused if another record may hold another key. CustodianClient.ReplaceAsync would assume that the user has
-                // chosen the key that it gets, and would destroy the other keys that the secret opened.
-                bool mayLoseAnotherKey =
-                    !Recovered.OtherKeys.IsEmpty
-                    || Recovered.Leftovers.Any(other => other is { IsNewer: true, Reason: LeftoverReason.NotTried });
-                if (mayLoseAnotherKey)
-                {
-                    throw new SeveralKeysException(1 + Recovered.OtherKeys.Length, Recovered.Leftovers, Recovered.Nodes);
-                }
-
+                Recovered.ThrowIfChangeMayLoseKey();
                 EnrollResult changed = await Custodians
                     .ReplaceAsync(Recovered, Key.Span, typed.Span, null, Device.Progress, cancellation)
                     .ConfigureAwait(false);

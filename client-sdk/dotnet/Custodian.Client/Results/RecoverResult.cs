@@ -139,6 +139,30 @@ public sealed class RecoverResult : IDisposable
     internal ImmutableArray<RecordId> Opened =>
         [.. Tries.Where(t => t.Result != TryResult.NotOpened).SelectMany(t => t.Names.Add(t.Record.RecordId))];
 
+    /// <summary>
+    /// Throws if a change that starts from this result could destroy a key that the user has not given up. Call it before
+    /// <c>ReplaceAsync</c> of <see cref="CustodianClient"/>, which assumes that the user has chosen the key that you pass, and destroys
+    /// every other record that the secret opened.
+    /// </summary>
+    /// <param name="chosenKey">The key that the user has explicitly chosen to keep; null if they were not asked.</param>
+    /// <exception cref="SeveralKeysException">
+    /// The secret opened several keys, and the user has chosen none of them. Without <paramref name="chosenKey"/>, it is also thrown if the
+    /// secret opened a record that cannot be read, or could not be tried at a newer record.
+    /// </exception>
+    public void ThrowIfChangeMayLoseKey(SecretBytes? chosenKey = null)
+    {
+        bool isOneOfThemChosen = chosenKey is not null && Find(chosenKey.Span) is not null;
+        bool losesKnownKey = !OtherKeys.IsEmpty && !isOneOfThemChosen;
+
+        bool hasUntriedNewerRecord = Leftovers.Any(other => other is { IsNewer: true, Reason: LeftoverReason.NotTried });
+        bool mayLoseUnknownKey = chosenKey is null && (HasUnreadableRecord || hasUntriedNewerRecord);
+
+        if (losesKnownKey || mayLoseUnknownKey)
+        {
+            throw new SeveralKeysException(1 + OtherKeys.Length, Leftovers, Nodes);
+        }
+    }
+
     /// <summary>Zeroes the keys. The settlement goes on.</summary>
     public void Dispose()
     {

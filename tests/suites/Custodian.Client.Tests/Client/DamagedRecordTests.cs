@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Custodian.Client.Enrolment;
 using Custodian.Client.Tests.Cli;
+using Custodian.Vault;
 using Google.Protobuf;
 using Wire = Custodian.Protocol.Wire;
 
@@ -62,6 +63,21 @@ public sealed class DamagedRecordTests
         Assert.All(warnings, warning => Assert.DoesNotContain("change-secret", warning, StringComparison.Ordinal));
         Assert.StartsWith("update custody", change.GetProperty("hint").GetString(), StringComparison.Ordinal);
         Assert.All(All, n => Assert.Equal(2, custody.Set.At(n).Records.Length));
+    }
+
+    [Fact]
+    public async Task AccountChangeSecret_NewerRecordCannotBeRead_KeepsBothRecords()
+    {
+        await using ScriptedSet set = await ScriptedSet.StartAsync();
+        set.ExpectedWarnings.Add("Attempts at record");
+        await EnrolAndDamageAsync(set, "Retire", "secret");
+        await using CustodianAccount account = new(new UserServers { Custodians = set.NewClient() });
+        await using UnlockedAccount unlocked = await account.UnlockAsync("secret");
+
+        var refused = await Assert.ThrowsAsync<SeveralKeysException>(() => unlocked.ChangeSecretAsync("four words make sense"));
+
+        Assert.Equal(LeftoverReason.Unreadable, Assert.Single(refused.Leftovers).Reason);
+        Assert.All(All, n => Assert.Equal(2, set.At(n).Records.Length));
     }
 
     [Fact]

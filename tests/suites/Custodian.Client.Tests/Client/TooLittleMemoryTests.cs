@@ -19,6 +19,8 @@ public sealed class TooLittleMemoryTests
 
         Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.IsType<TooLittleMemoryException>(recovered.NewerRecordError);
+        Assert.Throws<SeveralKeysException>(() => recovered.ThrowIfChangeMayLoseKey());
+        recovered.ThrowIfChangeMayLoseKey(chosenKey: recovered.PrivateKey);
         await set.AssertRecoversAsync("new");
     }
 

@@ -20,14 +20,16 @@ internal static class SeveralKeys
     /// <summary>Says in words what happened.</summary>
     internal static string Cause(int count) => $"your secret opens {count} different keys, because a change of the key was cut off";
 
-    /// <summary>Refuses a change that would remove a key that may be in use.</summary>
+    /// <summary>Asks the SDK whether a change may lose a key, and explains a refusal.</summary>
     /// <param name="recovered">The result of the recovery before the change.</param>
     /// <param name="named">The key that the person named; null for none.</param>
     internal static void Refuse(RecoverResult recovered, SecretBytes? named)
     {
-        bool isOneOfThem =
-            named is not null && recovered.OtherKeys.Select(k => k.PrivateKey).Prepend(recovered.PrivateKey).Any(named.FixedTimeEquals);
-        if (named is null && recovered.HasUnreadableRecord)
+        try
+        {
+            recovered.ThrowIfChangeMayLoseKey(named);
+        }
+        catch (SeveralKeysException) when (named is null && recovered.HasUnreadableRecord)
         {
             throw Refusal(
                 "unreadable_record",
@@ -36,10 +38,10 @@ internal static class SeveralKeys
                 recovered.Nodes
             );
         }
-
-        if (!isOneOfThem && !recovered.OtherKeys.IsEmpty)
+        catch (SeveralKeysException) when (recovered is { OtherKeys.IsEmpty: true, NewerRecordError: { } whyUntried })
         {
-            throw Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
+            // This error also says when the newer record can be tried.
+            throw whyUntried;
         }
     }
 
