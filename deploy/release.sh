@@ -29,7 +29,6 @@ need_packages "${missing[@]}"
 need_node
 install_npm_packages "$here/components"
 [ -z "$(git -C "$root" status --porcelain 2>/dev/null)" ] || echo "warning: the release will have changes that are not committed" >&2
-"$root/tests/long.sh" --not-passed >&2
 
 umask 022
 mkdir -p "$1"

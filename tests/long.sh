@@ -5,18 +5,15 @@ set -euo pipefail
 usage() {
   cat <<'TXT'
 tests/long.sh [STAGE...] [--full] [--no-build]    runs these stages; without a name, all of them
-tests/long.sh --due MINUTES [--full]              runs the stages that are due, as many as their last times fit into these minutes
+tests/long.sh --oldest MINUTES [--full]           runs the stages whose last pass is oldest, for about so many minutes
 tests/long.sh [PART...] [--full] --filter TEXT    runs only these tests, as a stage would; see tests/run.sh --help
 tests/long.sh --list                              names the stages, with their minutes and what each one tests
-tests/long.sh --old                               names the due stages that have no pass in the last 100 commits
-tests/long.sh --not-passed                        names the stages that have not passed on this code, or not with --full
 
 The stages run the slow tests that the gate leaves out, and the searches at a larger size. After a stage has failed, the next one runs.
 The run ends with a table, and with the command that repeats the stages that have not passed. Exit status 0 only if every stage has passed.
 
-tests/passes.txt gets each pass on committed code. The stages whose inputs have changed since their pass are due first, and among them the
-oldest. The first one runs even if it takes longer than MINUTES. A stage without a seed is never due while its inputs are unchanged.
-MINUTES leaves out the build. A stage without a recorded time counts as 20 minutes.
+If all your changes are committed, each pass is written to tests/passes.txt. --oldest chooses by the commits and minutes in that file, and
+counts a stage without a pass as 20 minutes. The oldest stage runs even if it takes longer than MINUTES, which leave out the build.
 
   STAGE              a name from --list. Its first word, such as web, stands for all stages that begin with it
   --full             runs every case, and the gate's slow tests too. Without it, the cases of the largest searches take turns
@@ -56,25 +53,15 @@ list_stages() {
   for stage in "${stages[@]}"; do printf '%-22s %3s min  %s\n' "$stage" "${minutes[$stage]:--}" "${description[$stage]}"; done
 }
 
-case "${1:-}" in
-  --help | -h) answer=usage ;;
-  --list) answer=list_stages ;;
-  --old) answer=say_old_stages ;;
-  --not-passed) answer=say_stages_not_passed ;;
-  *) answer= ;;
-esac
-if [ -n "$answer" ]; then
-  "$answer"
-  exit
-fi
-
 chosen=() builds=yes
 while [ $# -gt 0 ]; do
   case "$1" in
+    --help | -h) usage; exit 0 ;;
+    --list) list_stages; exit 0 ;;
     --no-build) builds= ;;
-    --due)
-      [[ ${2:-} =~ ^[1-9][0-9]{0,5}$ ]] || refuse "--due needs a whole number of minutes"
-      mapfile -t -O ${#chosen[@]} chosen < <(due_within "$2")
+    --oldest)
+      [[ ${2:-} =~ ^[1-9][0-9]{0,5}$ ]] || refuse "--oldest needs a whole number of minutes"
+      mapfile -t -O ${#chosen[@]} chosen < <(oldest_within "$2")
       shift
       ;;
     -*) refuse "there is no option $1" ;;
@@ -98,25 +85,19 @@ done
 # It has the log of each stage. Its folder "built" has the release and the Debian systems that stages share.
 work=$(mktemp -d -t custodian-long.XXXXXX)
 export TESTS_DEBIAN_BASES="$work/built/debian"
-declare -A result seconds is_committed
+declare -A result seconds
 
-# A pass counts for this commit if the stage's inputs were the commit's from before the build until the stage's end. These
-# variables can weaken a stage.
-commit=$(git -C "$root" rev-parse --short=8 HEAD 2>/dev/null || true)
-for stage in "${chosen[@]}"; do
-  [[ -n $builds && -z ${TESTS_SEARCH_S:-}${TESTS_RECORD:-} ]] || continue
-  ! has_inputs_of "$stage" "$commit" || is_committed[$stage]=yes
-done
-for stage in "${chosen[@]}"; do echo "$stage ($(minutes_of "$stage") min)"; done | say_stages "these stages will run"
-for stage in "${chosen[@]}"; do [ -n "${is_committed[$stage]:-}" ] || echo "$stage"; done |
-  say_stages "warning: commit first, and leave out --no-build, TESTS_SEARCH_S and TESTS_RECORD, or no pass is noted for"
+# A pass counts only if the checkout is one commit from the build to the stage's end, and if no variable has weakened the stage.
+commit=
+[[ -z $builds || -n ${TESTS_SEARCH_S:-}${TESTS_RECORD:-} ]] || commit=$(clean_commit)
+[ -n "$commit" ] || echo "warning: no pass will be noted; commit first, and leave out --no-build, TESTS_SEARCH_S and TESTS_RECORD"
+echo "these stages will run:"
+for stage in "${chosen[@]}"; do echo "  $stage ($(minutes_of "$stage") min)"; done
 
 # Runs a stage, and notes its result. A stage that cannot run here ends with the status 77, and its last line says why.
 run_stage() {
-  local stage=$1 started=$SECONDS log="$work/$1.log" status seed=- stage_size=-
-  if [ -n "${has_seed[$stage]:-}" ]; then
-    seed=${TESTS_SEED:-$(next_seed "$stage")} stage_size=${TESTS_EFFORT/long/usual}
-  fi
+  local stage=$1 started=$SECONDS log="$work/$1.log" status seed=-
+  [ -z "${has_seed[$stage]:-}" ] || seed=${TESTS_SEED:-$(next_seed "$stage")}
   echo "$stage${has_seed[$stage]:+, with the seed $seed}: ${description[$stage]}"
   # In a condition, bash would go on after a command of the stage has failed.
   set +e
@@ -131,8 +112,8 @@ run_stage() {
   esac
   row_of "$stage"
   [ "$status" -eq 0 ] || return 0
-  if [ -n "${is_committed[$stage]:-}" ] && has_inputs_of "$stage" "$commit"; then
-    note_pass "$stage" "$commit" $(((seconds[$stage] + 59) / 60)) "$seed" "$stage_size"
+  if [ -n "$commit" ] && [ "$(clean_commit)" = "$commit" ]; then
+    note_pass "$stage" "$commit" $(((seconds[$stage] + 59) / 60)) "$seed"
   else
     echo "  tests/passes.txt does not get this pass, because the run did not build and test a commit with the usual settings"
   fi

@@ -94,6 +94,9 @@ root=$(dirname "$here")
 # shellcheck source=lib/selection.sh
 . "$here/lib/selection.sh"
 
+wrong=$(for part in "${parts[@]}"; do wrong_tags "$part"; done)
+[ -z "$wrong" ] || { printf 'these tags name no stage of their part; see docs/tests.md#write-a-test\n%s\n' "$wrong" >&2; exit 2; }
+
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TZ=UTC LC_ALL=C.UTF-8
 export TESTS_SEED=${TESTS_SEED:-1} TESTS_EFFORT
 unset TESTS_DATABASE

@@ -10,7 +10,7 @@ permissions:
   contents: read
 
 jobs:
-  due:
+  oldest:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:
@@ -22,9 +22,9 @@ jobs:
       - name: Build the dev container
         run: docker build --tag custodian-dev .devcontainer
       # The number of the run is the seed, so that the cases take turns.
-      - name: Run the stages that are due
+      - name: Run the stages whose last pass is oldest
         env:
           TESTS_SEED: ${{ github.run_number }}
         run: >-
           docker run --rm --init --privileged --tmpfs /dev/shm:exec,size=4g --env CI --env TESTS_SEED --volume "$PWD:/checkout:ro"
-          custodian-dev bash -euc 'cp --recursive /checkout /custodian; cd /custodian; tests/long.sh --due 300'
+          custodian-dev bash -euc 'cp --recursive /checkout /custodian; cd /custodian; tests/long.sh --oldest 300'

@@ -18,6 +18,20 @@ tags_of() {
   tr ' ' '\n' <<<"${tags[${project,,}]# }"
 }
 
+# Prints each tag of a part's tests that is mistyped, or names no stage of that part. Such a test would run as a fast one.
+wrong_tags() {
+  local names
+  names=$(tags_of "$1" | paste -sd '|')
+  case $1 in
+    Packages | *.*) ;;
+    Web) grep -rniE --include='*.ts' '^\s*//\s*stage\s*:' "$root"/client-sdk/web/*/test | grep -vE ":1:// Stage: ($names)$" ;;
+    *)
+      grep -rnoE --include='*.cs' 'Trait\("[^)]*\)' "$tests/suites/Custodian.$1.Tests" |
+        grep -vE "\(\"Stage\", \"($names)\"\)$|\(\"Database\", \"(Both|Sqlite)\"\)$"
+      ;;
+  esac || true
+}
+
 # listed PART [once]: prints the names that the gate lists for a part, or only those with that word. In C#, a dot comes before a name.
 listed() {
   local part=${1%.Slow} dot=.

@@ -2,15 +2,15 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 
 stages=()
-declare -A description command inputs has_seed tags
+declare -A description command has_seed tags
 
-# fixed NAME INPUTS DESCRIPTION COMMAND: a stage without a seed. Its result depends only on its inputs, which are pathspecs of git.
+# fixed NAME DESCRIPTION COMMAND: a stage that runs the same cases every time.
 fixed() {
   stages+=("$1")
-  inputs[$1]=$2 description[$1]=$3 command[$1]=$4
+  description[$1]=$2 command[$1]=$3
 }
 
-# seeded NAME INPUTS DESCRIPTION COMMAND: a stage whose cases depend on the seed.
+# seeded NAME DESCRIPTION COMMAND: a stage whose cases depend on the seed.
 seeded() {
   fixed "$@"
   has_seed[$1]=yes
@@ -19,28 +19,13 @@ seeded() {
 # tagged PART NAME DESCRIPTION [COMMAND]: a stage with the tests of a part that have its name as their tag. The last stage of a part also
 # runs the tests without a tag, because their searches grow there, and get a new seed.
 tagged() {
-  local read_by_part=$dotnet
-  [ "$1" != web ] || read_by_part=$everything
-  seeded "$2" "$read_by_part" "$3" "${4:-run_tagged $1}"
+  seeded "$2" "$3" "${4:-run_tagged $1}"
   tags[$1]+=" $2"
 }
 
-everything=". :!tests/passes.txt"
-dotnet="$everything :!client-sdk/web"
-programs="$dotnet :!*.md"
-cryptography="Directory.* global.json client-sdk/protocol/Custodian.Cryptography"
-proved="$cryptography tests/tools/Custodian.Evidence"
-shared=tests/lib/Custodian.Testing
-mutated="$cryptography tests/stages/mutation* :(glob)$shared/*.cs"
-client_tests=tests/suites/Custodian.Client.Tests
-node_tests=$(echo tests/suites/Custodian.Node.Tests/{Core,Records,Witnessing} "$shared"/Node/Client{Record,Sheet}.cs)
-mutated_cryptography="$mutated $client_tests/Cryptography docs/spec/vectors"
-mutated_protocol="$mutated client-sdk/protocol/Custodian.Protocol"
-mutated_sdk="$mutated_protocol :(glob)client-sdk/*.json client-sdk/dotnet/Custodian.Client docs/spec/vectors"
-
 tagged client client "the SDK and custody, with their parsers under mutated input" "run_tagged client cli"
 tags[cli]=${tags[client]}
-seeded fuzzing "$dotnet" "our own C# parsers, fuzzed by coverage" fuzzing
+seeded fuzzing "our own C# parsers, fuzzed by coverage" fuzzing
 tagged node node "a node's code, over SQLite and PostgreSQL"
 tagged vault vault "the vault, also killed at each durable step"
 tagged hsm hsm-memory "the memory of a node and of its HSM's process, over 200,000 evaluations"
@@ -51,15 +36,15 @@ tagged model model-given "every state of a change, while a second device uses th
 tagged model model-browser "every state of the browser's client"
 tagged model model-rest "the bound on guesses, and the other states of clients, witnesses, recovery sheets and the store"
 
-fixed proof "$proved" "z3 proves the compiled field arithmetic of P-256, and finds each dropped carry" proof
-fixed timing "${inputs[proof]}" "times that depend on a secret; a benchmark, which fails only if it misses its control's leak" evidence
+fixed proof "z3 proves the compiled field arithmetic of P-256, and finds each dropped carry" proof
+fixed timing "times that depend on a secret; a benchmark, which fails only if it misses its control's leak" evidence
 
-fixed mutation-formats "$mutated_cryptography" "small changes to Shamir, OPRF, keys, envelope and header, which tests must notice" mutation
-fixed mutation-curve "$mutated_cryptography" "the same for a sample of the curve's lines" mutation
-fixed mutation-argon2 "$mutated_cryptography" "the same for a sample of Argon2id's lines" mutation
-fixed mutation-node "$mutated_protocol custodian/Custodian.Core $node_tests" "the same for a node's rules" mutation
-fixed mutation-retirement "$mutated_sdk $client_tests/Quorum $shared/Scripted/Sample*" "the same for RetirementRule" mutation
-fixed mutation-walk "$mutated_sdk client-sdk/*/Custodian.Vault.* $client_tests/NewKeys" "the same for WalkRule" mutation
+fixed mutation-formats "small changes to Shamir, OPRF, keys, envelope and header, which tests must notice" mutation
+fixed mutation-curve "the same for a sample of the curve's lines" mutation
+fixed mutation-argon2 "the same for a sample of Argon2id's lines" mutation
+fixed mutation-node "the same for a node's rules" mutation
+fixed mutation-retirement "the same for RetirementRule" mutation
+fixed mutation-walk "the same for WalkRule" mutation
 
 tagged endtoend endtoend-crashes "clients and nodes killed at every call"
 tagged endtoend endtoend-hostile "floods, slow connections and mutated calls"
@@ -75,30 +60,30 @@ tagged endtoend endtoend-rest "what users do, broken connections, secrets in mem
 
 tagged web web-browsers "the main story in Firefox and WebKit, and the SDK in an app's web view"
 tagged web web-extension "the browser extension in Chromium and Firefox, also after a break-in at the app's host"
-tagged web web-release "a release's browser profile, PostgreSQL and walks in this version; the story of recovery sheets" web_release
+tagged web web-release "older versions' browser profiles, databases and key replacements; the story of recovery sheets" web_release
 tagged web web-theft "the steps after a theft, interrupted at each one"
 tagged web web-moves "moves to another holder of the key, interrupted at each step"
 tagged web web-large "large and many files, and the site's reproducible build"
-tagged web years "twenty years in which custodians leave and restore backups, until the service closes; also with older clients" years
+tagged web years "twenty years in which custodians leave and restore backups, until the service closes; also with 1.3 and 1.5" years
 tagged web web-entrance "every way into a vault: secret, passkey and key file"
 tagged web web-sheets "recovery sheets, for their owners and their holders"
 tagged web web-demo "the demo, and the shorter stories over several years"
 tagged web web-runtimes "the SDK under Metro, esbuild, webpack and pnpm, and in Bun, Deno and Node 24" web_runtimes
 tagged web web-rest "the other stories in Chromium, and the SDK"
 
-seeded quickstarts "$dotnet" "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
-fixed networks "$everything" "dead addresses, slow lines and name servers, and proxies, in network namespaces; needs root" networks
-fixed fresh-trials "$everything" "the quick start and the demo, in a Debian that has only .NET and Node.js; needs root" fresh_machine
-fixed fresh-tests "$everything" "tests/run.sh in such a Debian; needs root" fresh_machine
-fixed github .github "the linters of the files for GitHub" github
-fixed upgrade "$programs" "nodes of the first release, upgraded one at a time and rolled back" upgrade
-fixed released-custody "$everything" "the custody of the second release, at today's vault" released_custody
-fixed released-sheets "$programs" "the custody of the third release, at a vault that recovery sheets have opened" released_sheets
-fixed release "$everything" "a release with its packages and its manual, and these files in the hands of their users" release_folder
-fixed native "$dotnet" "custody as a native program" native
-fixed debian "$programs" "the Debian packages under systemd; needs root" "with_packages debian.sh"
-fixed organisation "$everything" "the operators' pages, command by command, on eight systems; needs root" organisation
-fixed container "$programs" "the container images, with the Kubernetes manifests; needs root" "with_packages container.sh"
+seeded quickstarts "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
+fixed networks "dead addresses, slow lines and name servers, and proxies, in network namespaces; needs root" networks
+fixed fresh-trials "the quick start and the demo, in a Debian that has only .NET and Node.js; needs root" fresh_machine
+fixed fresh-tests "tests/run.sh in such a Debian; needs root" fresh_machine
+fixed github "the linters of the files for GitHub" github
+fixed upgrade "nodes of version 1.0, upgraded one at a time and rolled back" upgrade
+fixed released-custody "the custody of version 1.1, at today's vault" released_custody
+fixed released-sheets "the custody of version 1.2, at a vault that recovery sheets have opened" released_sheets
+fixed release "a release with its packages and its manual, and these files in the hands of their users" release_folder
+fixed native "custody as a native program" native
+fixed debian "the Debian packages under systemd; needs root" "with_packages debian.sh"
+fixed organisation "the operators' pages, command by command, on eight systems; needs root" organisation
+fixed container "the container images, with the Kubernetes manifests; needs root" "with_packages container.sh"
 
 # The commands run with the name of their stage in $stage, and with TESTS_EFFORT and TESTS_SEED.
 
@@ -190,10 +175,10 @@ upgrade() {
 }
 
 released_custody() {
-  local old third
-  old=$("$here/release.sh" ff55629)
-  third=$("$here/release.sh" 469ac0ce)
-  bash "$here/stages/released-custody.sh" "$old/custody/custody" "$third/custody/custody"
+  local v1_1 v1_2
+  v1_1=$("$here/release.sh" ff55629)
+  v1_2=$("$here/release.sh" 469ac0ce)
+  bash "$here/stages/released-custody.sh" "$v1_1/custody/custody" "$v1_2/custody/custody"
 }
 
 # Several stages need the files of a release. The first of them builds it. SHA256SUMS is its last file.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests that the custody of the second release can handle the grants that answer a request. Anna answers a bank with this source's custody,
+# Tests that the custody of version 1.1 can handle the grants that answer a request. Anna answers a bank with this source's custody,
 # at this source's vault. The released program then lists these grants, withdraws one, and shows the history, on her device and on a new
 # one. It bears the operator's suspension and erasure. Last, it opens a vault that the web app has moved up and given a passkey.
 # If you name the built program custody of that release, the script builds nothing. Further programs, of later releases, take part in the

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Tests the steps of docs/operators/upgrading.md. Three nodes of the first release keep a user's key. The script upgrades them to this
+# Tests the steps of docs/operators/upgrading.md. Three nodes of version 1.0 keep a user's key. The script upgrades them to this
 # source one at a time, and rolls one of them back with the backup from before the upgrade. If you name two folders with the built
-# programs custodian and custody of the first release, it builds nothing.
+# programs custodian and custody of version 1.0, it builds nothing.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../.." && pwd)

@@ -4,7 +4,7 @@ using Custodian.Server.Data.Sqlite;
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>
-/// Compares the disk space of an audit entry with that of the first release, which had schema 3 and entries of version 1.
+/// Compares the disk space of an audit entry with that of version 1.0, which had schema 3 and entries of version 1.
 /// </summary>
 [Trait("Stage", "node")]
 public sealed class EntrySizeTests
