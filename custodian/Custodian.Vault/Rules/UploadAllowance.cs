@@ -14,7 +14,7 @@ internal sealed record UploadAllowance(long Bytes, TimeSpan Time)
     /// <summary>Returns when the allowance will be whole again after this upload, in Unix ms.</summary>
     /// <param name="wholeMs">The same time before this upload.</param>
     /// <exception cref="RefusedException">QUOTA_EXCEEDED, with the time until the upload fits.</exception>
-    internal long Take(long size, long wholeMs, long nowMs)
+    internal long WholeAgainAfter(long size, long wholeMs, long nowMs)
     {
         if (size > Bytes)
         {

@@ -20,7 +20,7 @@ internal static class UploadAllowanceRow
     /// <summary>Returns when the allowance would be whole again after an upload of this size, and counts nothing.</summary>
     /// <exception cref="RefusedException">It does not fit into what is left of the allowance.</exception>
     internal static long Check(Sql sql, byte[] row, UploadAllowance allowance, long size, long nowMs) =>
-        allowance.Take(size, sql.Number(Find, row, Name), nowMs);
+        allowance.WholeAgainAfter(size, sql.Number(Find, row, Name), nowMs);
 
     /// <summary>Counts an upload that is about to go into the bucket. If that fails, a further try within an hour is free.</summary>
     /// <inheritdoc cref="Check"/>

@@ -14,15 +14,15 @@ public sealed class UploadAllowanceRuleTests
     [InlineData(400_000, 600_000, 1_000_000)]
     [InlineData(1, 0, 4096)]
     [InlineData(5000, 400 * TimeSpan.MillisecondsPerDay, 5000)]
-    public void Take_UploadThatFits_UsesUpItsPart(long size, long usedMs, long afterMs) =>
-        Assert.Equal(Now + afterMs, Allowance.Take(size, Now + usedMs, Now));
+    public void WholeAgainAfter_UploadThatFits_UsesUpItsPart(long size, long usedMs, long afterMs) =>
+        Assert.Equal(Now + afterMs, Allowance.WholeAgainAfter(size, Now + usedMs, Now));
 
     [Theory]
     [InlineData(400_001, 600_000, 1.0)]
     [InlineData(1_000_001, 0, null)]
-    public void Take_UploadThatDoesNotFit_SaysWhenItWillIfItEverDoes(long size, long usedMs, double? waitMs)
+    public void WholeAgainAfter_UploadThatDoesNotFit_SaysWhenItWillIfItEverDoes(long size, long usedMs, double? waitMs)
     {
-        Refusal refusal = Assert.Throws<RefusedException>(() => Allowance.Take(size, Now + usedMs, Now)).Refusal;
+        Refusal refusal = Assert.Throws<RefusedException>(() => Allowance.WholeAgainAfter(size, Now + usedMs, Now)).Refusal;
 
         Assert.Equal((RefusalReason.QuotaExceeded, waitMs), (refusal.Reason, refusal.RetryAfter?.TotalMilliseconds));
     }
