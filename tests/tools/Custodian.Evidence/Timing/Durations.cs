@@ -2,8 +2,11 @@ using System.Runtime.InteropServices;
 
 namespace Custodian.Evidence.Timing;
 
-/// <summary>Welch's t-test on the fastest calls. T is positive if the fixed secret is slower. The error is in nanoseconds.</summary>
-internal sealed record Comparison(int Percent, double T, double StandardError);
+/// <summary>Welch's t-test on the fastest calls. The difference, in nanoseconds, is positive if the fixed secret is slower.</summary>
+internal sealed record Comparison(int Percent, double Difference, double StandardError)
+{
+    internal double T => Difference / StandardError;
+}
 
 /// <summary>For the fixed secret and for the random ones: how many calls took each number of nanoseconds.</summary>
 internal sealed class Durations
@@ -31,8 +34,7 @@ internal sealed class Durations
         long limit = Percentile(percent);
         (double fixedMean, double fixedVariance) = MeanUpTo(limit, _fixed);
         (double randomMean, double randomVariance) = MeanUpTo(limit, _random);
-        double error = Math.Sqrt(fixedVariance + randomVariance);
-        return new(percent, (fixedMean - randomMean) / error, error);
+        return new(percent, fixedMean - randomMean, Math.Sqrt(fixedVariance + randomVariance));
     }
 
     private static (double Mean, double VarianceOfMean) MeanUpTo(long limit, Dictionary<long, long> calls)

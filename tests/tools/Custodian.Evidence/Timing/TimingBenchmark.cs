@@ -16,6 +16,9 @@ internal static class TimingBenchmark
 
     private static readonly byte[] Zero = new byte[32];
     private static readonly byte[] One = [.. new byte[31], 1];
+
+    // Zero and one are extreme inputs, which a device never draws. This scalar is as typical as a real blind, but fixed.
+    private static readonly byte[] Ordinary = SHA256.HashData("an ordinary scalar"u8);
     private static readonly byte[] Indexes = [1, 2, 3, 4, 5];
 
     /// <summary>Returns whether the control's leak has shown. If it has not, the other rows mean nothing.</summary>
@@ -27,7 +30,8 @@ internal static class TimingBenchmark
         [
             new("32 field multiplications", Zero, (secret, output) => Multiply(secret, Multiplications, output)),
             new("field inversion", Zero, (secret, output) => P256Field.Invert(Residue<P256Field>.Read(secret, out _)).Write(output)),
-            new("scalar inversion", One, (secret, output) => P256.InvertScalar(secret, output[..32])),
+            new("scalar inversion, of 1", One, (secret, output) => P256.InvertScalar(secret, output[..32])),
+            new("scalar inversion, ordinary", Ordinary, (secret, output) => P256.InvertScalar(secret, output[..32])),
             new("scalar multiplication", One, (secret, output) => P256.MultiplyPointX(secret, point, output[..32])),
             new("hashing to the curve", Zero, (secret, output) => HashToCurve.Oprf(secret, output[..P256.PointSize])),
             new("Shamir: split, 3 of 5", Zero, (secret, output) => Shamir.Split(secret, 3, Indexes, output[..(5 * 32)])),
@@ -40,7 +44,8 @@ internal static class TimingBenchmark
         );
 
         Console.WriteLine(
-            $"{"", -26} {"calls", 10} {"median ns", 10} {"t of all", 9} {"largest t", 10} {"in fastest", 10} {"would show ns", 14}"
+            $"{"", -26} {"calls", 10} {"median ns", 10} {"t of all", 9} {"largest t", 10} {"in fastest", 10} "
+                + $"{"difference ns", 14} {"would show ns", 14}"
         );
         int leaks = experiments.Count(experiment => ShowsLeak(experiment, timeOfEachRow));
         bool isControlFound = ShowsLeak(control, timeOfEachRow);
@@ -62,7 +67,7 @@ internal static class TimingBenchmark
         bool leaks = Math.Abs(largest.T) > Threshold;
         Console.WriteLine(
             $"{experiment.Name, -26} {durations.Count, 10} {durations.Percentile(50), 10} {comparisons[0].T, 9:F1} {largest.T, 10:F1} "
-                + $"{largest.Percent, 9}% {resolution, 14:F2}{(leaks ? "  differs" : "")}"
+                + $"{largest.Percent, 9}% {largest.Difference, 14:F2} {resolution, 14:F2}{(leaks ? "  differs" : "")}"
         );
         return leaks;
     }
