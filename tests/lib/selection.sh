@@ -21,10 +21,10 @@ tags_of() {
 # Prints each tag of a part's tests that is mistyped, or names no stage of that part. Such a test would run as a fast one.
 wrong_tags() {
   local names
+  [[ $1 != Packages && $1 != *.* ]] || return 0
   names=$(tags_of "$1" | paste -sd '|')
   case $1 in
-    Packages | *.*) ;;
-    Web) grep -rniE --include='*.ts' '^\s*//\s*stage\s*:' "$root"/client-sdk/web/*/test | grep -vE ":1:// Stage: ($names)$" ;;
+    Web) grep -rniE --include='*.ts' '^//\s*stages?\b' "$root"/client-sdk/web/*/test | grep -vE ":1:// Stage: ($names)$" ;;
     *)
       grep -rnoE --include='*.cs' 'Trait\("[^)]*\)' "$tests/suites/Custodian.$1.Tests" |
         grep -vE "\(\"Stage\", \"($names)\"\)$|\(\"Database\", \"(Both|Sqlite)\"\)$"
