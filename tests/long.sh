@@ -56,8 +56,8 @@ list_stages() {
 chosen=() builds=yes
 while [ $# -gt 0 ]; do
   case "$1" in
-    --help | -h) usage; exit 0 ;;
-    --list) list_stages; exit 0 ;;
+    --help | -h) usage && exit 0 ;;
+    --list) list_stages && exit 0 ;;
     --no-build) builds= ;;
     --oldest)
       [[ ${2:-} =~ ^[1-9][0-9]{0,5}$ ]] || refuse "--oldest needs a whole number of minutes"
