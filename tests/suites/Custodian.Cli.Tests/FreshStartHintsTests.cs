@@ -71,6 +71,18 @@ public sealed class FreshStartHintsTests : IAsyncLifetime, IDisposable
         Assert.StartsWith($"a key is enrolled in {ScriptedSet.Id} (--started-over 1) since 20", output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Delete_AfterAFreshStart_SaysThatTheFirstCopyMayRemain()
+    {
+        await DoneAsync("second", "start-over", _custody.Folder["key.pem"]);
+
+        var (output, messages) = await DoneAsync("second", "delete", "--yes");
+
+        Assert.Contains("this copy of the key cannot be recovered any more", output, StringComparison.Ordinal);
+        Assert.Contains("custody delete --started-over 0", messages, StringComparison.Ordinal);
+        await DoneAsync("first", "delete", "--yes", "--started-over", "0");
+    }
+
     /// <summary>The person wants to keep another key, and tries to enrol it.</summary>
     [Fact]
     public async Task Enroll_Again_NamesTheCommandForAnotherKey()

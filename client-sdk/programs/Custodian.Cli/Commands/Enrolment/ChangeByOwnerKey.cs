@@ -71,7 +71,8 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
             call.Caller.Object(
                 "another_key",
                 $"{File} is not the key that your custodians keep, and nobody could get that one back afterwards",
-                $"name the very file that you enrolled; if your custodians shall destroy that key and keep this one, add {ReplaceKeyName}"
+                "name the file of your present key, such as new-key.pem after custody stolen; only if you want your custodians to destroy "
+                    + $"that key and keep this one, add {ReplaceKeyName}"
             );
         }
 

@@ -144,7 +144,17 @@ internal static class DeleteCommand
         }
 
         string end =
-            sheets.Length == 0 ? "the key cannot be recovered any more" : $"{SheetReport.Names(sheets)} may still give the key back";
+            sheets.Length > 0 ? $"{SheetReport.Names(sheets)} may still give the key back"
+            : call.Set.Id.FreshStartOf is null ? "the key cannot be recovered any more"
+            : "this copy of the key cannot be recovered any more";
+        if (call.Set.Id.FreshStartOf is not null)
+        {
+            call.Reporter.Warn(
+                "you made a fresh start, so your custodians may keep another copy of the key",
+                "custody status --started-over 0 shows the first copy, and custody delete --started-over 0 deletes it with its own secret"
+            );
+        }
+
         call.Reporter.Result(
             new JsonObject
             {

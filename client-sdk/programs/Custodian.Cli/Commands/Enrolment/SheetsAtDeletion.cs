@@ -58,7 +58,7 @@ internal sealed class SheetsAtDeletion
     /// they may delete only the former copy. They still use the key then, so its recovery sheets must stay.
     /// </summary>
     private static async Task<bool> IsLastCopyAsync(KeyCommandContext call, CancellationToken cancellation) =>
-        call.Set.Id.Value.Contains(".again-", StringComparison.Ordinal)
+        call.Set.Id.FreshStartOf is not null
             ? call.State?.IsKeyInUse == true
             : (await call.Client.DescribeRestartsAsync(cancellation)).Count == 0;
 }

@@ -13,7 +13,7 @@ internal static class RootReport
     private const string Compare = "run custody check: it compares them";
 
     private const string Repair =
-        "if you ran custody stolen on another device, run custody vault list: if it shows your items, all is well; "
+        "if you replaced your key on another device, run custody recover FILE and custody vault list: if it shows your items, all is well; "
         + $"{ChangedElsewhere}; if not, run custody recover kept.pem, custody vault change-root kept.pem, and the same with --finish; "
         + "if you keep the root yourself, run custody vault setup FILE --root KEY --own-root";
 

@@ -101,7 +101,7 @@ internal static class SheetHolderCommand
             "run the same command again then, within 30 days; until then, the owner can stop the sheet",
             sheet.Unclaimed.IsEmpty ? "" : $"; also run it tomorrow, because the wait has not begun at {NodeReport.Join(sheet.Unclaimed)}",
             sheet.Kind == SheetKind.Drawer
-                ? ". If you are the owner, it opens at once with your login: run custody setup, and leave --from out"
+                ? ". If you are the owner, it opens at once with your login: run custody setup and custody login, and leave --from out"
                 : "",
         ];
         return new CommandFailedException(

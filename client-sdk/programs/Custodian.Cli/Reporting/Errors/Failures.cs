@@ -88,7 +88,8 @@ internal static class Failures
             "no_owner_key",
             "this device does not have the owner key: the key was enrolled, or its secret changed, on another one",
             "use the other device, or name the owner key's file with --owner-key FILE; custody recover brings the owner key here, but needs the "
-                + "secret; if you have neither, custody start-over FILE enrols your key again under a new secret"
+                + "secret; if you have neither, custody start-over FILE enrols your key again under a new secret. If you replaced your "
+                + "key on the other device, name the new key's file, because the former key no longer opens your vault"
         );
 
     private static CommandFailedException OfLogin(LoginException login) =>
