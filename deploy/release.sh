@@ -12,8 +12,7 @@ deploy/release.sh FOLDER
 
 Builds a release into the new or empty FOLDER: the packages for NuGet, npm and Debian, the native custody, the web app, the manual's
 site, a CycloneDX list of components for each, the notices of third parties, and SHA256SUMS. Programs are built for this machine's
-processor. It installs the Debian packages that the build lacks, and publishes nothing. It first names the stages of
-tests/long.sh that have not passed on this code. See docs/releasing.md.
+processor. It installs the Debian packages that the build lacks, and publishes nothing. See docs/releasing.md.
 TXT
 }
 
