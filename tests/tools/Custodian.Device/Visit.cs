@@ -21,22 +21,27 @@ internal static class Visit
         using MemoryStream content = new(Encoding.UTF8.GetBytes(passport));
         await unlocked.Vault.PutAsync(content, new VaultCard("Passport", "text/plain"));
         await unlocked.Notices.ChangeAsync(new AddressChange { Add = [NoticeAddress.Parse(address)] });
-        return await LookAroundAsync(unlocked);
+        return await LookAroundAsync(unlocked, secret);
     }
 
     internal static async Task<string> UnlockAsync(string secret)
     {
         await using CustodianAccount account = Open();
         await using UnlockedAccount unlocked = await account.UnlockAsync(secret);
-        return await LookAroundAsync(unlocked);
+        return await LookAroundAsync(unlocked, secret);
     }
 
-    /// <summary>Reads the passport, confirms the addresses if the app asks, and stays until the app has done its work.</summary>
-    private static async Task<string> LookAroundAsync(UnlockedAccount unlocked)
+    /// <summary>Reads the passport, does what the app asks, and stays until the app has done its work.</summary>
+    private static async Task<string> LookAroundAsync(UnlockedAccount unlocked, string secret)
     {
         IReadOnlyList<Attention> attention = await unlocked.AttentionAsync();
         using MemoryStream passport = new();
         await unlocked.Vault.GetAsync(unlocked.Vault.List().Single().Id, passport);
+        if (attention.Any(entry => entry.Kind == AttentionKind.RenewalDue))
+        {
+            await unlocked.RenewAsync(secret);
+        }
+
         if (attention.Any(entry => entry.Kind == AttentionKind.AddressesMissing) && await unlocked.Notices.ToConfirmAsync() is { } question)
         {
             await unlocked.Notices.ChangeAsync(new AddressChange { Add = question.Addresses });
