@@ -17,6 +17,7 @@ public sealed class ZeroKeyTests
         await Assert.ThrowsAsync<ArgumentException>("key", () => client.EnrollAsync(s_zeros, "secret"));
         using SecretBytes owner = await set.EnrolAsync(ScriptedSet.Key, "secret");
         using RecoverResult recovered = await client.RecoverAsync("secret");
+        await recovered.Settlement;
 
         await Assert.ThrowsAsync<ArgumentException>("key", () => client.ReplaceAsync(owner, s_zeros, "other"));
         await Assert.ThrowsAsync<ArgumentException>("key", () => client.ReplaceAsync(recovered, s_zeros, "other"));
