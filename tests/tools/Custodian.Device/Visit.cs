@@ -31,7 +31,7 @@ internal static class Visit
         return await LookAroundAsync(unlocked, secret);
     }
 
-    /// <summary>Reads the passport, does what the app asks, and stays until the app has done its work.</summary>
+    /// <summary>Reads the passport, renews and confirms addresses if the app asks, and stays until the app has done its work.</summary>
     private static async Task<string> LookAroundAsync(UnlockedAccount unlocked, string secret)
     {
         IReadOnlyList<Attention> attention = await unlocked.AttentionAsync();

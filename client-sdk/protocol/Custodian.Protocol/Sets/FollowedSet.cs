@@ -40,7 +40,7 @@ internal static class FollowedSet
         foreach (NodeDraft node in set.Nodes)
         {
             content.Lp(node.Id!.Value.Value).Lp(Encoding.UTF8.GetBytes(node.Region!)).Lp(Encoding.UTF8.GetBytes(node.Operator!));
-            content.Lp(node.Address!.AbsoluteUri).U8(node.Retired ? (byte)1 : (byte)0).U32((uint)node.Pins.Length);
+            content.Lp(node.CanonicalAddress!).U8(node.Retired ? (byte)1 : (byte)0).U32((uint)node.Pins.Length);
             foreach (string pin in node.Pins)
             {
                 content.Lp(pin);

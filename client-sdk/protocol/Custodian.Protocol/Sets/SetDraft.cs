@@ -38,6 +38,9 @@ internal sealed record NodeDraft
 
     internal Uri? Address { get; init; }
 
+    /// <summary>The address as it is compared and hashed. <see cref="Uri.AbsoluteUri"/> would keep the @ of an empty user name.</summary>
+    internal string? CanonicalAddress => Address?.GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped);
+
     internal bool Retired { get; init; }
 
     /// <summary>

@@ -11,7 +11,7 @@ internal static class SetRules
         CheckThreshold(draft, mistakes);
         CheckNodes(draft.Nodes, mistakes);
         CheckDistinct(draft.Nodes, "node_id", n => n.Id?.Value, _ => true, mistakes);
-        CheckDistinct(draft.Nodes, "address", n => n.Address?.AbsoluteUri, _ => true, mistakes);
+        CheckDistinct(draft.Nodes, "address", n => n.CanonicalAddress, _ => true, mistakes);
         if (!draft.AllowSharedRegions)
         {
             CheckDistinct(draft.Nodes, "region", n => n.Region, n => !n.Retired, mistakes);

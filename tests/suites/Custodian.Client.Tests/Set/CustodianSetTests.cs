@@ -61,6 +61,7 @@ public sealed class CustodianSetTests
             { "nodes[1].address", """{"nodes/1/address":"https://node-2.example:99999"}""" },
             { "nodes[1].address", """{"nodes/1/address":"node-2.example:8443"}""" },
             { "nodes[1].address", """{"nodes/1/address":"https://node-1.example:8443"}""" },
+            { "nodes[1].address", """{"nodes/1/address":"https://@node-1.example:8443"}""" },
             { "nodes[1].adress", """{"nodes/1/adress":"https://node-2.example:8443"}""" },
             { "nodes[1].retired", """{"nodes/1/retired":"no"}""" },
             { "nodes[1].spki_sha256", """{"nodes/1/spki_sha256":["AAAA"]}""" },

@@ -28,6 +28,16 @@ public sealed class SetFingerprintTests
         Assert.Equal(CustodianSet.Fingerprint(Parse(SampleSet.Json()), null), CustodianSet.Fingerprint(CustodianSet.Parse(windows), null));
     }
 
+    [Theory]
+    [InlineData("HTTPS://Node.Example:8443/")]
+    [InlineData("https://@node.example:8443")]
+    public void Fingerprint_SameAddressInAnotherForm_IsTheSame(string address)
+    {
+        static string With(string text) => CustodianSet.Fingerprint(Parse(SampleSet.Json(j => j["nodes"]![1]!["address"] = text)), null);
+
+        Assert.Equal(With("https://node.example:8443"), With(address));
+    }
+
     [Fact]
     public void Fingerprint_AnyFieldOfSetOrLoginChanged_IsAnother()
     {
