@@ -43,8 +43,9 @@ class Line:
             in_background(self._deliver, under_way, target)
 
     def silence_open_connections(self, only_answers=False):
-        known = set(self.flows)
-        self.drops = lambda flow, is_up: flow in known and not (only_answers and is_up)
+        """What was dropped before stays dropped. Otherwise TCP would deliver an old Evaluate, which would count as a new attempt."""
+        known, dropped = set(self.flows), self.drops
+        self.drops = lambda flow, is_up: dropped(flow, is_up) or (flow in known and not (only_answers and is_up))
 
     def _take(self, source, under_way, is_up):
         chance, free_at = random.Random(is_up), 0
