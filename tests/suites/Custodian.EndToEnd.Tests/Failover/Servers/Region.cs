@@ -53,7 +53,8 @@ internal sealed class Region : IAsyncDisposable
     internal async Task RepairAsync()
     {
         await Task.WhenAll(Database.RepairAsync(), HasVault ? S3.RepairAsync() : Task.CompletedTask);
-        await Task.WhenAll(_servers.SelectMany(server => server.Machines).Select(machine => machine.RepairAsync()));
+        IEnumerable<Machine> others = _servers.SelectMany(server => server.Machines).Except(Node.Replicas);
+        await Task.WhenAll([RepairNodeAsync(), .. others.Select(machine => machine.RepairAsync())]);
     }
 
     internal Task ReadyAsync() => Task.WhenAll(_servers.Select(server => server.UntilSaysAsync("ready\n")));
@@ -76,6 +77,18 @@ internal sealed class Region : IAsyncDisposable
         ReplicaLogs.Check(_servers, secrets, [.. Expected, .. Realm.Expected], _output);
         await Database.DisposeAsync();
         await Realm.DisposeAsync();
+    }
+
+    /// <summary>
+    /// Starts the node's replicas in turn, because they share a SoftHSM token. At each login, SoftHSM empties the token's file and unlocks
+    /// it before it writes it back, so another process may find no token. A frozen replica goes first, because it may hold database locks.
+    /// </summary>
+    private async Task RepairNodeAsync()
+    {
+        foreach (Replica replica in Node.Replicas.OrderBy(replica => replica.IsDown))
+        {
+            await replica.RepairAsync();
+        }
     }
 
     private async Task<Region> SetUpAsync(bool withVault)
