@@ -25,7 +25,7 @@ public sealed class FifthReleaseTests : IAsyncLifetime
     [Trait("Stage", "endtoend-rest")]
     public async Task Servers_OfTheFifthReleaseWithTheSavedTpm_GiveBackAKeyThatWasNeverRenewedAndOpenTheSheet()
     {
-        using Swtpm tpm = await StartTpmAsync(_release[$"nodes/{OnTpm}/swtpm/tpm2-00.permall"]);
+        using Swtpm tpm = await _release.StartTpmAsync(OnTpm, _release[$"nodes/{OnTpm}/swtpm/tpm2-00.permall"]);
         await StartServersAsync();
 
         await _release.AssertRecoversAsync("ben", "harbour thistle marble fiddle", "ben.pem");
@@ -47,7 +47,7 @@ public sealed class FifthReleaseTests : IAsyncLifetime
     [Trait("Stage", "endtoend-rest")]
     public async Task Backups_OfTheFifthReleaseOnAnEmptyTpm_GiveBackTheNewKeyWhichOnlyReadsTheOlderVault()
     {
-        using Swtpm tpm = await StartTpmAsync(state: null);
+        using Swtpm tpm = await _release.StartTpmAsync(OnTpm, state: null);
         Directory.Delete(_release["nodes/node-2.us-east"], recursive: true);
         await RestoreNodeAsync();
         await RestoreVaultAsync();
@@ -66,21 +66,11 @@ public sealed class FifthReleaseTests : IAsyncLifetime
     [FakeClockFact]
     public async Task Deployment_OfTheFifthRelease_KeepsFingerprintFormerAddressAndExtensionId()
     {
-        string current = Directory.CreateSymbolicLink(_release["deployment/out/current"], "3").FullName;
-        string[] make = ["deployment", "make", _release["deployment/deployment.json"], "--out", _release["deployment/out"], "--json"];
+        string current = _release["deployment/out/current"];
 
-        JsonNode made = Json(await _release.OfflineAsync("operator", [.. make, "--app", _release["deployment/app"]]));
-
-        Assert.Equal("25M9-WH1W-DG04-4YJN-TWJS", (string?)made["fingerprint"]);
+        Assert.Equal("25M9-WH1W-DG04-4YJN-TWJS", await _release.MakeDeploymentAsync("3"));
         Assert.Contains("server_name old.example;", await File.ReadAllTextAsync($"{current}/server.conf"), StringComparison.Ordinal);
         Assert.Matches(@"""extension_id"": *""old\.example""", await File.ReadAllTextAsync($"{current}/published/app.json"));
-    }
-
-    private async Task<Swtpm> StartTpmAsync(string? state)
-    {
-        Swtpm tpm = await Swtpm.StartAsync(state);
-        _release.Reconfigure(OnTpm, node => node["hsm"]!["tcti"] = tpm.Tcti);
-        return tpm;
     }
 
     private async Task StartServersAsync(params string[] warnings)

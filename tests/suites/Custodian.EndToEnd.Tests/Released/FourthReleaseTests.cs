@@ -132,13 +132,8 @@ public sealed class FourthReleaseTests : IAsyncLifetime
     }
 
     [FakeClockFact]
-    public async Task Deployment_OfTheFourthRelease_GivesTheSameFingerprint()
-    {
-        Directory.CreateSymbolicLink(_release["deployment/out/current"], "1");
-        string[] make = ["deployment", "make", _release["deployment/deployment.json"], "--out", _release["deployment/out"], "--json"];
-
-        Assert.Equal("WGA9-07Q6-CM2W-Y4JH-F08M", (string?)Json(await _release.OfflineAsync("operator", make))["fingerprint"]);
-    }
+    public async Task Deployment_OfTheFourthRelease_GivesTheSameFingerprint() =>
+        Assert.Equal("WGA9-07Q6-CM2W-Y4JH-F08M", await _release.MakeDeploymentAsync("1"));
 
     /// <summary>The mails that waited tell of the third sheet. This test uses only the first.</summary>
     private static bool HasWaited(ReceivedMail mail, string node) =>

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
+using Custodian.Vault;
 
 namespace Custodian.EndToEnd.Tests.Released;
 
@@ -25,12 +26,12 @@ internal sealed partial class Release : IAsyncDisposable
         Copy(Repository.PathOf($"tests/suites/Custodian.EndToEnd.Tests/Released/{commit}"));
         Write("issuer/jwks.json", _issuer.Jwks);
         Certify();
-        if (!File.Exists(this["vault.json"]))
+        if (HasVault && !File.Exists(this["vault.json"]))
         {
             Write("vault.json", $$"""{ "vault_id": "{{VaultName}}", "address": "https://127.0.0.1:0", "ca_file": "ca.pem" }""");
         }
 
-        Update(this["custodians.json"], this["vault.json"]);
+        Update(HasVault ? [this["custodians.json"], this["vault.json"]] : [this["custodians.json"]]);
         foreach (string node in Nodes)
         {
             Write($"nodes/{node}/softhsm2.conf", $"directories.tokendir = {this[$"nodes/{node}/tokens"]}\nlog.level = ERROR\n");
@@ -47,6 +48,8 @@ internal sealed partial class Release : IAsyncDisposable
     /// <summary>The servers may log warnings with these texts.</summary>
     internal string[] Expected { get; set; } = [];
 
+    private bool HasVault => Directory.Exists(this["vault"]);
+
     /// <summary>The path of a file in the copy.</summary>
     internal string this[string name] => Path.Combine(_folder, name);
 
@@ -60,6 +63,15 @@ internal sealed partial class Release : IAsyncDisposable
     {
         Mail = new MailServer(this["vault"], this["ca.pem"], "tls", NodeProcess.FreeAddress(IPAddress.Loopback));
         return Mail.StartAsync();
+    }
+
+    /// <summary>Starts a TPM, and names it in a node's settings.</summary>
+    /// <param name="state">The file with its saved memory; null for an empty TPM.</param>
+    internal async Task<Swtpm> StartTpmAsync(string node, string? state)
+    {
+        Swtpm tpm = await Swtpm.StartAsync(state);
+        Reconfigure(node, settings => settings["hsm"]!["tcti"] = tpm.Tcti);
+        return tpm;
     }
 
     /// <summary>Starts the nodes whose data is there. The set's other nodes refuse connections.</summary>
@@ -85,13 +97,12 @@ internal sealed partial class Release : IAsyncDisposable
         await ServeAsync(Programs.Vault, "vault/vault.json", Read("vault.json"));
     }
 
-    /// <summary>Waits until the vault and the started nodes are ready. A server with witnesses listens before they have answered.</summary>
+    /// <summary>Waits until the servers whose data is there are ready. A server with witnesses listens before they have answered.</summary>
     internal Task UntilReadyAsync()
     {
         IEnumerable<JsonNode?> nodes = Read("custodians.json")["nodes"]!.AsArray().Where(node => Nodes.Contains((string)node!["node_id"]!));
-        return Task.WhenAll(
-            nodes.Append(Read("vault.json")).Select(server => WitnessedNodes.UntilSaysAsync((string)server!["address"]!, "ready\n"))
-        );
+        IEnumerable<JsonNode?> servers = HasVault ? nodes.Append(Read("vault.json")) : nodes;
+        return Task.WhenAll(servers.Select(server => WitnessedNodes.UntilSaysAsync((string)server!["address"]!, "ready\n")));
     }
 
     /// <summary>Updates what <c>custody setup</c> has kept on a device. See <see cref="Update"/>.</summary>
@@ -165,6 +176,33 @@ internal sealed partial class Release : IAsyncDisposable
         await using ChildProcess custody = Start([$"XDG_STATE_HOME={this[$"devices/{device}"]}", Programs.Custody, .. command], input);
         return await custody.WaitAsync();
     }
+
+    /// <summary>Runs <c>custody deployment make</c>, which writes <c>deployment/out/current</c>. Returns the fingerprint.</summary>
+    /// <param name="last">The folder in <c>deployment/out</c> that the release wrote last.</param>
+    internal async Task<string?> MakeDeploymentAsync(string last)
+    {
+        Directory.CreateSymbolicLink(this["deployment/out/current"], last);
+        string[] make = ["deployment", "make", this["deployment/deployment.json"], "--out", this["deployment/out"], "--json"];
+        string[] app = Directory.Exists(this["deployment/app"]) ? ["--app", this["deployment/app"]] : [];
+        return (string?)Json(await OfflineAsync("operator", [.. make, .. app]))["fingerprint"];
+    }
+
+    /// <summary>An account of the SDK for .NET, whose clock shows the servers' time. See <see cref="CustodyAsync"/>.</summary>
+    internal CustodianAccount AccountOn(string device, string user) =>
+        CustodianAccount.FromFiles(
+            _folder,
+            (node, _) => ValueTask.FromResult(_issuer.TokenFor(node, user)),
+            new()
+            {
+                StateFolder = this[$"devices/{device}"],
+                IsKeyRandom = true,
+                ConfigureNodes = nodes =>
+                {
+                    Patient.ApplyTo(nodes);
+                    nodes.TimeProvider = new ShiftedClock(_issuer.Ahead);
+                },
+            }
+        );
 
     /// <summary>Makes a call whose request has only the vault's name, which is field 15. Returns the bytes of the answer.</summary>
     internal async Task<byte[]> CallVaultAsync(string user, string call)
@@ -275,7 +313,7 @@ internal sealed partial class Release : IAsyncDisposable
         request.CertificateExtensions.Add(names.Build());
         using X509Certificate2 certificate = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(200));
         Write("ca.pem", certificate.ExportCertificatePem());
-        foreach (string server in Nodes.Select(node => $"nodes/{node}").Append("vault"))
+        foreach (string server in Nodes.Select(node => $"nodes/{node}").Concat(HasVault ? ["vault"] : []))
         {
             OwnCertificate.Write(certificate, this[server]);
         }
@@ -310,4 +348,9 @@ internal sealed partial class Release : IAsyncDisposable
 
     [GeneratedRegex("-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----")]
     private static partial Regex Certificate();
+
+    private sealed class ShiftedClock(TimeSpan ahead) : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + ahead;
+    }
 }

@@ -111,12 +111,9 @@ public sealed class Version15Tests : IAsyncLifetime
     [FakeClockFact]
     public async Task Deployment_OfVersion15_KeepsFingerprintAndContact()
     {
-        string current = Directory.CreateSymbolicLink(_release["deployment/out/current"], "1").FullName;
-        string[] make = ["deployment", "make", _release["deployment/deployment.json"], "--out", _release["deployment/out"], "--json"];
+        string current = _release["deployment/out/current"];
 
-        JsonNode made = Json(await _release.OfflineAsync("operator", [.. make, "--app", _release["deployment/app"]]));
-
-        Assert.Equal("1APM-0Y29-F8ZP-VYDJ-1VE2", (string?)made["fingerprint"]);
+        Assert.Equal("1APM-0Y29-F8ZP-VYDJ-1VE2", await _release.MakeDeploymentAsync("1"));
         Assert.Contains("help@app.example", await File.ReadAllTextAsync($"{current}/site/public/settings.json"), StringComparison.Ordinal);
     }
 
