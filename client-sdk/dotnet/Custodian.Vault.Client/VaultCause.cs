@@ -67,4 +67,7 @@ public enum VaultCause
 
     /// <summary>The account has uploaded several times its quota lately. Deleting does not help, but waiting does.</summary>
     UploadLimit,
+
+    /// <summary>The vault's copy of one content is damaged or forged. Other items may be fine, and its operator may have a backup.</summary>
+    ContentDamaged,
 }

@@ -154,6 +154,9 @@ public sealed class VaultException : Exception
     /// <summary>A content is over the limit for one version.</summary>
     internal static VaultException TooLarge(string message) => new(VaultFailure.TooLarge, message) { Cause = VaultCause.ContentTooLarge };
 
+    internal static VaultException ContentDamaged(string message) =>
+        new(VaultFailure.Untrustworthy, message) { Cause = VaultCause.ContentDamaged };
+
     /// <summary>A business's request cannot be opened or answered.</summary>
     internal static VaultException OfRequest(VaultCause cause, string message, Exception? inner = null) =>
         new(cause == VaultCause.DomainUnreachable ? VaultFailure.Unavailable : VaultFailure.RequestRefused, message, inner)
@@ -239,8 +242,8 @@ public sealed class VaultException : Exception
         new(failure.Failure, $"{failure.Message}; it may still have made the change", failure) { MayHaveChanged = true };
 
     /// <summary>Explains that an object from the vault is malformed or wrong.</summary>
-    internal static VaultException Of(VaultFormatException wrong) =>
-        new(VaultFailure.Untrustworthy, $"the vault shows something wrong: {wrong.Message}", wrong);
+    internal static VaultException Of(VaultFormatException wrong, VaultCause cause = VaultCause.Other) =>
+        new(VaultFailure.Untrustworthy, $"the vault shows something wrong: {wrong.Message}", wrong) { Cause = cause };
 
     private static VaultCause CauseOf(NodeOutcome outcome) =>
         outcome.Condition == NodeCondition.Untrusted

@@ -31,12 +31,6 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Open(string path, int flags);
 
-    [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
-    private static partial int Fsync(int descriptor);
-
-    [LibraryImport("libc", EntryPoint = "close", SetLastError = true)]
-    private static partial int Close(int descriptor);
-
     [LibraryImport("libc", EntryPoint = "kill")]
     private static partial int Kill(int process, int signal);
 
@@ -87,34 +81,6 @@ internal static partial class Libc
         return Open(path, closeOnExec) is >= 0 and var descriptor
             ? new SafeFileHandle(descriptor, ownsHandle: true)
             : throw LastError(path);
-    }
-
-    /// <summary>Makes a rename in a folder durable; nothing to do on Windows, whose file system journals it.</summary>
-    /// <exception cref="IOException">The folder cannot be opened or synced.</exception>
-    internal static void SyncFolder(string folder)
-    {
-        if (OperatingSystem.IsWindows())
-        {
-            return;
-        }
-
-        int descriptor = Open(folder, flags: 0);
-        if (descriptor < 0)
-        {
-            throw LastError(folder);
-        }
-
-        try
-        {
-            if (Fsync(descriptor) != 0)
-            {
-                throw LastError(folder);
-            }
-        }
-        finally
-        {
-            _ = Close(descriptor);
-        }
     }
 
     /// <summary>The last call's failure as an exception that names <paramref name="subject"/>.</summary>

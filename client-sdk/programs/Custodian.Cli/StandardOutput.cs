@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
 
 namespace Custodian.Cli;
 
@@ -52,7 +53,15 @@ internal sealed class StandardOutput : Stream
 
     public override void Write(byte[] buffer, int offset, int count) => Write(buffer.AsSpan(offset, count));
 
-    public override void Flush() { }
+    /// <summary>The shell may have redirected it to a file, as in <c>custody recover --out - &gt; key.pem</c>.</summary>
+    public override void Flush()
+    {
+        if (_isOpen)
+        {
+            using SafeFileHandle output = new(Descriptor, ownsHandle: false);
+            DiskSync.File(output, "standard output");
+        }
+    }
 
     public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 

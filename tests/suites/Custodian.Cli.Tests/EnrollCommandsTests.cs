@@ -71,6 +71,18 @@ public sealed class EnrollCommandsTests : CustodyTests
     }
 
     [Fact]
+    public async Task Status_AllButOneCustodianHaveLostTheKey_SaysToKeepTheOwnCopy()
+    {
+        await EnrolAsync();
+        Set.Nodes.Skip(1).ToList().ForEach(node => node.Store.Change(Set.Account, _ => Core.Account.Empty));
+
+        var told = await RunAsync("", "status");
+
+        Assert.Contains("or custodians have lost it", told.Result.GetProperty("message").GetString(), StringComparison.Ordinal);
+        Assert.Contains("keep your own copy of the key", told.Result.GetProperty("hint").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Enroll_Again_ExitsWithEight()
     {
         await EnrolAsync();

@@ -45,6 +45,7 @@ public sealed class RefreshTokenFile(string path) : IRefreshTokenStore
         {
             File.Delete(path);
             File.Delete(part);
+            DiskSync.FolderOf(path);
             return Task.CompletedTask;
         }
 
@@ -53,7 +54,7 @@ public sealed class RefreshTokenFile(string path) : IRefreshTokenStore
         {
             OwnerFile.Replace(path, part, content);
         }
-        catch (IOException) when (File.Exists(path))
+        catch (IOException error) when (error is not DiskSyncException { IsOfFolder: true } && File.Exists(path))
         {
             // A full disk still has the room of the former token, which the provider no longer takes.
             File.Delete(part);

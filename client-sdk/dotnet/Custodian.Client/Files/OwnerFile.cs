@@ -36,6 +36,7 @@ internal static class OwnerFile
     {
         Write(part, FileMode.Create, content);
         File.Move(part, path, overwrite: true);
+        DiskSync.FolderOf(path);
     }
 
     /// <summary>Writes a file, and waits until the disk has it.</summary>
@@ -44,7 +45,7 @@ internal static class OwnerFile
         using FileStream file = Create(path, mode, FileAccess.Write, FileOptions.None);
         file.Write(content);
         file.SetLength(content.Length);
-        file.Flush(flushToDisk: true);
+        DiskSync.File(file);
     }
 
     /// <summary>Opens a file for this process alone; null if another one has it open.</summary>
@@ -61,8 +62,5 @@ internal static class OwnerFile
         }
     }
 
-    internal static string MakeFolder(string path) =>
-        OperatingSystem.IsWindows()
-            ? Directory.CreateDirectory(path).FullName
-            : Directory.CreateDirectory(path, OwnerOnly | UnixFileMode.UserExecute).FullName;
+    internal static string MakeFolder(string path) => DiskSync.MakeFolder(path, isPrivate: true);
 }

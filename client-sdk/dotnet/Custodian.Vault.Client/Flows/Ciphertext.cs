@@ -47,7 +47,7 @@ internal static class Ciphertext
         }
         catch (VaultFormatException wrong)
         {
-            throw VaultException.Of(wrong);
+            throw VaultException.Of(wrong, VaultCause.ContentDamaged);
         }
     }
 }

@@ -53,7 +53,9 @@ internal sealed class ExportFlow(
         }
 
         // The list comes last, so a folder without it is an export that did not end.
+        folder.SyncNames();
         await folder.WriteAsync(ExportList.Name, _list.ToJson(), cancellation).ConfigureAwait(false);
+        folder.SyncNames();
         if (_list.Missing.Count > 0)
         {
             throw VaultException.OfSome("missing in the folder", _list.Missing);
@@ -78,6 +80,11 @@ internal sealed class ExportFlow(
             string lines = string.Concat(_list.Missing.Select(failure => $"{failure.Name}: {failure.Reason.Message}\n"));
             string note = $"These could not be read from the vault, and are missing here:\n{lines}";
             await folder.WriteAsync(paths.OfItem("", "MISSING", "text/plain", null), note, cancellation).ConfigureAwait(false);
+        }
+
+        folder.SyncNames();
+        if (_list.Missing.Count > 0)
+        {
             throw VaultException.OfSome("missing in the folder", _list.Missing);
         }
     }

@@ -9,6 +9,8 @@ internal sealed class ExportFolder(string path)
     /// <summary>The file that is being written. Only a crash leaves it behind.</summary>
     internal const string Unfinished = "unfinished.part";
 
+    private readonly List<string> _unsynced = [];
+
     /// <summary>Makes a folder in it.</summary>
     internal void Make(string folder) => OwnerFile.MakeFolder(Path.Combine(path, folder));
 
@@ -25,7 +27,7 @@ internal sealed class ExportFolder(string path)
             await using (file)
             {
                 await write(file).ConfigureAwait(false);
-                file.Flush(flushToDisk: true);
+                DiskSync.File(file);
             }
 
             File.Move(part, Path.Combine(path, name));
@@ -35,6 +37,20 @@ internal sealed class ExportFolder(string path)
             File.Delete(part);
             throw;
         }
+
+        _unsynced.Add(Path.Combine(path, name));
+    }
+
+    /// <summary>Waits until the disk has the names of all files so far. That takes one sync for each folder, and not for each file.</summary>
+    /// <exception cref="IOException">The disk fails.</exception>
+    internal void SyncNames()
+    {
+        foreach (string file in _unsynced.DistinctBy(Path.GetDirectoryName))
+        {
+            DiskSync.FolderOf(file);
+        }
+
+        _unsynced.Clear();
     }
 
     /// <summary>The same, for a text.</summary>

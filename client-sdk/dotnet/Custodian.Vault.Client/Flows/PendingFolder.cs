@@ -40,7 +40,7 @@ internal sealed class PendingFolder(string? path, TimeProvider time)
         if (path is not null)
         {
             // After a power cut, a description must not stand for a ciphertext that lacks data.
-            ciphertext.Flush(flushToDisk: true);
+            DiskSync.File(ciphertext);
             new FileVaultStore(ciphertext.Name + Description).Save(description);
         }
     }

@@ -38,7 +38,7 @@ internal sealed class ArrivingCiphertext(Func<FileStream> create) : IDisposable
     internal Stream Read(ObjectHash expected) =>
         ObjectHash.TryRead(_hash.GetCurrentHash(), out ObjectHash found) && found == expected
             ? _files
-            : throw new VaultException(VaultFailure.Untrustworthy, "the vault sent another content than the one that its owner signed");
+            : throw VaultException.ContentDamaged("the vault sent another content than the one that its owner signed");
 
     public void Dispose()
     {

@@ -187,6 +187,6 @@ internal static class Transfer
 
         return ciphertext.Length == size
             ? true
-            : throw new VaultException(VaultFailure.Untrustworthy, "the vault's content is not as long as its owner's card says");
+            : throw VaultException.ContentDamaged("the vault's content is not as long as its owner's card says");
     }
 }

@@ -39,10 +39,11 @@ internal sealed class DevIssuer : IDisposable
         PrivateFolder.Create(folder);
         using PrivateFile keyFile = PrivateFile.Claim(Path.Combine(folder, KeyFile), force);
         using PrivateFile nameFile = PrivateFile.Claim(Path.Combine(folder, NameFile), overwrite: true);
+        using PrivateFile keySetFile = PrivateFile.Claim(Path.Combine(folder, KeySetFile), overwrite: true, forEverybody: true);
         DevIssuer issuer = new(name, DevKey.Generate());
         issuer._key.Export(pem => keyFile.Commit(pem));
         nameFile.Commit(Encoding.UTF8.GetBytes(new JsonObject { ["issuer"] = name }.ToJsonString()));
-        File.WriteAllText(Path.Combine(folder, KeySetFile), issuer._key.KeySet);
+        keySetFile.Commit(Encoding.UTF8.GetBytes(issuer._key.KeySet));
         return issuer;
     }
 

@@ -23,7 +23,8 @@ internal static class NumberedKeyFile
         string name = names.First(name => !Path.Exists(name) || Has(name, key));
         if (Path.Exists(name))
         {
-            return (name, null);
+            // The command that wrote it may have ended before the disk had its name.
+            return (name, PrivateFile.SyncName(name));
         }
 
         using PrivateFile file = PrivateFile.Claim(name, overwrite: false);

@@ -30,7 +30,6 @@ internal sealed class PrivateFile : IDisposable
 
     // Kept open from its making on: another file of that name, put there meanwhile, gets nothing.
     private readonly FileStream _content;
-    private bool _committed;
 
     private PrivateFile(string path, bool overwrite, UnixFileMode mode)
     {
@@ -43,6 +42,9 @@ internal sealed class PrivateFile : IDisposable
 
     /// <summary>The file's full name.</summary>
     internal string FullPath => _path;
+
+    /// <summary>Whether the file has its name. It then stays, even if <see cref="Finish"/> has failed.</summary>
+    internal bool IsCommitted { get; private set; }
 
     /// <summary>Claims a place for the file, without touching what may be there.</summary>
     /// <param name="path">The file to be.</param>
@@ -90,10 +92,9 @@ internal sealed class PrivateFile : IDisposable
     /// <summary>Waits until the content is on the disk, and gives the file its name. Once only.</summary>
     /// <param name="former">A new name for the file that is replaced, which must exist; null if that file may be lost.</param>
     /// <returns>
-    /// Null if all went well. Otherwise a warning: the file has replaced a link, or its folder could not be synced. Then the file is there,
-    /// but a power cut now may remove it.
+    /// Null if all went well. Otherwise a warning: the file has replaced a link, or that of <see cref="SyncName"/>.
     /// </returns>
-    /// <exception cref="CommandFailedException">The disk is full, or a file of that name has come up meanwhile.</exception>
+    /// <exception cref="CommandFailedException">The disk is full or fails, or a file of that name has come up meanwhile.</exception>
     internal string? Finish(string? former = null)
     {
         string? link;
@@ -101,7 +102,7 @@ internal sealed class PrivateFile : IDisposable
         {
             using (_content)
             {
-                _content.Flush(flushToDisk: true);
+                DiskSync.File(_content);
             }
 
             link = OverwriteRule.WarningOfLink(_path);
@@ -111,21 +112,41 @@ internal sealed class PrivateFile : IDisposable
             }
 
             File.Move(_temporary, _path, _overwrite);
-            _committed = true;
+            IsCommitted = true;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             throw Unwritable(_path, error);
         }
 
-        return SyncFolder() ?? link;
+        return SyncName(_path) ?? link;
+    }
+
+    /// <summary>Waits until the disk has a file's name. After a failure the file stays, because it may be the only copy of a key.</summary>
+    /// <returns>Null, or a warning if this user may not open the folder. A power cut may then remove the file.</returns>
+    /// <exception cref="CommandFailedException">The disk fails.</exception>
+    internal static string? SyncName(string path)
+    {
+        try
+        {
+            return DiskSync.FolderOf(path) ? null : $"{path} is written, but its folder could not be synced: permission denied";
+        }
+        catch (DiskSyncException error)
+        {
+            throw new CommandFailedException(
+                ExitCode.Output,
+                "output",
+                $"a power cut may remove {path}, because the disk failed to store its name ({error.Reason})",
+                "the disk may be failing; copy the file to another disk"
+            );
+        }
     }
 
     /// <summary>Gives the place up, unless the file was committed.</summary>
     public void Dispose()
     {
         _content.Dispose();
-        if (!_committed)
+        if (!IsCommitted)
         {
             File.Delete(_temporary);
         }
@@ -137,19 +158,6 @@ internal sealed class PrivateFile : IDisposable
         if (OperatingSystem.IsWindows() || !Libc.TryLink(_path, name))
         {
             File.Move(_path, name);
-        }
-    }
-
-    private string? SyncFolder()
-    {
-        try
-        {
-            Libc.SyncFolder(FolderOf(_path));
-            return null;
-        }
-        catch (IOException error)
-        {
-            return $"{_path} is written, but its folder could not be synced: {Wording.OfFile(error)}";
         }
     }
 
@@ -198,8 +206,8 @@ internal sealed class PrivateFile : IDisposable
             ExitCode.Output,
             "output",
             $"cannot write {path}: {Wording.OfFile(error)}",
-            IsDiskFull(error)
-                ? "make room on the disk, and run the same command again"
+            error is DiskSyncException ? "the disk may be failing; name a file on another disk"
+                : IsDiskFull(error) ? "make room on the disk, and run the same command again"
                 : "name a file in a folder that exists and that you may write"
         );
 

@@ -7,8 +7,7 @@ internal static class PrivateFolder
 
     /// <summary>Makes a folder with mode 0700, and those above it, unless they are there; one that is there is left as it is.</summary>
     /// <exception cref="CommandFailedException">It cannot be made.</exception>
-    internal static void Create(string path) =>
-        Try(path, () => _ = OperatingSystem.IsWindows() ? Directory.CreateDirectory(path) : Directory.CreateDirectory(path, OwnerOnly));
+    internal static void Create(string path) => Try(path, () => DiskSync.MakeFolder(path, isPrivate: true));
 
     /// <summary>Keeps other users out of a folder that is there.</summary>
     /// <exception cref="CommandFailedException">It belongs to another user.</exception>

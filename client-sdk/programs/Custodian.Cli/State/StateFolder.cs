@@ -94,6 +94,7 @@ internal sealed class StateFolder
             if (Directory.Exists(_path))
             {
                 Directory.Delete(_path, recursive: true);
+                DiskSync.FolderOf(_path);
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -23,6 +23,9 @@ public sealed class DamagedContentTests
         Assert.NotEqual(0, status);
         Assert.True(failure.GetProperty("rest_is_written").GetBoolean());
         Assert.Matches("Changed, version 1 .*; Cut, version 1 ", failure.GetProperty("message").GetString());
+        (string changed, string cut) = ((await anna.SayAsync(["get", "Changed"])).Messages, (await anna.SayAsync(["get", "Cut"])).Messages);
+        Assert.Contains("this item is damaged in the vault", changed, StringComparison.Ordinal);
+        Assert.DoesNotMatch("reset|--restored", output + changed + cut);
         Assert.Equal(30_000, new FileInfo(Assert.Single(Directory.GetFiles(anna.Folder["export/attributes"]))).Length);
         vault.TakeErrors();
 

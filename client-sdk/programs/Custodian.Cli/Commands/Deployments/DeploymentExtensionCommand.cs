@@ -67,7 +67,7 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
         var archives = extensions.ToDictionary(one => one.ArchiveName, one => one.Zip());
         if (parsed.GetValue(_out) is { } folder)
         {
-            Write(folder, archives);
+            Write(reporter, folder, archives);
         }
 
         Report(reporter, fingerprint, published, archives, check);
@@ -120,14 +120,15 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
         }
     }
 
-    private static void Write(string folder, Dictionary<string, byte[]> archives)
+    private static void Write(Reporter reporter, string folder, Dictionary<string, byte[]> archives)
     {
         try
         {
-            Directory.CreateDirectory(folder);
+            DiskSync.MakeFolder(folder);
             foreach ((string name, byte[] archive) in archives)
             {
-                File.WriteAllBytes(Path.Combine(folder, name), archive);
+                using PrivateFile file = PrivateFile.Claim(Path.Combine(folder, name), overwrite: true, forEverybody: true);
+                reporter.WarnIfUnsynced(file.Commit(archive));
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)

@@ -109,15 +109,15 @@ internal sealed class SheetMaking
         await dialogue.WarnOfSilenceAsync(cancellation);
         byte[] html = Encoding.UTF8.GetBytes(page(new PrintedSheet(draft.Code, draft.Kind, draft.Wait, App(call))));
         SheetSummary? made = null;
-        call.Reporter.WarnIfUnsynced(file.Commit(html));
         try
         {
+            call.Reporter.WarnIfUnsynced(file.Commit(html));
             made = await dialogue.FinishAsync(file.FullPath, cancellation);
         }
         finally
         {
             Array.Clear(html);
-            if (made is null || dialogue.IsPrinted)
+            if (file.IsCommitted && (made is null || dialogue.IsPrinted))
             {
                 Remove(call.Reporter, file.FullPath);
             }
@@ -209,6 +209,7 @@ internal sealed class SheetMaking
         try
         {
             File.Delete(path);
+            DiskSync.FolderOf(path);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

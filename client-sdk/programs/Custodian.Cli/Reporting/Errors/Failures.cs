@@ -110,12 +110,14 @@ internal static class Failures
         (string message, string hint) = remains.IsEmpty
             ? (
                 "no key is enrolled for this account",
-                "check that you logged in as the user who enrolled, and that the set file is that of the same app; if a service or only you "
-                    + "keep the key of your vault, custody vault takes --service or --root"
+                "if you have enrolled one, keep your own copy of it, and check that you logged in as the same user, with the set file of "
+                    + "the same app; if a service or only you keep the key of your vault, custody vault takes --service or --root"
             )
             : (
-                $"the key was deleted, but a part of it that nobody can use is still at {NodeReport.Join(remains)}",
-                "custody delete --owner-key FILE removes it; if you have no owner key, ask the operators to run custodian account destroy"
+                $"the key was deleted, or custodians have lost it: only a part that nobody can use is still at {NodeReport.Join(remains)}",
+                "unless you deleted it yourself, keep your own copy of the key, because it may be the only one. To enrol it again, first "
+                    + "remove that part with custody delete --owner-key FILE; if you have no owner key, ask the operators to run custodian "
+                    + "account destroy"
             );
         return new CommandFailedException(ExitCode.NoRecord, "no_record", message, hint) { Nodes = nodes };
     }

@@ -69,6 +69,13 @@ internal static class VaultFailures
                 message,
                 "compress the file, or split it into parts and store each; removing other items does not help"
             ),
+            VaultCause.ContentDamaged => new(
+                ExitCode.Failed,
+                "vault_untrustworthy",
+                message,
+                "this item is damaged in the vault, but the others may be fine. If you have the original, store it again; otherwise send "
+                    + "this message to the makers of the app, who may have a backup"
+            ),
             VaultCause.FormerKeys => new(
                 ExitCode.Conflict,
                 "root_is_changing",

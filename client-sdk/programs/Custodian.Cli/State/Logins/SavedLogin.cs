@@ -64,6 +64,7 @@ internal sealed class SavedLogin : TokenSource
         {
             File.Delete(folder[KeptLogin.FileName]);
             File.Delete(folder[KeptLogin.FileName + ".part"]);
+            DiskSync.FolderOf(folder[KeptLogin.FileName]);
         }
     }
 

@@ -64,11 +64,11 @@ internal sealed record OutputFolder(string Root, int Last)
 
             // This fails if another run has taken the number. A crash after it leaves a whole version that is not the current one.
             Directory.Move(draft, Next);
-            Libc.SyncFolder(Root);
+            DiskSync.FolderOf(Next);
 
             File.CreateSymbolicLink(draft, Path.GetFileName(Next));
             Libc.ReplaceLink(draft, Current);
-            Libc.SyncFolder(Root);
+            DiskSync.FolderOf(Current);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -101,18 +101,22 @@ internal sealed record OutputFolder(string Root, int Last)
 
     private static void WriteDraft(string draft, Dictionary<string, byte[]> files)
     {
-        List<string> folders = [];
+        List<string> made = [];
         foreach ((string name, byte[] content) in files)
         {
             string path = Path.Combine(draft, name);
-            MakeFolder(Path.GetDirectoryName(path)!, folders);
+            MakeFolder(Path.GetDirectoryName(path)!, made);
             using FileStream file = new(path, FileMode.CreateNew, FileAccess.Write);
             SetMode(path, Readable);
             file.Write(content);
-            file.Flush(flushToDisk: true);
+            DiskSync.File(file);
+            made.Add(path);
         }
 
-        folders.ForEach(Libc.SyncFolder);
+        foreach (string path in made.DistinctBy(Path.GetDirectoryName))
+        {
+            DiskSync.FolderOf(path);
+        }
     }
 
     private static void MakeFolder(string folder, List<string> made)

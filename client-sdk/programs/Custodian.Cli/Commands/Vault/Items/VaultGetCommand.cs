@@ -158,7 +158,9 @@ internal static class VaultGetCommand
     {
         try
         {
-            return await read(destination, cancellation);
+            VaultCard card = await read(destination, cancellation);
+            destination.Flush();
+            return card;
         }
         catch (IOException error) when (error is not TemporaryFileException)
         {
