@@ -32,6 +32,9 @@ internal sealed class HsmException(
     /// <summary>Whether several tokens have the label that was asked for. The message names their serial numbers.</summary>
     public bool IsOfAmbiguousToken => Function == TokenChoice.Check;
 
+    /// <summary>Whether the login was left out, because SoftHSM has no room to write its token again.</summary>
+    public bool IsOfTokenDisk => Function == SoftHsmFolder.RoomCheck;
+
     /// <summary>The module's CK_RV, or the TPM's response code; 0 if the failure was found outside a call.</summary>
     public ulong ReturnValue { get; } = returnValue;
 

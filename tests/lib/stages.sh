@@ -55,6 +55,7 @@ tagged endtoend endtoend-notices "mails and webhooks, while servers and replicas
 tagged endtoend endtoend-hsm "nodes on a TPM and on KMS; an HSM that is killed, stopped and starved under load"
 tagged endtoend endtoend-keys "a node's keys: rotated, adopted, retired and cloned"
 tagged endtoend endtoend-restores "restores, witnesses, and faults of a node's disk"
+tagged endtoend endtoend-disks "disks that lose writes, freeze, fill up or lose power; needs root"
 tagged endtoend endtoend-node "the operators' other commands, and overload"
 tagged endtoend endtoend-rest "what users do, broken connections, secrets in memory, and released data"
 

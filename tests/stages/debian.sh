@@ -275,6 +275,8 @@ until_true inside systemctl is-failed custodian
 
 inside dpkg --purge custodian 2>/dev/null
 [ -e "$system/var/lib/custodian/custodian.db" ] || fail "purging the package deleted the database"
+dead=$(inside find /etc/systemd/system -name 'custodian*' -xtype l)
+[ -z "$dead" ] || fail "purging the packages left dead links: $dead"
 
 echo "making a node and a vault with one command each"
 rm -rf "$system"/{etc,var/lib,etc/default}/custodian{,-vault} "$system"/etc/systemd/system/custodian*.service.d "$system/root/vault.json"
@@ -328,7 +330,8 @@ done
 has_tpm_rights() { [[ $(inside id -nG custodian) == *tss* ]] || [ -e "$system/etc/systemd/system/custodian.service.d" ]; }
 lose_machine() {
   inside systemctl disable --now custodian 2>/dev/null
-  inside dpkg --purge custodian >/dev/null 2>&1
+  inside dpkg --purge custodian >"$work/purge" 2>&1
+  [ ! -e "$system/var/lib/custodian/tpm-keys.json" ] || grep -q 'stay in the TPM' "$work/purge" || fail "purging does not mention the TPM"
   inside deluser --quiet --system custodian
   rm -rf "$system"/{etc,var/lib,var/backups,etc/default}/custodian "$system/etc/systemd/system/custodian.service.d"
   inside apt-get install -y /root/custodian.deb >"$work/apt" 2>&1 || fail "$(tail "$work/apt")"

@@ -61,7 +61,9 @@ internal sealed class Pkcs11Driver(Pkcs11HsmOptions options) : IHsmDriver
             using var connection = TokenConnection.Open(options);
             try
             {
-                return act(connection);
+                var result = act(connection);
+                connection.Folder?.Sync();
+                return result;
             }
             catch (HsmException e)
             {

@@ -39,6 +39,14 @@ internal static class TpmResponse
             0x101 => (HsmErrorClass.Fatal, "The TPM has failed its own test; restart the machine"),
             0x14B => (HsmErrorClass.Fatal, "The TPM has no room for another persistent key; retire an older wrap key first"),
             0x901 => (HsmErrorClass.Fatal, "A session of another program has been idle for too long; end other commands that use the TPM"),
+            NoRoomForSessions or 0x905 => (
+                HsmErrorClass.Fatal,
+                "Other programs have used up the TPM's sessions; end those programs, and run 'tpm2_flushcontext -s' and 'tpm2_flushcontext -l'"
+            ),
+            NoRoomForObjects or 0x906 => (
+                HsmErrorClass.Fatal,
+                "Other programs have used up the TPM's room for keys; end those programs, and run 'tpm2_flushcontext -t'"
+            ),
             _ when code >> 16 == TctiLayer => (HsmErrorClass.Fatal, "The TPM does not answer"),
             _ => (HsmErrorClass.Fatal, "The TPM refuses a command"),
         };

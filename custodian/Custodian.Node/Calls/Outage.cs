@@ -12,7 +12,13 @@ internal sealed class Outage(Readiness readiness, WitnessedLog auditLog)
     /// <summary>The least delay that Describe shows in an outage. Older clients know only the delay, and hold back for it.</summary>
     internal const long RetryAfterMs = 30_000;
 
-    private static readonly ReadinessPart[] NeededParts = [ReadinessPart.Hsm, ReadinessPart.Storage, ReadinessPart.Presence];
+    private static readonly ReadinessPart[] NeededParts =
+    [
+        ReadinessPart.Hsm,
+        ReadinessPart.Storage,
+        ReadinessPart.Commits,
+        ReadinessPart.Presence,
+    ];
 
     private volatile KeyInventory? _keys;
 

@@ -21,6 +21,7 @@ internal static class BackupCommand
             """
             Writes a consistent copy of the database. The node may be serving or stopped. The copy opens only with the same HSM keys.
             A restored node has forgotten the attempts made since the backup, so restore only a database that is lost.
+            If a 'custodian keys' or 'custodian restore' is running, it waits for its end.
             PostgreSQL is backed up with its own tools instead.
             Exit status 5, with --keep: the backup has findings.
             """,
@@ -46,13 +47,13 @@ internal static class BackupCommand
     )
     {
         SharedRestore.RefuseBackup(configuration);
-        configuration.RequireAccessToData();
+        configuration.RequireDatabase();
         if (keep is null && Path.Exists(to))
         {
             throw new OperatorException($"{to} is there already; name a new file");
         }
 
-        await using KeyLock keyLock = await KeyLock.TakeAsync(configuration, cancellation, shared: true);
+        await using KeyLock keyLock = await KeyLock.ShareAsync(configuration, cancellation);
         if (keep is { } count)
         {
             to = await ScheduledBackup.AddAsync(configuration, to, count, cancellation);

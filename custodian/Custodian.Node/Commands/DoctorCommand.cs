@@ -13,8 +13,6 @@ namespace Custodian.Node.Commands;
 /// </summary>
 internal static class DoctorCommand
 {
-    private const string Loss = "guessed attempts are free again, and users lose records that they have just stored";
-
     /// <param name="Module">The path of the module, the TCTI or the region.</param>
     /// <param name="Token">Null if the HSM is no PKCS#11 token.</param>
     /// <param name="FormerIssuers">Null if every account has its issuer.</param>
@@ -103,7 +101,7 @@ internal static class DoctorCommand
         CloneProof? proof = wish.CheckProof is { } file ? CloneProof.Read(file) : null;
         DatabaseFinding[] backup = BackupAge.Examine(configuration, sql => NodeDatabase.ReadIdentity(sql).CreatedMs);
         IReadOnlyList<DatabaseFinding> database = proof is null
-            ? [.. DatabaseExaminer.Examine(configuration.Database, Loss), .. backup]
+            ? [.. DatabaseExaminer.Examine(configuration.Database, configuration.Loss), .. backup]
             : [];
         bool hasDatabase = HasDatabase(configuration);
         EvaluationMode mode = configuration.Hsm.ModeFor(ModeOf(hasDatabase ? configuration.Database : null, proof, wish));

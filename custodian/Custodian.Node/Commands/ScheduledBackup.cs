@@ -12,7 +12,6 @@ internal static class ScheduledBackup
     /// <exception cref="OperatorException">The disk is too full, or the backup has findings.</exception>
     internal static async Task<string> AddAsync(NodeConfiguration configuration, string folder, int keep, CancellationToken cancellation)
     {
-        configuration.RequireDatabase();
         long createdMs = NodeDatabase.ReadIdentity(configuration.Database).CreatedMs;
         using BackupSeries series = await BackupSeries.OpenAsync(folder, keep, configuration.Name, createdMs, cancellation);
         series.RequireSpace(configuration.DatabaseFile);

@@ -1,5 +1,6 @@
 using Custodian.Node.Keys;
 using Custodian.Server.Files;
+using Custodian.Server.Operating;
 using Custodian.Server.Tls;
 
 namespace Custodian.Node.Commands;
@@ -21,6 +22,7 @@ internal static class ServeCommand
     {
         configuration.RequireRollbackWatch();
         using FileClaim? alone = ServeAlone(configuration);
+        ServerStart.Begin(configuration);
         ReadyFile.Forget(readyFile);
         ServerCertificate certificate = ServerCertificate.Load(configuration.Tls);
 

@@ -11,10 +11,12 @@ namespace Custodian.Node.Commands;
 /// <summary><c>custodian status</c>: shows what the node holds, and whether it works.</summary>
 internal static class StatusCommand
 {
+    /// <remarks>The evaluation mode is not authentic, and the keys and refused accounts are null, if the login was left out.</remarks>
     private sealed record Status(
         string NodeId,
         IReadOnlyList<string> Sets,
         string Serving,
+        string? Version,
         IReadOnlyList<ReplicaReport>? Replicas,
         IReadOnlyList<string> Warnings,
         DeploymentReport? Deployment,
@@ -27,8 +29,8 @@ internal static class StatusCommand
         int SchemaVersion,
         long DatabaseBytes,
         DateTime? LastBackup,
-        Keys Keys,
-        Tampered Tampered,
+        Keys? Keys,
+        Tampered? Tampered,
         IReadOnlyList<ThrottleCommand.Throttled>? Throttled,
         WitnessReport Witnesses,
         RestorationReport? Restored,
@@ -49,14 +51,14 @@ internal static class StatusCommand
         return common.Build(
             "status",
             """
-            Shows whether the node answers and is ready, what it holds, and whether its HSM works. Also shows when its certificate ends, whether its
+            Shows whether the node answers and is ready, its version, what it holds, and whether its HSM works. Also shows when its certificate ends, whether its
             issuers have keys, whether other nodes witness the audit log, and since when a restored database lacks attempts.
             Shows the age of the last backup, and warns if backups are overdue, or if a new servers.json needs a restart.
             Names accounts that the node refused because their rows were edited. Only 'custodian verify' checks all accounts.
             Lists the throttled accounts.
             For each retired or gone node, counts the records and sheets here that still name it. A retired node says whether it may close.
             With replicas, lists the live ones and their leader, and asks only the one at 'listen'.
-            Exit status 4: the node does not answer or is not ready. 5: it is ready, but its HSM lacks the key of some records, or the last backup is older than backup:max_age_days.
+            Exit status 4: the node does not answer or is not ready. 5: it is ready, but its HSM lacks the key of some records, a disk takes no writes, PostgreSQL lacks an index or a constraint, or the last backup is older than backup:max_age_days.
             """,
             [],
             (parsed, configuration, cancellation) => RunAsync(common, parsed, configuration, cancellation)
@@ -74,6 +76,7 @@ internal static class StatusCommand
         Task<string[]> unreached = WitnessClient.FindUnreachedAsync(common.ReadWitnesses(parsed), cancellation);
         ReadyAnswer serving = await ReadyProbe.AskAsync(configuration, TimeProvider.System, cancellation);
         string[] warnings = [.. serving.Warnings, .. startProblems, .. configuration.Hsm.Device.Warnings];
+        using IDisposable guard = FrozenDisk.Guard(configuration, serving);
         try
         {
             return await PrintAsync(configuration, serving, warnings, await unreached, parsed.GetValue(common.Json), cancellation);
@@ -97,58 +100,90 @@ internal static class StatusCommand
         CancellationToken cancellation
     )
     {
-        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
-        await runtime.Hsm.ProbeAsync(cancellation);
-        StoreStatus store = await runtime.Store.ReadStatusAsync(cancellation);
-        KeyUse use = await runtime.Store.Database.ScanAsync(KeyTables.ReadUse, cancellation);
-        KeyStatus keys = await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation);
-        var backup = BackupAge.Of(configuration, runtime.CreatedMs);
-        warnings =
-        [
-            .. warnings,
-            .. backup?.Warning is { } overdue ? [overdue] : (string[])[],
-            .. configuration.FindBrokenChain() is { IsSure: true } chain ? [chain.Found] : (string[])[],
-            .. KeptClaims.FindProblems(configuration.Database, configuration.Issuers),
-            .. keys.MissingKeyWarnings.Concat(keys.UnfinishedRotationWarnings).Select(key => $"{key.Label}: {key.Why}"),
-        ];
+        (NodeRuntime? opened, string hsm) = await TryOpenAsync(configuration, cancellation);
+        await using NodeRuntime? runtime = opened;
+        DatabaseOptions database = configuration.Database;
+        StoreStatus store = runtime is null ? database.Read(StatusQuery.ReadUnchecked) : await runtime.Store.ReadStatusAsync(cancellation);
+        var backup = BackupAge.Of(configuration, NodeDatabase.ReadIdentity(database).CreatedMs);
+        DatabaseFinding[] findings = DatabaseExaminer.FindWarnings(configuration.Database, configuration.Loss);
         var status = new Status(
             configuration.NodeId.Value,
             [.. configuration.Sets.Select(s => s.Value)],
             serving.Text,
-            ReplicaReport.ReadAll(configuration.Database),
-            await LogCommand.CompareKeysAsync(runtime, cancellation) is { } difference ? [.. warnings, difference] : warnings,
+            serving.Version,
+            ReplicaReport.ReadAll(database),
+            [
+                .. warnings,
+                .. backup?.Warning is { } overdue ? [overdue] : (string[])[],
+                .. configuration.FindBrokenChain() is { IsSure: true } chain ? [chain.Found] : (string[])[],
+                .. KeptClaims.FindProblems(database, configuration.Issuers),
+                .. findings.Select(finding => finding.Text),
+            ],
             DeploymentReport.Of(configuration),
-            $"{configuration.Hsm.Device.Describe(runtime.Token)}, passes its test",
-            runtime.Evaluation,
+            hsm,
+            runtime?.Evaluation ?? NodeMode.Claimed(database),
             store.Accounts,
             store.Records.ToDictionary(r => r.Key.ToString().ToUpperInvariant(), r => r.Value),
-            await DepartureReport.ReadAllAsync(runtime.Store, configuration.Departures, cancellation),
+            Departures: null,
             store.AuditEntries,
             store.SchemaVersion,
             store.DatabaseBytes,
             backup?.Last,
-            KeysOf(keys, use),
-            TamperedOf(store),
-            await ThrottleCommand.ReadAllAsync(runtime.Store, cancellation),
-            WitnessReport.Of(await runtime.Store.Database.ReadAsync(LogTable.ReadSafe, cancellation), runtime.Store.Time.GetUtcNow()) with
-            {
-                Unreached = unreached,
-                Forked =
-                [
-                    .. (await runtime.Store.Database.ReadAsync(WitnessTables.ReadForks, cancellation))
-                        .Select(fork => fork.Node.Value)
-                        .Distinct(),
-                ],
-            },
+            Keys: null,
+            runtime is null ? null : TamperedOf(store),
+            Throttled: null,
+            database.Read(sql => ReadWitnesses(sql, database.Clock) with { Unreached = unreached }),
             RestorationReport.Of(store.Restoration, store.LimitedRecords),
             ServerCertificate.FindEnd(configuration.Tls),
             await Task.WhenAll(configuration.Issuers.Select(issuer => IssuerKeyProbe.TakeAsync(issuer, cancellation)))
         );
+        status = runtime is null ? status : await AddSealedPartsAsync(status, runtime, cancellation);
         Terminal.Print(json, status, text => Write(status, serving, backup, text));
+        bool isSound = status.Keys is { Lacking: null } && findings.All(finding => finding.Fitness != DatabaseFitness.Unfit);
         return serving.IsReady != true ? ExitCode.NotReady
-            : status.Keys.Lacking is null && backup is not { Fails: true } ? ExitCode.Done
+            : isSound && backup is not { Fails: true } ? ExitCode.Done
             : ExitCode.Findings;
     }
+
+    /// <returns>The node, or null if a login would damage SoftHSM's token; and the line about the HSM.</returns>
+    private static async Task<(NodeRuntime?, string)> TryOpenAsync(NodeConfiguration configuration, CancellationToken cancellation)
+    {
+        try
+        {
+            NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
+            return (runtime, $"{configuration.Hsm.Device.Describe(runtime.Token)}, passes its test");
+        }
+        catch (HsmException refusal) when (refusal.IsOfTokenDisk)
+        {
+            return (null, configuration.Hsm.Device.Explain(refusal));
+        }
+    }
+
+    /// <summary>Tests the HSM, and adds what only it can open.</summary>
+    private static async Task<Status> AddSealedPartsAsync(Status status, NodeRuntime runtime, CancellationToken cancellation)
+    {
+        await runtime.Hsm.ProbeAsync(cancellation);
+        KeyUse use = await runtime.Store.Database.ScanAsync(KeyTables.ReadUse, cancellation);
+        KeyStatus keys = await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation);
+        return status with
+        {
+            Warnings =
+            [
+                .. status.Warnings,
+                .. keys.MissingKeyWarnings.Concat(keys.UnfinishedRotationWarnings).Select(key => $"{key.Label}: {key.Why}"),
+                .. await LogCommand.CompareKeysAsync(runtime, cancellation) is { } difference ? [difference] : (string[])[],
+            ],
+            Departures = await DepartureReport.ReadAllAsync(runtime.Store, runtime.Configuration.Departures, cancellation),
+            Keys = KeysOf(keys, use),
+            Throttled = await ThrottleCommand.ReadAllAsync(runtime.Store, cancellation),
+        };
+    }
+
+    private static WitnessReport ReadWitnesses(Sql sql, TimeProvider clock) =>
+        WitnessReport.Of(LogTable.ReadSafe(sql), clock.GetUtcNow()) with
+        {
+            Forked = [.. WitnessTables.ReadForks(sql).Select(fork => fork.Node.Value).Distinct()],
+        };
 
     private static Keys KeysOf(KeyStatus keys, KeyUse use)
     {
@@ -175,12 +210,13 @@ internal static class StatusCommand
     private static void Write(Status status, ReadyAnswer serving, BackupAge? backup, TextWriter text)
     {
         text.WriteLine($"node      {status.NodeId}, sets {string.Join(", ", status.Sets)}");
-        text.WriteLine($"serving   {status.Serving}{(status.Keys.Lacking is null ? "" : "; some records do not open")}");
-        foreach (LackingKey key in status.Keys.Lacking ?? [])
+        text.WriteLine($"serving   {status.Serving}{(status.Keys?.Lacking is null ? "" : "; some records do not open")}");
+        foreach (LackingKey key in status.Keys?.Lacking ?? [])
         {
             text.WriteLine($"FAILING   {key.Text}; {LackingKey.Remedy}");
         }
 
+        text.WriteLine($"version   {serving.VersionText}");
         ReplicaReport.WriteAll(status.Replicas, text);
         foreach (string warning in status.Warnings)
         {
@@ -212,16 +248,16 @@ internal static class StatusCommand
         text.WriteLine($"database  {status.DatabaseBytes} bytes, schema {status.SchemaVersion}");
         text.WriteLine($"backup    {backup?.Text ?? "unknown: the tools of PostgreSQL make it"}");
         text.WriteLine(
-            status.Keys.Refused is { } refused
-                ? $"keys      {refused}"
-                : $"keys      seal {status.Keys.Seal}, {(status.Keys.Wrap is { } wrap ? $"wrap {wrap}" : "no wrap key")}, audit {status.Keys.Audit}"
-                    + (status.Keys.RecordsToReseal == 0 ? "" : $"; {status.Keys.RecordsToReseal} records are under older seal keys")
+            status.Keys is null ? "keys      unknown without the HSM"
+            : status.Keys.Refused is { } refused ? $"keys      {refused}"
+            : $"keys      seal {status.Keys.Seal}, {(status.Keys.Wrap is { } wrap ? $"wrap {wrap}" : "no wrap key")}, audit {status.Keys.Audit}"
+                + (status.Keys.RecordsToReseal == 0 ? "" : $"; {status.Keys.RecordsToReseal} records are under older seal keys")
         );
         text.WriteLine(
-            status.Tampered.Noticed == 0
-                ? "tampered  no refused accounts; 'custodian verify' checks all"
-                : $"tampered  {status.Tampered.Noticed} accounts were refused, the first at {status.Tampered.FirstNoticed}; {status.Tampered.StillRefused} "
-                    + "of them are still refused; 'custodian verify' names what is wrong"
+            status.Tampered is null ? "tampered  unknown without the HSM"
+            : status.Tampered.Noticed == 0 ? "tampered  no refused accounts; 'custodian verify' checks all"
+            : $"tampered  {status.Tampered.Noticed} accounts were refused, the first at {status.Tampered.FirstNoticed}; {status.Tampered.StillRefused} "
+                + "of them are still refused; 'custodian verify' names what is wrong"
         );
         foreach (ThrottleCommand.Throttled account in status.Throttled ?? [])
         {

@@ -132,7 +132,7 @@ internal sealed class HealthLoop(
         switch (failure)
         {
             case HsmException hsm:
-                ServerLog.HsmLost(Logger, hsm.Class, hsm.Function, hsm.ReturnValue);
+                ServerLog.HsmLost(Logger, hsm.Class, hsm.Function, hsm.ReturnValue, hsm.Message.TrimEnd('.'));
                 break;
             case TimeoutException:
                 ServerLog.HsmSilent(Logger, pace.ProbeLimit);

@@ -64,6 +64,8 @@ internal sealed record NodeConfiguration : ServerSettings
     /// <summary>Whether the node may serve from PostgreSQL without witnesses.</summary>
     internal bool AcceptsUnnoticedRollback { get; init; }
 
+    internal override string Loss => "guessed attempts are free again, and users lose records that they have just stored";
+
     internal override DatabaseOptions Database =>
         NodeDatabase.Options(Path.Combine(DataFolder, "custodian.db")) with
         {

@@ -6,9 +6,9 @@ internal static partial class ServerLog
     [LoggerMessage(
         2,
         LogLevel.Error,
-        "the HSM failed its test ({ErrorClass}, {Function}, CK_RV {ReturnValue}); the node is not ready until it passes"
+        "the HSM failed its test ({ErrorClass}, {Function}, code {ReturnValue}): {Why}; the node is not ready until it passes"
     )]
-    internal static partial void HsmLost(ILogger logger, HsmErrorClass errorClass, string function, ulong returnValue);
+    internal static partial void HsmLost(ILogger logger, HsmErrorClass errorClass, string function, ulong returnValue, string why);
 
     [LoggerMessage(3, LogLevel.Information, "the HSM passes its test again; the node is ready")]
     internal static partial void HsmBack(ILogger logger);

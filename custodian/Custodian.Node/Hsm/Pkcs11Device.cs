@@ -39,6 +39,11 @@ internal sealed record Pkcs11Device(string Module, string Label, string? Serial 
 
     internal override string Explain(HsmException failure)
     {
+        if (failure.IsOfTokenDisk)
+        {
+            return $"the HSM's {Name} was not asked: {failure.Message.TrimEnd('.')}";
+        }
+
         string call =
             failure.ReturnValue == 0 || failure.Message.Contains(failure.Function, StringComparison.Ordinal)
                 ? ""

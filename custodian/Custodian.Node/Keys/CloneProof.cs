@@ -122,7 +122,8 @@ internal sealed record CloneProof
     {
         using var stream = new FileStream(file, FileMode.CreateNew, FileAccess.Write);
         JsonSerializer.Serialize(stream, this, Terminal.Json);
-        stream.Flush(flushToDisk: true);
+        DiskSync.File(stream);
+        DiskSync.FolderOf(file);
     }
 
     /// <summary>Whether nobody has changed the proof since its token made it.</summary>

@@ -1,3 +1,4 @@
+using Custodian.Server.Files;
 using Custodian.Server.Replicas;
 
 namespace Custodian.Node.Keys;
@@ -16,6 +17,8 @@ internal sealed class KeyLock : IAsyncDisposable
     private const string Held =
         "another 'custodian keys', 'custodian restore' or 'custodian backup' is running on this node; wait for its end";
 
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(200);
+
     private readonly FileStream? _file;
     private readonly Lease? _lease;
 
@@ -24,13 +27,30 @@ internal sealed class KeyLock : IAsyncDisposable
     /// <summary>Takes the lock. It locks nothing if there is no database, and so nothing to protect.</summary>
     /// <exception cref="OperatorException">Another command holds the lock.</exception>
     /// <exception cref="StorageException">The shared database cannot be reached.</exception>
-    internal static async Task<KeyLock> TakeAsync(NodeConfiguration configuration, CancellationToken cancellation, bool shared = false)
+    internal static async Task<KeyLock> TakeAsync(NodeConfiguration configuration, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
         DatabaseOptions database = configuration.Database;
         return !database.Exists() ? new(null, null)
             : database.IsShared ? new(null, await Lease.TryTakeAsync(database, LeaseName) ?? throw new OperatorException(Held))
-            : new(OpenFile(Path.Combine(configuration.DataFolder, "keys.lock"), shared), null);
+            : new(TryOpenFile(configuration, shared: false) ?? throw new OperatorException(Held), null);
+    }
+
+    /// <summary>Shares the lock for the backup of a file. It waits for other commands, because a timer would only try again a day later.</summary>
+    internal static async Task<KeyLock> ShareAsync(NodeConfiguration configuration, CancellationToken cancellation)
+    {
+        FileStream? file;
+        for (int tries = 0; (file = TryOpenFile(configuration, shared: true)) is null; tries++)
+        {
+            if (tries == 0)
+            {
+                Terminal.Note("waiting for the end of a 'custodian keys', 'custodian restore' or 'custodian move' on this node");
+            }
+
+            await Task.Delay(RetryDelay, TimeProvider.System, cancellation);
+        }
+
+        return new(file, null);
     }
 
     /// <summary>
@@ -53,17 +73,19 @@ internal sealed class KeyLock : IAsyncDisposable
         return _lease?.DisposeAsync() ?? ValueTask.CompletedTask;
     }
 
-    private static FileStream OpenFile(string path, bool shared)
+    /// <summary>Null if another command holds the lock.</summary>
+    private static FileStream? TryOpenFile(NodeConfiguration configuration, bool shared)
     {
+        string path = Path.Combine(configuration.DataFolder, "keys.lock");
         try
         {
             return shared
                 ? new FileStream(path, FileMode.OpenOrCreate, FileAccess.Read, FileShare.Read)
                 : new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
-        catch (IOException held) when (File.Exists(path))
+        catch (IOException held) when (held.HResult == FileClaim.Held)
         {
-            throw new OperatorException(Held, inner: held);
+            return null;
         }
     }
 }

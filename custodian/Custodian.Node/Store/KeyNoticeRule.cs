@@ -22,7 +22,8 @@ internal static class KeyNoticeRule
 
     private static NoticeKind[] OfCharge(StoredRecord before, StoredRecord charged) =>
         charged.AttemptsRemaining == 0 ? [NoticeKind.KeyLocked]
-        : before.PlaceholderToReplace is not null || charged.RealCharges.Count() == FirstToldAttempt ? [NoticeKind.KeyAttempts]
+        : charged.RealCharges.Count() < FirstToldAttempt ? []
+        : charged.RealCharges.Count() == FirstToldAttempt || before.PlaceholderToReplace is not null ? [NoticeKind.KeyAttempts]
         : [];
 
     private static NoticeKind[] OfActivation(Account before, Account after, bool isFreshStart) =>

@@ -71,14 +71,13 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
         CancellationToken cancellation
     )
     {
-        (int accounts, int refused) = (0, 0);
+        int refused = 0;
         for (long? next = RowKeys.Lowest; next is { } from; )
         {
             List<(long Id, byte[] Row)> page = await database
                 .ReadAsync(sql => IsMarked(sql) ? AccountPages.ReadOne(sql, from, pageSize) : [], cancellation)
                 .ConfigureAwait(false);
             bool[] areRefused = await Task.WhenAll(page.Select(account => IsRefusedAsync(limit(account.Row)))).ConfigureAwait(false);
-            accounts += page.Count;
             refused += areRefused.Count(isRefused => isRefused);
             next = page.Count == 0 ? null : RowKeys.After(page[^1].Id);
         }
@@ -86,7 +85,10 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
         await database
             .WriteAsync(sql => sql.Run("UPDATE node SET is_copy = ?1 WHERE is_copy = ?2", Limited, Marked), WriteTurn.Patient, cancellation)
             .ConfigureAwait(false);
-        return (accounts, refused);
+
+        // The pages above end as soon as another process has finished, so they do not tell the number.
+        long accounts = await database.ScanAsync(sql => sql.Number("SELECT count(*) FROM accounts"), cancellation).ConfigureAwait(false);
+        return ((int)accounts, refused);
     }
 
     /// <summary>

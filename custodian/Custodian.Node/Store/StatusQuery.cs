@@ -15,22 +15,31 @@ internal static class StatusQuery
         List<RefusedAccount> refused = RefusedAccounts.Read(sql, MostRefused);
         int still = refused.Count(account => sql.InSnapshot(_ => accounts.TryLoad(sql, account.Row)) is null);
         return sql.InSnapshot(_ =>
-        {
-            Restoration? restoration = restore.Read(sql);
-            return new StoreStatus(
-                sql.SchemaVersion,
-                sql.Number("SELECT count(*) FROM accounts"),
-                CountRecords(sql),
-                sql.Number("SELECT count(*) FROM audit"),
-                tamperedSeen,
-                refused,
-                still,
-                restoration,
-                restoration is null ? 0 : NodeRestore.CountLimited(sql),
-                sql.Size
-            );
-        });
+            Count(sql, restore.Read(sql)) with
+            {
+                TamperedSeen = tamperedSeen,
+                Refused = refused,
+                StillRefused = still,
+            }
+        );
     }
+
+    /// <summary>The same without the node's secrets, so it leaves out the refused accounts.</summary>
+    internal static StoreStatus ReadUnchecked(Sql sql) => sql.InSnapshot(_ => Count(sql, RestoreSteps.ReadRow(sql, NodeRestore.Words)));
+
+    private static StoreStatus Count(Sql sql, Restoration? restoration) =>
+        new(
+            sql.SchemaVersion,
+            sql.Number("SELECT count(*) FROM accounts"),
+            CountRecords(sql),
+            sql.Number("SELECT count(*) FROM audit"),
+            TamperedSeen: 0,
+            Refused: [],
+            StillRefused: 0,
+            restoration,
+            restoration is null ? 0 : NodeRestore.CountLimited(sql),
+            sql.Size
+        );
 
     private static Dictionary<RecordState, long> CountRecords(Sql sql)
     {

@@ -21,6 +21,11 @@ internal sealed class FileCheck(Sql sql, VerificationReport report)
             );
         }
 
+        if (MissingIndexes.Describe(NodeSchema.Current.FindMissingIndexes(sql)) is { } missing)
+        {
+            report.Add(new Finding("schema", null, null, missing, MissingIndexes.Advice));
+        }
+
         // PostgreSQL has its own tools for its files.
         if (sql is SqliteFile file)
         {

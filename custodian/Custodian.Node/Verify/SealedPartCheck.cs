@@ -10,6 +10,8 @@ internal sealed class SealedPartCheck(NodeId node, IHsm hsm)
 {
     private const long AtOnce = 8;
 
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+
     /// <summary>Whether the part opens as that of this account and record.</summary>
     /// <exception cref="HsmException">The HSM failed for another reason than the part.</exception>
     internal async Task<bool> OpensAsync(byte[] row, RecordId record, byte[] part, CancellationToken cancellationToken)
@@ -74,10 +76,15 @@ internal sealed class SealedPartCheck(NodeId node, IHsm hsm)
         CryptographicOperations.ZeroMemory(evaluation.MaskedShare);
     }
 
-    private async Task<HsmAdmission> AdmitAsync(CancellationToken cancellationToken) =>
-        await hsm.AdmitAsync(cancellationToken)
-        ?? throw new StorageException(
-            StorageFault.Unavailable,
-            "the HSM has no room for this check; try again when the node serves fewer calls"
-        );
+    /// <summary>A slow HSM refuses a caller that would wait long. No user waits for this check, so it asks again.</summary>
+    private async Task<HsmAdmission> AdmitAsync(CancellationToken cancellationToken)
+    {
+        HsmAdmission? admission;
+        while ((admission = await hsm.AdmitAsync(cancellationToken)) is null)
+        {
+            await Task.Delay(RetryDelay, TimeProvider.System, cancellationToken);
+        }
+
+        return admission;
+    }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Custodian.Server.Files;
 
 namespace Custodian.Server.Data;
 
@@ -20,7 +21,9 @@ internal static class DataHistory
             // The existing file may belong to another user. Therefore it is replaced, not changed.
             string unfinished = $"{database}{BackupSuffix}.{Environment.ProcessId}";
             File.WriteAllText(unfinished, LineOf(made));
+            DurableFile.Sync(unfinished);
             File.Move(unfinished, database + BackupSuffix, overwrite: true);
+            DiskSync.FolderOf(database);
         });
 
     /// <summary>Records that a commit failed with an unknown outcome.</summary>

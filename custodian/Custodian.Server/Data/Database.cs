@@ -59,6 +59,9 @@ internal sealed class Database : IAsyncDisposable
     /// <summary>How often one of its connections was made again. It rises before that connection is used.</summary>
     internal long Reconnections => Interlocked.Read(ref _reconnections);
 
+    /// <inheritdoc cref="Sql.CommitAge"/>
+    internal TimeSpan CommitAge => _writer.CommitAge;
+
     /// <summary>
     /// Completes if a commit to a file failed and its outcome is unknown. From then on the database takes no calls, and the server must
     /// stop. At its next start it continues with the data on the disk. A shared database reconnects instead.

@@ -40,6 +40,7 @@ internal sealed class Erasure(Sql sql, StoreMetrics metrics, ILogger logger)
     internal Task WaitAsync() => (_callers ??= new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
 
     /// <summary>Truncates the log if a try is due, and answers the waiting calls.</summary>
+    /// <exception cref="StorageException">The database <see cref="Sql.IsLost"/>.</exception>
     internal void TryFinish()
     {
         if (TimeToNextTry != TimeSpan.Zero)
@@ -51,7 +52,7 @@ internal sealed class Erasure(Sql sql, StoreMetrics metrics, ILogger logger)
         {
             End(sql.TryErase(HasCallers ? Patience : TimeSpan.Zero));
         }
-        catch (StorageException failure)
+        catch (StorageException failure) when (!sql.IsLost)
         {
             // The records are destroyed in any case. If the client sends the call again, the answer says so.
             if (HasCallers || !_saidSo)

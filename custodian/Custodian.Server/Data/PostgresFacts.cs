@@ -23,6 +23,9 @@ internal sealed record PostgresFacts
     /// <summary>The <c>application_name</c> of each standby that is connected.</summary>
     internal required ImmutableArray<string> Standbys { get; init; }
 
+    /// <summary>Whether Patroni has a session, and so chooses the standby to promote. Other cluster managers are not recognised.</summary>
+    internal bool HasPatroni { get; init; }
+
     /// <summary><c>idle_in_transaction_session_timeout</c> after the driver has set it.</summary>
     internal required long IdleWriteMs { get; init; }
 

@@ -116,6 +116,10 @@ internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migra
             ? sql.HasTablesOf([.. UpTo(found - MoveMark.Offset).Migrations, MoveMark.StepFrom(found - MoveMark.Offset)])
             : sql.HasTablesOf(UpTo(found).Migrations);
 
+    /// <summary>The indexes and constraints that a shared database lacks, of those that its own version has.</summary>
+    internal IReadOnlyList<IndexShape> FindMissingIndexes(Sql sql) =>
+        sql.FindMissingIndexes(UpTo(sql.SchemaVersion % MoveMark.Offset).Migrations);
+
     /// <summary>Replicas get a new program one by one, and the schema changes after the last.</summary>
     private int OldestServed(Sql sql) => sql.IsShared && Migrations is [.., { Postgres: not null } former, _] ? former.To : Newest;
 }

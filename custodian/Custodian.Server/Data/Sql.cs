@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 
 namespace Custodian.Server.Data;
 
@@ -15,11 +16,17 @@ internal abstract class Sql : IDisposable
 {
     protected const string NotOneRow = "a row is gone, or a trigger undoes writes";
 
+    /// <summary>The timestamp at which the running commit began; 0 if there is none.</summary>
+    private long _commitBegan;
+
     /// <summary>The database's name in messages.</summary>
     internal abstract string Name { get; }
 
     /// <summary>Whether replicas on other machines use the database, too.</summary>
     internal virtual bool IsShared => false;
+
+    /// <summary>Whether the disk may have lost data that this process has written. Then only another process may write again.</summary>
+    internal virtual bool IsLost => false;
 
     /// <summary>Whether a call waits for the statements. Then a server that is silent for some seconds counts as gone.</summary>
     internal bool IsHurried { get; set; }
@@ -29,6 +36,10 @@ internal abstract class Sql : IDisposable
 
     /// <summary>Runs after the connection was made again, before it is used.</summary>
     internal Action? Reconnecting { get; set; }
+
+    /// <summary>How long the running commit has taken; zero if there is none. Other threads may ask.</summary>
+    internal TimeSpan CommitAge =>
+        Volatile.Read(ref _commitBegan) is not 0 and long began ? Stopwatch.GetElapsedTime(began) : TimeSpan.Zero;
 
     /// <summary>How often this connection has waited for a server.</summary>
     internal virtual long RoundTrips => 0;
@@ -109,6 +120,9 @@ internal abstract class Sql : IDisposable
     /// charge inside the node's own transaction.
     /// </summary>
     internal abstract bool HasTablesOf(ImmutableArray<Migration> migrations);
+
+    /// <summary>The indexes and constraints of the migrations that the database lacks, if <see cref="HasTablesOf"/> leaves them out.</summary>
+    internal virtual IReadOnlyList<IndexShape> FindMissingIndexes(ImmutableArray<Migration> migrations) => [];
 
     /// <summary>Erases overwritten data from the write-ahead log. Returns false if a reader still needs it.</summary>
     /// <param name="patience">How long to wait for readers. Meanwhile nobody can write.</param>
@@ -260,5 +274,17 @@ internal abstract class Sql : IDisposable
         {
             throw lost.InnerException as StorageException ?? lost.ForCaller();
         }
+    }
+
+    /// <summary>Counts the time until disposal as <see cref="CommitAge"/>. A wait for another writer's lock must stay outside.</summary>
+    protected CommitWait WaitForCommit()
+    {
+        Volatile.Write(ref _commitBegan, Stopwatch.GetTimestamp());
+        return new CommitWait(this);
+    }
+
+    protected readonly struct CommitWait(Sql sql) : IDisposable
+    {
+        public void Dispose() => Volatile.Write(ref sql._commitBegan, 0);
     }
 }

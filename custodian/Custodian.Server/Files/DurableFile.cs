@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using System.Runtime.Versioning;
 using System.Text;
 
 namespace Custodian.Server.Files;
@@ -93,14 +92,12 @@ internal static class DurableFile
         using FileStream source = File.OpenRead(from);
         using FileStream copy = File.Open(to, FileMode.Open, FileAccess.Write);
         source.CopyTo(copy);
-        copy.Flush(flushToDisk: true);
+        DiskSync.File(copy);
     }
 
     /// <summary>Makes a folder that only its owner can use. Keeps one that exists.</summary>
     /// <exception cref="IOException">It cannot be made.</exception>
-    [UnsupportedOSPlatform("windows")]
-    internal static void MakeFolder(string path) =>
-        Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+    internal static void MakeFolder(string path) => DiskSync.MakeFolder(path, isPrivate: true);
 
     /// <summary>Makes a hard link.</summary>
     /// <exception cref="IOException">The second name exists, or the file system has no hard links.</exception>
@@ -112,48 +109,24 @@ internal static class DurableFile
         }
     }
 
+    /// <exception cref="IOException">The disk may lack the content. The file must then be written again.</exception>
     internal static void Sync(string path)
     {
         using FileStream file = File.Open(path, FileMode.Open, FileAccess.ReadWrite);
-        file.Flush(flushToDisk: true);
+        DiskSync.File(file);
     }
 
     /// <summary>Syncs the folder. Otherwise a crash may lose the file's name.</summary>
+    /// <exception cref="IOException">The folder cannot be opened, or the disk fails.</exception>
     internal static void SyncFolderOf(string path)
     {
-        if (OperatingSystem.IsWindows())
+        if (!DiskSync.FolderOf(path))
         {
-            return;
-        }
-
-        int folder = Open(Encoding.UTF8.GetBytes(Path.GetDirectoryName(path) + "\0"), 0);
-        if (folder < 0)
-        {
-            throw new IOException($"the folder of {path} cannot be synced");
-        }
-
-        int result = SyncDescriptor(folder);
-        _ = Close(folder);
-        if (result != 0)
-        {
-            throw new IOException($"the folder of {path} cannot be synced");
+            throw new IOException($"the folder of {path} cannot be synced, because {FileFailure.User} may not read it");
         }
     }
 
     [DllImport("libc", EntryPoint = "link")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int HardLink(byte[] pathWithNul, byte[] secondWithNul);
-
-    // .NET cannot open folders, so it cannot sync them.
-    [DllImport("libc", EntryPoint = "open")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Open(byte[] pathWithNul, int flags);
-
-    [DllImport("libc", EntryPoint = "fsync")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int SyncDescriptor(int descriptor);
-
-    [DllImport("libc", EntryPoint = "close")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Close(int descriptor);
 }

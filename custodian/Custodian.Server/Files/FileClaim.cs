@@ -8,7 +8,7 @@ namespace Custodian.Server.Files;
 internal sealed class FileClaim : IDisposable
 {
     /// <summary>EWOULDBLOCK, from .NET if another process has locked the file.</summary>
-    private const int Held = 11;
+    internal const int Held = 11;
 
     private readonly string _path;
     private readonly FileStream _file;

@@ -6,6 +6,9 @@ namespace Custodian.Server.Files;
 /// <summary>Error messages for files that cannot be read or written.</summary>
 internal static class FileFailure
 {
+    private const int NoSpace = 28;
+    private const int ReadOnlyDisk = 30;
+
     /// <summary>Who runs this process. In a container, the user may have no name.</summary>
     internal static string User => Environment.UserName is { Length: > 0 } name ? $"the user {name}" : "this user";
 
@@ -22,6 +25,9 @@ internal static class FileFailure
             FileNotFoundException when path is not null => $"there is no file {path}",
             DirectoryNotFoundException when path is not null => $"there is no folder {Path.GetDirectoryName(path)}",
             UnauthorizedAccessException when path is not null => $"{User} has no permission for {path}",
+            IOException { HResult: NoSpace or ReadOnlyDisk }
+            and not DiskSyncException when DiskTrouble.Of(Path.GetDirectoryName(path)) is { } trouble =>
+                $"{path} cannot be written: {trouble}",
             _ => message,
         };
     }

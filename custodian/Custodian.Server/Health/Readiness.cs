@@ -14,6 +14,9 @@ internal enum ReadinessPart
     /// <summary>The database takes writes.</summary>
     Storage,
 
+    /// <summary>No commit hangs.</summary>
+    Commits,
+
     /// <summary>A shared database takes this replica's heartbeats.</summary>
     Presence,
 

@@ -126,7 +126,7 @@ internal sealed class FirstSettings
         DurableFile.MakeFolder(settings.DataFolder);
         if (IsNew)
         {
-            Directory.CreateDirectory(Folder);
+            DiskSync.MakeFolder(Folder);
             DurableFile.WriteNew(Path, ".new", unfinished => File.WriteAllText(unfinished, Text));
         }
     }

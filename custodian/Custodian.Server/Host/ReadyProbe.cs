@@ -15,6 +15,15 @@ internal sealed record ReadyAnswer(string Text, bool? IsReady, string? Warning =
     /// <summary>Whether the server was started with another <c>servers.json</c> than the installed one, or without one.</summary>
     internal bool NeedsRestart { get; init; }
 
+    /// <summary>The version of the running server. Null if it gave no answer, or is older than 1.7.</summary>
+    internal string? Version { get; init; }
+
+    internal bool HasHungCommit { get; init; }
+
+    /// <summary>A package may have been replaced while the server runs, so <c>status</c> shows both versions if they differ.</summary>
+    internal string VersionText =>
+        Version == ServerVersion.Text ? Version : $"{Version ?? "unknown"}; this command is {ServerVersion.Text}";
+
     internal IEnumerable<string> Warnings =>
         new[] { Warning, NeedsRestart ? "the running server does not use this servers.json yet; restart it" : null }.OfType<string>();
 }
@@ -80,8 +89,15 @@ internal static class ReadyProbe
             ReadyAnswer answer = warning is null ? new(text, isReady) : new(isReady ? "ready" : "not ready", isReady, warning);
 
             // Servers before 1.6 do not send the header.
-            string? inUse = response.Headers.TryGetValues(Deployment.Header, out IEnumerable<string>? values) ? values.First() : null;
-            return answer with { NeedsRestart = inUse is not null && server.Deployment?.Content is { } file && file.Sha256 != inUse };
+            string? inUse = Header(Deployment.Header);
+            return answer with
+            {
+                NeedsRestart = inUse is not null && server.Deployment?.Content is { } file && file.Sha256 != inUse,
+                Version = warning is null ? Header(ServerVersion.Header) : null,
+                HasHungCommit = text.Contains(HungCommitWatch.Fault, StringComparison.Ordinal),
+            };
+
+            string? Header(string name) => response.Headers.TryGetValues(name, out IEnumerable<string>? values) ? values.First() : null;
         }
         catch (HttpRequestException) when (isOtherServer)
         {

@@ -87,11 +87,17 @@ internal abstract record ServerSettings
     /// </summary>
     internal abstract int Window { get; }
 
+    /// <summary>What the server loses with its last commits; a clause.</summary>
+    internal abstract string Loss { get; }
+
     /// <summary>What brings back a server that has lost its database. It continues a sentence.</summary>
     protected virtual string RestoreAdvice =>
         Postgres is null
             ? $"restore a backup with '{ProgramName} restore --from'"
             : $"check {PostgresSettings.Section}:schema, or restore a backup";
+
+    private string AdviceWithoutDatabase =>
+        Postgres is null ? $"{DiskTrouble.AdviseMounting(DataFolder)}; only if its data is lost, {RestoreAdvice}" : RestoreAdvice;
 
     internal bool IsOwnDatabase(string name) => name == DatabaseFile || name == Database.Name;
 
@@ -102,8 +108,8 @@ internal abstract record ServerSettings
         if (!Database.Exists())
         {
             string advice = Deployment is { Content: not null } listing
-                ? $"{RestoreAdvice}; do not run '{ProgramName} init', because {listing.Path} lists this server already"
-                : $"if this server has served before, {RestoreAdvice}; only for a new server, run '{ProgramName} init' once";
+                ? $"{AdviceWithoutDatabase}; do not run '{ProgramName} init', because {listing.Path} lists this server already"
+                : $"if this server has served before, {AdviceWithoutDatabase}; only for a new server, run '{ProgramName} init' once";
             throw new OperatorException($"there is no database {Database.Name}; {advice}");
         }
     }
@@ -120,7 +126,7 @@ internal abstract record ServerSettings
             RequireAccessToData();
             throw new OperatorException(
                 $"{listing.Path} lists {Name} already, and init would make another server of that name; nothing was changed; "
-                    + $"to bring the server back, {RestoreAdvice}; only if its keys are lost for good, add {InitOptions.NewKeysName}"
+                    + $"to bring the server back, {AdviceWithoutDatabase}; only if its keys are lost for good, add {InitOptions.NewKeysName}"
             );
         }
     }

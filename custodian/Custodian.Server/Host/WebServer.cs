@@ -30,6 +30,7 @@ internal static class WebServer
         runtime.AddTo(builder.Services);
         builder.Services.AddLoop<AcceptanceWatch>();
         builder.Services.AddLoop(WatchStorage);
+        builder.Services.AddLoop(WatchCommits);
         builder.Services.AddDelivery(runtime.Settings.Notices);
         further?.Invoke(builder.Services);
 
@@ -73,6 +74,7 @@ internal static class WebServer
         {
             response.Headers[Probes.NodeIdHeader] = name;
             response.Headers[Deployment.Header] = deployment?.Content?.Sha256 ?? "none";
+            ServerVersion.TellOwnMachine(response);
             return Ready(readiness.Current);
         });
     }
@@ -86,6 +88,17 @@ internal static class WebServer
             services.GetRequiredService<Readiness>(),
             services.GetRequiredService<ILogger<StorageLoop>>(),
             store.Database.Options.IsShared ? SharedProbeInterval : ProbeInterval
+        );
+    }
+
+    private static HungCommitWatch WatchCommits(IServiceProvider services)
+    {
+        Database database = services.GetRequiredService<ServerStore>().Database;
+        return new HungCommitWatch(
+            () => database.CommitAge,
+            services.GetRequiredService<Readiness>(),
+            TimeProvider.System,
+            services.GetRequiredService<ILogger<HungCommitWatch>>()
         );
     }
 

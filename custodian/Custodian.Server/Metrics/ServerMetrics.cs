@@ -22,6 +22,12 @@ internal static class ServerMetrics
             "1 if the server is ready for calls, else 0."
         );
         meter.CreateObservableGauge(
+            "custodian.build.info",
+            () => new Measurement<int>(1, new KeyValuePair<string, object?>("version", ServerVersion.Text)),
+            "{build}",
+            "Always 1. Its label has the version of the running program. Labels: version."
+        );
+        meter.CreateObservableGauge(
             "custodian.certificate.left",
             () => certificate.Left.TotalDays,
             "d",

@@ -37,6 +37,9 @@ internal sealed class BackupSeries : IDisposable
 
     private string LinkToNewest => Path.Combine(_folder, "newest");
 
+    /// <summary>Lists the backups in the order of their making, the newest first. Their names do not tell that if the clock was wrong.</summary>
+    private string OrderFile => Path.Combine(_folder, $".order{_suffix}");
+
     internal static Option<int?> KeepOption() =>
         new("--keep")
         {
@@ -96,9 +99,12 @@ internal sealed class BackupSeries : IDisposable
     /// <returns>Its path.</returns>
     internal string Accept(DateTimeOffset made)
     {
-        string[] surplus = [.. ListPassed().Skip(_keep - 1)];
+        string[] passed = [.. ListPassed()];
         string name = made.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture) + _suffix;
         string path = Path.Combine(_folder, name);
+
+        // A crash after this leaves the name of a backup that does not exist, and the next run drops it.
+        DurableFile.Replace(OrderFile, string.Join('\n', passed.Select(Path.GetFileName).Prepend(name)));
 
         // This also renames a file.
         Directory.Move(Unchecked, path);
@@ -109,7 +115,8 @@ internal sealed class BackupSeries : IDisposable
 
         File.CreateSymbolicLink(LinkToNewest, name);
         DurableFile.SyncFolderOf(path);
-        Array.ForEach(surplus, Remove);
+        Array.ForEach([.. passed.Skip(_keep - 1)], Remove);
+        DurableFile.SyncFolderOf(path);
         return path;
     }
 
@@ -133,14 +140,16 @@ internal sealed class BackupSeries : IDisposable
         }
     }
 
-    /// <summary>The newest comes first. The link decides which that is, because the clock may have been wrong.</summary>
+    /// <summary>The newest comes first. Versions before 1.7 do not add to the list, so a backup that it lacks is newer than all in it.</summary>
     private IEnumerable<string> ListPassed()
     {
         string? newest = new FileInfo(LinkToNewest).LinkTarget;
+        string[] order = File.Exists(OrderFile) ? File.ReadAllLines(OrderFile) : [];
         return new DirectoryInfo(_folder)
             .GetFileSystemInfos($"*{_suffix}")
             .Where(entry => DateTime.TryParseExact(entry.Name[..^_suffix.Length], TimeFormat, CultureInfo.InvariantCulture, default, out _))
             .OrderByDescending(entry => entry.Name == newest)
+            .ThenBy(entry => Array.IndexOf(order, entry.Name))
             .ThenByDescending(entry => entry.Name, StringComparer.Ordinal)
             .Select(entry => entry.FullName);
     }

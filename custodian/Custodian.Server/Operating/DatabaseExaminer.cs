@@ -1,11 +1,15 @@
 using Custodian.Server.Data;
+using Custodian.Server.Files;
 
 namespace Custodian.Server.Operating;
 
-/// <summary>The part of <c>doctor</c> that examines the database, before <c>init</c> or after. It changes nothing.</summary>
+/// <summary>Examines the database for <c>doctor</c>, for <c>status</c> and at a server's start. It changes nothing.</summary>
 internal static class DatabaseExaminer
 {
-    /// <summary>Returns nothing for an SQLite file that works. If the database cannot be used at all, the first finding is unfit and says why.</summary>
+    /// <summary>
+    /// For <c>doctor</c>, before <c>init</c> or after. Returns nothing for an SQLite file that works. If the database cannot be used at
+    /// all, the first finding is unfit and says why.
+    /// </summary>
     /// <param name="loss">What the program loses with its last commits; a clause.</param>
     internal static IReadOnlyList<DatabaseFinding> Examine(DatabaseOptions database, string loss)
     {
@@ -14,17 +18,54 @@ internal static class DatabaseExaminer
         {
             if (database.Examine() is not { } facts)
             {
-                return Try(database) is { Fitness: DatabaseFitness.Unfit } unfit ? [unfit] : [];
+                return ExamineFile(database) is { } finding ? [finding] : [];
             }
 
             DatabaseFinding primary = new(Needed, $"version {facts.Version}; {DescribeSchema(database)}", DatabaseFitness.Good);
-            return [primary, Try(database), .. PostgresRules.Judge(facts, loss)];
+            return [primary, Try(database), .. JudgeIndexes(FindMissingIndexes(database)), .. PostgresRules.Judge(facts, loss)];
         }
         catch (StorageException unusable)
         {
             return [new(Needed, unusable.Message, DatabaseFitness.Unfit)];
         }
     }
+
+    /// <summary>The findings that operators must not miss, so that <c>status</c> and the log repeat them. It writes nothing.</summary>
+    /// <exception cref="StorageException">A shared database cannot be reached.</exception>
+    internal static DatabaseFinding[] FindWarnings(DatabaseOptions database, string loss) =>
+        database.Examine() is { } facts
+            ? [.. JudgeIndexes(FindMissingIndexes(database)), .. PostgresRules.FindLossAtFailover(facts, loss)]
+            : JudgeDisk(database);
+
+    /// <summary>Returns none for a file, and before <c>init</c>.</summary>
+    /// <exception cref="StorageException">A shared database cannot be reached.</exception>
+    internal static IReadOnlyList<IndexShape> FindMissingIndexes(DatabaseOptions database) =>
+        database.IsShared && database.Exists() ? database.Read(database.Schema.FindMissingIndexes) : [];
+
+    private static DatabaseFinding? ExamineFile(DatabaseOptions database)
+    {
+        if (JudgeDisk(database) is [var trouble])
+        {
+            return trouble;
+        }
+
+        if (!database.Exists())
+        {
+            string meaning =
+                $"that is right only before init or a restore; otherwise {DiskTrouble.AdviseMounting(Path.GetDirectoryName(database.Path))}";
+            return new("a database", $"there is no {database.Path}", DatabaseFitness.Weaker, meaning);
+        }
+
+        return Try(database) is { Fitness: DatabaseFitness.Unfit } unfit ? unfit : null;
+    }
+
+    private static DatabaseFinding[] JudgeDisk(DatabaseOptions database) =>
+        DiskTrouble.Of(Path.GetDirectoryName(database.Path)) is { } trouble
+            ? [new("a disk that takes writes", trouble, DatabaseFitness.Unfit)]
+            : [];
+
+    private static DatabaseFinding[] JudgeIndexes(IReadOnlyList<IndexShape> missing) =>
+        MissingIndexes.Describe(missing) is { } found ? [new("a whole schema", found, DatabaseFitness.Unfit, MissingIndexes.Advice)] : [];
 
     private static DatabaseFinding Try(DatabaseOptions database)
     {

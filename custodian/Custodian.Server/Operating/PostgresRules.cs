@@ -9,10 +9,34 @@ namespace Custodian.Server.Operating;
 internal static partial class PostgresRules
 {
     private const string Pooler = "the server's own setting did not hold; connect directly, or through a pooler in session mode";
+    private const string Standbys = "synchronous standbys";
+    private const string PatroniSettings = "synchronous_mode and synchronous_mode_strict";
+    private const string Managers = "A cluster manager may promote any standby, unless its own synchronous mode is on";
 
     /// <param name="loss">What the program loses with its last commits; a clause.</param>
     internal static IEnumerable<DatabaseFinding> Judge(PostgresFacts facts, string loss) =>
         [JudgeSync(facts, loss), JudgePages(facts), JudgeCommit(facts, loss), JudgeStandbys(facts, loss), JudgeTimeouts(facts)];
+
+    /// <summary>Returns a finding if a failover can forget commits, even if the operator makes no mistake in it.</summary>
+    internal static DatabaseFinding[] FindLossAtFailover(PostgresFacts facts, string loss)
+    {
+        const string ForPatroni = $"set {PatroniSettings} in Patroni, and leave synchronous_standby_names to it";
+        if (string.IsNullOrWhiteSpace(facts.StandbyNames))
+        {
+            string advice = facts.HasPatroni
+                ? ForPatroni
+                : "turn on the synchronous mode of your cluster manager; without a manager, set synchronous_standby_names, such as "
+                    + "'ANY 1 (a, b)'; ignore this if your provider replicates the disk itself";
+            return [new(Standbys, "replication is asynchronous", Weaker, $"a failover forgets the last commits, so that {loss}; {advice}")];
+        }
+
+        // In its synchronous mode, Patroni names exactly the standbys that a commit waits for. Only its quorum mode names more.
+        (int wanted, int connected) = CountStandbys(facts);
+        string meaning = $"a failover can forget the last commits, so that {loss}; unless its synchronous_mode is 'quorum', {ForPatroni}";
+        return facts.HasPatroni && connected > wanted
+            ? [new(Standbys, $"Patroni may promote a standby that '{facts.StandbyNames}' did not wait for", Weaker, meaning)]
+            : [];
+    }
 
     private static DatabaseFinding JudgeSync(PostgresFacts facts, string loss) =>
         facts.HasFsync
@@ -40,26 +64,30 @@ internal static partial class PostgresRules
 
     private static DatabaseFinding JudgeStandbys(PostgresFacts facts, string loss)
     {
-        const string Needed = "synchronous standbys";
-        if (string.IsNullOrWhiteSpace(facts.StandbyNames))
+        if (FindLossAtFailover(facts, loss) is [var risk])
         {
-            return new(
-                Needed,
-                "none",
-                Weaker,
-                $"a failover forgets the last commits, so that {loss}; set synchronous_standby_names, such as 'ANY 1 (a, b)', unless your "
-                    + "provider replicates the disk itself"
-            );
+            return risk;
         }
 
+        (int wanted, int connected) = CountStandbys(facts);
+        bool hasSpare = facts.Standbys.Length > connected;
+        (DatabaseFitness fitness, string meaning) =
+            connected < wanted ? (Unfit, "no write is answered; start the standbys, and check their application_name")
+            : connected > wanted
+                ? (Good, $"at a failover, promote the one that has received the most log; with another one, {loss}. {Managers}")
+            : !hasSpare ? (Weaker, "if one of them fails, no write is answered; add another standby")
+            : facts.HasPatroni ? (Good, $"if one of them fails, Patroni names another; check that it has {PatroniSettings}")
+            : (Weaker, "if one of them fails, no write is answered until you or your cluster manager name another connected standby");
+        return new(Standbys, $"{connected} connected for '{facts.StandbyNames}'", fitness, meaning);
+    }
+
+    private static (int Wanted, int Connected) CountStandbys(PostgresFacts facts)
+    {
         (int wanted, string[] names) = Parse(facts.StandbyNames);
-        int connected = facts.Standbys.Count(standby =>
-            names.Any(name => name == "*" || name.Equals(standby, StringComparison.OrdinalIgnoreCase))
+        return (
+            wanted,
+            facts.Standbys.Count(standby => names.Any(name => name == "*" || name.Equals(standby, StringComparison.OrdinalIgnoreCase)))
         );
-        string found = $"{connected} connected for '{facts.StandbyNames}'";
-        return connected < wanted ? new(Needed, found, Unfit, "no write is answered; start the standbys, and check their application_name")
-            : connected == wanted ? new(Needed, found, Weaker, "if one of them fails, no write is answered; add another standby")
-            : new(Needed, found, Good, $"at a failover, promote the one that has received the most log; with another one, {loss}");
     }
 
     private static DatabaseFinding JudgeTimeouts(PostgresFacts facts)

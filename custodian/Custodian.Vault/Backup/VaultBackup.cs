@@ -72,6 +72,9 @@ internal static class VaultBackup
             DurableFile.CopyPrivately(backup, unfinished);
             using var copy = SqliteFile.Open(unfinished, name: backup);
             logDamage = StagedBackup.Accept(copy, isLogDamaged, time);
+
+            // The source may be a former data folder, whose database has a write-ahead log. Closing would empty that log unchecked.
+            copy.MakeOneFile();
         });
         return logDamage;
     }

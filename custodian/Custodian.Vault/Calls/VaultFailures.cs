@@ -1,3 +1,4 @@
+using Custodian.Server.Files;
 using Custodian.Server.Health;
 using Custodian.Vault.Service.Contents;
 
@@ -35,7 +36,7 @@ internal sealed partial class VaultFailures(
                 LogBucket(log.For(logger, scope), method, store.Message, scope.RequestId);
                 return new Refusal(RefusalReason.StorageUnavailable);
             case IOException or UnauthorizedAccessException:
-                LogFile(log.For(logger, scope), failure, method, scope.RequestId);
+                LogFile(log.For(logger, scope), failure, method, FileFailure.Describe(failure), scope.RequestId);
                 return new Refusal(RefusalReason.StorageUnavailable);
             default:
                 return null;
@@ -60,6 +61,6 @@ internal sealed partial class VaultFailures(
     [LoggerMessage(31, LogLevel.Error, "{Method} refused: {Why} [request {RequestId}]")]
     private static partial void LogBucket(ILogger logger, string method, string why, string requestId);
 
-    [LoggerMessage(2, LogLevel.Error, "{Method} refused: a file of the data folder cannot be read or written [request {RequestId}]")]
-    private static partial void LogFile(ILogger logger, Exception exception, string method, string requestId);
+    [LoggerMessage(2, LogLevel.Error, "{Method} refused: a file of the data folder cannot be read or written: {Why} [request {RequestId}]")]
+    private static partial void LogFile(ILogger logger, Exception exception, string method, string why, string requestId);
 }

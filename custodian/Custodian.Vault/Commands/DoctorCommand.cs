@@ -17,7 +17,6 @@ namespace Custodian.Vault.Service.Commands;
 internal static class DoctorCommand
 {
     private const int Commits = 20;
-    private const string Loss = "people lose their last changes, and a grant that they have just withdrawn counts again";
 
     /// <summary>If a commit takes longer than this, a few people who use the vault at once already wait for each other.</summary>
     private static readonly TimeSpan SlowCommit = TimeSpan.FromMilliseconds(50);
@@ -114,7 +113,7 @@ internal static class DoctorCommand
             for (int i = 0; i < Commits; i++)
             {
                 trial.Write(new byte[4096]);
-                trial.Flush(flushToDisk: true);
+                DiskSync.File(trial);
             }
 
             TimeSpan each = Stopwatch.GetElapsedTime(began) / Commits;
@@ -168,7 +167,7 @@ internal static class DoctorCommand
 
     private static IEnumerable<Part> CheckDatabase(VaultConfiguration configuration) =>
         DatabaseExaminer
-            .Examine(configuration.Database, Loss)
+            .Examine(configuration.Database, configuration.Loss)
             .Concat(BackupAge.Examine(configuration, sql => VaultDatabase.ReadIdentity(sql).CreatedMs))
             .Select(f => new Part(f.Needed, f.Fitness != DatabaseFitness.Unfit, f.Text) { IsWeaker = f.Fitness == DatabaseFitness.Weaker });
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Custodian.Server.Files;
 using Custodian.Server.Host;
+using Custodian.Server.Operating;
 using Custodian.Server.Tls;
 using Custodian.Vault.Service.Host;
 
@@ -21,6 +22,7 @@ internal static class ServeCommand
 
     private static async Task<int> RunAsync(VaultConfiguration configuration, string? readyFile, CancellationToken cancellation)
     {
+        ServerStart.Begin(configuration);
         var certificate = ServerCertificate.Load(configuration.Tls);
         using ILoggerFactory logs = LoggerFactory.Create(logging => logging.AddServerLog());
         await using VaultRuntime runtime = await VaultRuntime.OpenAsync(configuration, logs.CreateLogger("Custodian.Vault"), cancellation);

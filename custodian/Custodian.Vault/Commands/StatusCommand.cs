@@ -18,6 +18,7 @@ internal static class StatusCommand
     private sealed record Status(
         string VaultId,
         string Serving,
+        string? Version,
         IReadOnlyList<ReplicaReport>? Replicas,
         string? Warning,
         IReadOnlyList<string> Warnings,
@@ -44,9 +45,9 @@ internal static class StatusCommand
         return options.Build(
             "status",
             """
-            Shows whether the vault answers and is ready, what it holds, when it was last backed up, when its certificate ends, whether its issuers
-            have keys, whether nodes witness its log, and since when a restored database lacks changes.
-            Exit status 4: the vault does not answer or is not ready. 5: the last backup is older than backup:max_age_days.
+            Shows whether the vault answers and is ready, its version, what it holds, when it was last backed up, when its certificate ends, whether its
+            issuers have keys, whether nodes witness its log, and since when a restored database lacks changes.
+            Exit status 4: the vault does not answer or is not ready. 5: its disk takes no writes, PostgreSQL lacks an index or a constraint, or the last backup is older than backup:max_age_days.
             """,
             [],
             (parsed, configuration, cancellation) =>
@@ -74,14 +75,16 @@ internal static class StatusCommand
         IssuerKeyProbe[] issuers = await Task.WhenAll(
             configuration.Issuers.Select(issuer => IssuerKeyProbe.TakeAsync(issuer, cancellation))
         );
+        using IDisposable guard = FrozenDisk.Guard(configuration, serving);
         var backup = BackupAge.Of(configuration, configuration.Database.Read(VaultDatabase.ReadIdentity).CreatedMs);
         string? chain = configuration.FindBrokenChain() is { IsSure: true } broken ? broken.Found : null;
         string[] warnings = [.. serving.Warnings, .. startProblems.Append(backup?.Warning).Append(chain).OfType<string>()];
-        Status status = Read(configuration, serving, warnings, issuers);
+        DatabaseFinding[] database = DatabaseExaminer.FindWarnings(configuration.Database, configuration.Loss);
+        Status status = Read(configuration, serving, [.. warnings, .. database.Select(finding => finding.Text)], issuers);
         status = status with { Witnesses = status.Witnesses with { Unreached = await unreached } };
         Terminal.Print(json, status, text => Write(status, serving, backup, text));
         return serving.IsReady != true ? ExitCode.NotReady
-            : backup is { Fails: true } ? ExitCode.Findings
+            : backup is { Fails: true } || database.Any(finding => finding.Fitness == DatabaseFitness.Unfit) ? ExitCode.Findings
             : ExitCode.Done;
     }
 
@@ -102,6 +105,7 @@ internal static class StatusCommand
         return new Status(
             identity.Vault.Value,
             serving.Text,
+            serving.Version,
             ReplicaReport.ReadAll(database),
             serving.Warning,
             configuration.Deployment?.CompareKeys(configuration.Name, [.. key.Public]) is { } difference
@@ -130,6 +134,7 @@ internal static class StatusCommand
         bool isShared = status.Replicas is not null;
         text.WriteLine($"vault     {status.VaultId}");
         text.WriteLine($"serving   {status.Serving}");
+        text.WriteLine($"version   {serving.VersionText}");
         ReplicaReport.WriteAll(status.Replicas, text);
         foreach (string warning in status.Warnings)
         {

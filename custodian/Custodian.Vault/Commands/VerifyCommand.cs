@@ -27,6 +27,11 @@ internal static class VerifyCommand
             [folder, age],
             async (parsed, configuration, cancellation) =>
             {
+                if (parsed.GetValue(folder) is null)
+                {
+                    configuration.RequireDatabase();
+                }
+
                 DatabaseOptions database = parsed.GetValue(folder) is { } other
                     ? VaultDatabase.Options(Path.GetFullPath(other))
                     : configuration.Database;
@@ -60,5 +65,6 @@ internal static class VerifyCommand
         isBackup ? "do not restore this backup if you have another; make a new one in another folder"
         : report.Findings.All(finding => finding.StartsWith("content ", StringComparison.Ordinal))
             ? "copy these contents from a sound backup, and verify again; that needs no restore"
+        : report.Findings.Any(finding => finding.StartsWith(MissingIndexes.Beginning, StringComparison.Ordinal)) ? MissingIndexes.Advice
         : "'custodian-vault restore' puts a backup in place; first check that backup with --folder";
 }

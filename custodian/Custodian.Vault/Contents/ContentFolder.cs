@@ -78,14 +78,30 @@ internal sealed class ContentFolder(string data) : IWholeContents
         );
 
     /// <summary>
-    /// Moves the file. After a crash before the move, it is still an upload, and the next call for it continues. After a crash later than
-    /// that, it is a content, which <see cref="HoldsAsync"/> finds.
+    /// Syncs the file, and moves it. After a crash later than the move, it is a content, which <see cref="HoldsAsync"/> finds.
     /// </summary>
+    /// <remarks>
+    /// After a failed sync, the cache still has the right bytes, and a second sync succeeds without writing them. So no call may continue
+    /// with this file. It loses its name first, because the process may not live to delete it. The client then sends all bytes again.
+    /// </remarks>
     public Task StoreAsync(string name, string path, ObjectHash hash, CancellationToken cancellation)
     {
-        DurableFile.Sync(path);
-        File.Move(path, PathOf(name), overwrite: true);
-        DurableFile.SyncFolderOf(PathOf(name));
+        string syncing = PathWhileSyncing(name);
+        File.Move(path, syncing, overwrite: true);
+        try
+        {
+            DurableFile.Sync(syncing);
+            File.Move(syncing, PathOf(name), overwrite: true);
+            DurableFile.SyncFolderOf(PathOf(name));
+        }
+        catch (IOException)
+        {
+            // No row calls the upload whole yet, so no version needs these files.
+            File.Delete(syncing);
+            File.Delete(PathOf(name));
+            throw;
+        }
+
         return Task.CompletedTask;
     }
 
@@ -117,6 +133,7 @@ internal sealed class ContentFolder(string data) : IWholeContents
     public Task DeleteAsync(string name, CancellationToken cancellation)
     {
         File.Delete(PathOfUpload(name));
+        File.Delete(PathWhileSyncing(name));
         File.Delete(PathOf(name));
         return Task.CompletedTask;
     }
@@ -136,4 +153,6 @@ internal sealed class ContentFolder(string data) : IWholeContents
         File.SetLastWriteTimeUtc(path, now.UtcDateTime);
         File.Move(path, aside, overwrite: true);
     }
+
+    private string PathWhileSyncing(string name) => PathOfUpload($"{name}.syncing");
 }

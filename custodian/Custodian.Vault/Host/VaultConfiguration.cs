@@ -32,6 +32,8 @@ internal sealed record VaultConfiguration : ServerSettings
 
     internal override string ProgramName => "custodian-vault";
 
+    internal override string Loss => "people lose their last changes, and a grant that they have just withdrawn counts again";
+
     internal override DatabaseOptions Database =>
         VaultDatabase.Options(DataFolder) with
         {

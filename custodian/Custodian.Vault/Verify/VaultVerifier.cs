@@ -67,6 +67,11 @@ internal sealed class VaultVerifier(DatabaseOptions database, VaultId vault)
             _findings.Add("the tables are not those that this program makes");
         }
 
+        if (MissingIndexes.Describe(VaultSchema.Current.FindMissingIndexes(sql)) is { } missing)
+        {
+            _findings.Add(missing);
+        }
+
         if (sql is not SqliteFile file)
         {
             // PostgreSQL has its own tools for its files.

@@ -26,12 +26,16 @@ internal sealed class TokenConnection : IDisposable
         this.slot = slot;
         this.pin = pin;
         Anchor = anchor;
+        Folder = SoftHsmFolder.Find(slot.Token);
     }
 
     /// <summary>The session that keeps the login. Objects that several operations need are made in it.</summary>
     public Pkcs11Session Anchor { get; private set; }
 
     public TokenDescription Token => slot.Token;
+
+    /// <summary>Null unless the token is SoftHSM's.</summary>
+    public SoftHsmFolder? Folder { get; }
 
     /// <summary>The most sessions at once; null if the token sets no limit or does not tell.</summary>
     public int? MaxSessions => slot.MaxSessions;
@@ -175,10 +179,12 @@ internal sealed class TokenConnection : IDisposable
             throw new HsmException(HsmErrorClass.Fatal, 0, PinCheck, UnexplainedLogins.Explain(pause));
         }
         RequireTriesLeft(module.FlagsOf(slot));
+        Folder?.RequireRoom();
         try
         {
             var isNew = Anchor.Login(CKU.CKU_USER, pin.Bytes);
             unexplained.Succeeded();
+            Folder?.Sync();
             return isNew;
         }
         catch (HsmException e)

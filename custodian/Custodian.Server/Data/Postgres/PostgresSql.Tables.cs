@@ -30,6 +30,7 @@ internal sealed partial class PostgresSql
         {
             string? problem =
                 !sql.HasHead() ? "has no tables"
+                : !sql.Finds("SELECT 1 FROM log_head") ? "lacks its rows, as after an interrupted pg_restore"
                 : !sql.Finds("SELECT 1 FROM log_head WHERE id = 1 AND program = ?1", (long)schema.ApplicationId) ? "is another program's"
                 : null;
             sql.IsHurried = false;
@@ -92,11 +93,18 @@ internal sealed partial class PostgresSql
 
     /// <inheritdoc/>
     /// <remarks>It compares the names of the tables, and refuses all that could run code or lose rows. It does not compare columns and
-    /// indexes: a wrong column makes statements fail, and operators rebuild indexes.</remarks>
+    /// indexes: a wrong column makes statements fail, and operators rebuild indexes while servers run.</remarks>
     internal override bool HasTablesOf(ImmutableArray<Migration> migrations) =>
-        Catalogue
-            .TablesOf([Catalogue.HeadTable, .. migrations.Select(step => step.Postgres).OfType<string>()])
-            .SetEquals(ReadAll(Catalogue.Objects, found => found.Text(0)));
+        Catalogue.TablesOf(ScriptsOf(migrations)).SetEquals(ReadAll(Catalogue.Objects, found => found.Text(0)));
+
+    internal override IReadOnlyList<IndexShape> FindMissingIndexes(ImmutableArray<Migration> migrations)
+    {
+        HashSet<string> present = [.. ReadAll(IndexCatalogue.Present, found => found.Text(0))];
+        return [.. ScriptsOf(migrations).SelectMany(IndexCatalogue.MadeBy).Where(index => !present.Contains(index.Definition))];
+    }
+
+    private static string[] ScriptsOf(ImmutableArray<Migration> migrations) =>
+        [Catalogue.HeadTable, .. migrations.Select(step => step.Postgres).OfType<string>()];
 
     /// <summary>Begins a transaction, and makes the schema and the empty table <c>log_head</c> in it.</summary>
     private void BeginCreating()

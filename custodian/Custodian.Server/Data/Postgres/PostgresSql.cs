@@ -115,6 +115,7 @@ internal sealed partial class PostgresSql : Sql
     {
         Send();
         Forget();
+        using CommitWait wait = WaitForCommit();
         _line.Commit();
     }
 

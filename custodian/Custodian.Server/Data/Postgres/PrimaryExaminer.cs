@@ -18,6 +18,7 @@ internal static class PrimaryExaminer
             OwnCommit = Read("synchronous_commit")!,
             StandbyNames = Read("synchronous_standby_names")!,
             Standbys = [.. sql.ReadAll("SELECT coalesce(application_name, '') FROM pg_stat_replication", found => found.Text(0))],
+            HasPatroni = sql.Finds("SELECT 1 FROM pg_stat_activity WHERE application_name LIKE 'Patroni%'"),
             IdleWriteMs = ReadMs("idle_in_transaction_session_timeout"),
             IdleSessionMs = ReadMs("idle_session_timeout"),
             TransactionMs = ReadMs("transaction_timeout"),

@@ -1,3 +1,4 @@
+using Custodian.Server.Files;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
@@ -10,8 +11,13 @@ internal static class SqliteFaults
         "find the newest backup that the command 'verify' calls sound, keep the damaged file, and put the backup in place with 'restore --from'";
 
     /// <summary>Translates the failure. The message has the result code and the path, but no data of a row.</summary>
-    internal static StorageException Translate(SqliteException failure, string path) =>
-        new(failure.SqliteErrorCode == raw.SQLITE_FULL ? StorageFault.Full : StorageFault.Unavailable, Describe(failure, path), failure)
+    /// <param name="file">The file in use. It is not <paramref name="path"/> if it is a temporary copy of that database.</param>
+    internal static StorageException Translate(SqliteException failure, string path, string file) =>
+        new(
+            failure.SqliteErrorCode == raw.SQLITE_FULL ? StorageFault.Full : StorageFault.Unavailable,
+            BlameDisk(failure, path, file) ?? Describe(failure, path),
+            failure
+        )
         {
             Driver = new DriverFailure(failure.SqliteExtendedErrorCode, failure.Message)
             {
@@ -21,11 +27,18 @@ internal static class SqliteFaults
             Restore = failure.SqliteErrorCode is raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB ? (path, RestoreAdvice) : null,
         };
 
+    /// <summary>SQLite's codes do not tell a full or read-only disk from a missing permission or a failing disk.</summary>
+    private static string? BlameDisk(SqliteException failure, string path, string file) =>
+        failure.SqliteErrorCode is raw.SQLITE_FULL or raw.SQLITE_CANTOPEN or raw.SQLITE_READONLY or raw.SQLITE_IOERR
+        && DiskTrouble.Of(Path.GetDirectoryName(file)) is { } trouble
+            ? $"the database {path} cannot be {(file == path ? "written" : "copied")}: {trouble}"
+            : null;
+
     private static string Describe(SqliteException failure, string path) =>
         failure.SqliteErrorCode switch
         {
             raw.SQLITE_FULL => $"the database {path} cannot grow: the disk is full, or its page limit is reached",
-            raw.SQLITE_CANTOPEN => $"the database {path} cannot be opened; is it there, and readable and writable for this user?",
+            raw.SQLITE_CANTOPEN => $"the database {path} cannot be opened; is its disk mounted, and may this user read and write it?",
             raw.SQLITE_BUSY or raw.SQLITE_LOCKED => $"the database {path} is held by another process, or its file system has no locks",
             raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB => $"the database {path} is damaged (SQLite result {failure.SqliteExtendedErrorCode})",
             raw.SQLITE_READONLY => $"the database {path} cannot be written; is its file system mounted read-only, or is it another user's?",

@@ -79,7 +79,12 @@ internal sealed partial class SqliteFile
             // SQLite itself waits for locks, so the provider need not wait too.
             DefaultTimeout = 1,
         };
-        var file = new SqliteFile(new SqliteConnection(address.ToString()), name ?? path, patience ?? DatabaseOptions.UsualBusyTimeout);
+        var file = new SqliteFile(
+            new SqliteConnection(address.ToString()),
+            path,
+            name ?? path,
+            patience ?? DatabaseOptions.UsualBusyTimeout
+        );
         return file.Prepared(_ =>
         {
             file.Translating(file._connection.Open);
@@ -109,7 +114,7 @@ internal sealed partial class SqliteFile
         {
             // If a node starts between the two statements, the database has a log again. With a log, this transaction does not exclude
             // readers.
-            throw SqliteFaults.Translate(new SqliteException("another connection has opened the database", raw.SQLITE_BUSY), Name);
+            throw SqliteFaults.Translate(new SqliteException("another connection has opened the database", raw.SQLITE_BUSY), Name, _path);
         }
 
         return hadLog;
@@ -121,7 +126,7 @@ internal sealed partial class SqliteFile
     internal void CopyTo(string path, Action<Sql> mark)
     {
         using SqliteFile copy = Open(path, name: Name);
-        Translating(() => _connection.BackupDatabase(copy._connection));
+        copy.Translating(() => _connection.BackupDatabase(copy._connection));
         mark(copy);
 
         // The copied pages say that the database has a write-ahead log. The copy must be a single file.

@@ -19,11 +19,14 @@ internal sealed partial class SqliteFile : Sql
     private static readonly TimeSpan AttemptTime = TimeSpan.FromMilliseconds(10);
 
     private readonly SqliteConnection _connection;
+    private readonly string _path;
     private readonly TimeSpan _patience;
     private readonly Dictionary<string, SqliteStatement> _statements = [];
 
-    private SqliteFile(SqliteConnection connection, string name, TimeSpan patience) =>
-        (_connection, Name, _patience) = (connection, name, patience);
+    static SqliteFile() => FailedSyncs.Watch();
+
+    private SqliteFile(SqliteConnection connection, string path, string name, TimeSpan patience) =>
+        (_connection, _path, Name, _patience) = (connection, path, name, patience);
 
     internal override string Name { get; }
 
@@ -34,6 +37,8 @@ internal sealed partial class SqliteFile : Sql
     internal override long Size => checked(Number("PRAGMA page_count") * Number("PRAGMA page_size"));
 
     internal override bool IsInTransaction => raw.sqlite3_get_autocommit(Handle) == 0;
+
+    internal override bool IsLost => FailedSyncs.Include(Handle);
 
     internal sqlite3 Handle => _connection.Handle!;
 
@@ -76,6 +81,8 @@ internal sealed partial class SqliteFile : Sql
             int code;
             do
             {
+                // On a frozen file system, taking the lock can hang too. One attempt never waits long for another writer.
+                using CommitWait wait = WaitForCommit();
                 code = raw.sqlite3_exec(Handle, "BEGIN IMMEDIATE");
             } while (code == raw.SQLITE_BUSY && Stopwatch.GetElapsedTime(began) < _patience);
 
@@ -94,6 +101,8 @@ internal sealed partial class SqliteFile : Sql
     {
         try
         {
+            using CommitWait wait = WaitForCommit();
+            RefuseAfterFailedCheckpoint();
             Run("COMMIT");
         }
         catch (StorageException failure) when (failure.Fault != StorageFault.Full)
@@ -142,6 +151,8 @@ internal sealed partial class SqliteFile : Sql
         WaitForLocks(patience);
         try
         {
+            using CommitWait wait = WaitForCommit();
+            RefuseAfterFailedCheckpoint();
             return Number("PRAGMA wal_checkpoint(TRUNCATE)") == raw.SQLITE_OK;
         }
         finally
@@ -177,7 +188,21 @@ internal sealed partial class SqliteFile : Sql
         }
 
         _statements.Clear();
+        if (_connection.Handle is { } open && FailedSyncs.Include(open))
+        {
+            const int NoCheckpointOnClose = 1006;
+            raw.sqlite3_db_config(open, NoCheckpointOnClose, 1, out _);
+        }
+
         _connection.Dispose();
+    }
+
+    private void RefuseAfterFailedCheckpoint()
+    {
+        if (IsLost)
+        {
+            throw SqliteFaults.Translate(new SqliteException("a checkpoint failed", raw.SQLITE_IOERR, raw.SQLITE_IOERR_FSYNC), Name, _path);
+        }
     }
 
     /// <summary>ANALYZE makes tables of statistics, and changes nothing else.</summary>
@@ -199,7 +224,7 @@ internal sealed partial class SqliteFile : Sql
         }
         catch (SqliteException failure)
         {
-            throw SqliteFaults.Translate(failure, Name);
+            throw SqliteFaults.Translate(failure, Name, _path);
         }
     }
 }

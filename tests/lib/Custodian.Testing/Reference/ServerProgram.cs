@@ -96,6 +96,7 @@ internal sealed partial class ServerProgram(string name, Func<string[], Task<int
         """
             (?<TIME> \d{4}-\d\d-\d\d[T\ ][\d:.]+Z | \d{8}T\d{6}[\d.]*Z? | (?<=/log/)\d+ )
             | (?<KEY> (?<=\+|\\u002B)[0-9a-f]{8}(\+|\\u002B)[\w+/\\=]{40,} | [\w+/]{43}= )
+            | (?<VERSION> (?<=\bis\ |"Version":"|"Message":"custodian(-vault)?\ ) \d+\.\d+\.\d+ ((\+|\\u002B) [0-9a-f]+)? )
             | (?<HEX> \b[0-9a-f]{16,}\b )
             | (?<SIZE> \d+(?=\ (bytes|free$)) | (?<=bytes":)\d+ )
             """,

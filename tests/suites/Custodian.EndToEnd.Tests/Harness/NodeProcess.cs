@@ -172,7 +172,7 @@ internal sealed class NodeProcess : IAsyncDisposable
         using (FileStream file = File.Open(moved, FileMode.Open, FileAccess.ReadWrite))
         {
             // The moved database must be on the disk, as it is after init.
-            file.Flush(flushToDisk: true);
+            DiskSync.File(file);
         }
 
         Reconfigure(c => c["data"] = folder);

@@ -112,19 +112,28 @@ public sealed class KeyAdoptionTests
     }
 
     [Fact]
-    public async Task KeyLock_HeldByAnotherCommand_RestoreRotateAndBackupAreRefused()
+    public async Task KeyLock_HeldByAnotherCommand_RestoreAndRotateAreRefusedAndBackupWaits()
     {
         await using Realm realm = await Realm.CreateAsync(1);
         NodeProcess node = realm.Nodes[0];
         string backup = realm.NewFile("backup.db");
         Expect.Success(await node.RunAsync("backup", "--to", backup));
         byte[] before = await File.ReadAllBytesAsync(node.DatabaseFile);
+        string copy = realm.NewFile("copy.db");
+        ChildProcess waiting;
         using (new FileStream(Path.Combine(node.Folder, "data", "keys.lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None))
         {
             ProcessOutcome held = Expect.ExitCode(1, await node.RunAsync("restore", "--from", backup, "--replace"));
             Expect.Says("another 'custodian keys', 'custodian restore' or 'custodian backup' is running", held);
             Expect.ExitCode(1, await node.RunAsync("keys", "rotate", "--purpose", "seal"));
-            Expect.ExitCode(1, await node.RunAsync("backup", "--to", realm.NewFile("copy.db")));
+            waiting = ChildProcess.Start(Programs.Custodian, ["backup", "--to", copy, "--config", node.ConfigFile], node.Environment);
+            await waiting.Error.UntilAsync(said => said.Contains("waiting for the end of a 'custodian keys'", StringComparison.Ordinal));
+            Assert.False(File.Exists(copy));
+        }
+
+        await using (waiting)
+        {
+            Expect.Says(copy, Expect.Success(await waiting.WaitAsync()));
         }
 
         Assert.Equal(before, await File.ReadAllBytesAsync(node.DatabaseFile));

@@ -145,7 +145,7 @@ public sealed class LostGroundTests
     }
 
     /// <summary>Whether the node has stored a checkpoint of its whole audit log. The second line of a checkpoint is the log's size.</summary>
-    private static bool IsLogSigned(string database)
+    internal static bool IsLogSigned(string database)
     {
         using SqliteConnection connection = Database.Open(database);
         using SqliteCommand command = connection.CreateCommand();

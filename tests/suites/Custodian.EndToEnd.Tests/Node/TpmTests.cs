@@ -37,6 +37,54 @@ public sealed class TpmTests
 
     [Fact]
     [Trait("Stage", "endtoend-hsm")]
+    public async Task Verify_TpmIsSlowerThanACallMayWait_OpensEveryRecord()
+    {
+        using Swtpm tpm = await Swtpm.StartAsync();
+        await using Realm realm = await StartAsync(tpm);
+        for (int users = 0; users < 8; users++)
+        {
+            (await SoloUser.EnrolAsync(realm, realm.Nodes[0])).Dispose();
+        }
+
+        ProcessOutcome verified = await realm.Nodes[0].RunAsync("verify", "--hsm", "--json", "--override", "hsm:wait_ms=1");
+
+        Assert.Equal(8, (int)JsonNode.Parse(Expect.Success(verified).Output)!["sealed_parts_opened"]!);
+    }
+
+    [Fact]
+    [Trait("Stage", "endtoend-hsm")]
+    public async Task Status_AnotherProgramHasUsedUpTheSessions_NamesTheCommandThatFreesThem()
+    {
+        using Swtpm tpm = await Swtpm.StartAsync();
+        await using Realm realm = await Realm.CreateAsync(1, hsm: _ => TpmNode.On(tpm.Tcti));
+        for (int sessions = 0; (await tpm.ToolAsync("startauthsession", "-S", $"session-{sessions}")).Status == 0; sessions++) { }
+
+        ProcessOutcome refused = await realm.Nodes[0].StatusAsync();
+        Assert.Equal(0, (await tpm.ToolAsync("flushcontext", "-s")).Status);
+
+        Expect.Says("used up the TPM's sessions; end those programs, and run 'tpm2_flushcontext -s'", refused);
+        Expect.Says("passes its test", await realm.Nodes[0].StatusAsync());
+    }
+
+    [Fact]
+    [Trait("Stage", "endtoend-hsm")]
+    public async Task Serve_TpmIsClearedMeanwhile_SaysSoInTheFirstError()
+    {
+        using Swtpm tpm = await Swtpm.StartAsync();
+        await using Realm realm = await StartAsync(tpm);
+        realm.Expected.Add("HSM");
+        await realm.Nodes[0].UsesAsync("custodian/seal/1");
+
+        await tpm.ToolAsync("clear");
+
+        await realm.Nodes[0].LoggedAsync("the HSM failed its test");
+        string line = realm.Nodes[0].Complaints.First(line => line.Contains("the HSM failed its test", StringComparison.Ordinal));
+        Assert.Contains("cleared", line, StringComparison.Ordinal);
+        Assert.DoesNotContain("CK_RV", line, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Stage", "endtoend-hsm")]
     public async Task Import_AfterAMistakenInitOnANewMachine_NamesTheWayOut()
     {
         using Swtpm tpm = await Swtpm.StartAsync();

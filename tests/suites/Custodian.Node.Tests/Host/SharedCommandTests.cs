@@ -64,6 +64,24 @@ public sealed class SharedCommandTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Commands_WithoutAnIndexAndAConstraint_NameBoth()
+    {
+        _node.Database.Edit("DROP INDEX records_of_slot; ALTER TABLE accounts DROP CONSTRAINT accounts_row_key");
+        string[] serve = ["serve", "--override", "database:postgres:accept_unnoticed_rollback=true"];
+
+        (int Status, string Said)[] outcomes =
+        [
+            await _node.RunAsync("doctor"),
+            await _node.RunAsync("verify"),
+            await _node.RunAsync("status"),
+            await _node.RunAsync(serve),
+        ];
+
+        Assert.Equal([ExitCode.Findings, ExitCode.Findings, ExitCode.NotReady, ExitCode.Failed], outcomes.Select(one => one.Status));
+        Assert.All(outcomes, one => Assert.Contains("constraints: accounts_row_key, records_of_slot", one.Said, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Verify_TableDropped_NamesTheChangedTables()
     {
         _node.Database.Edit("DROP TABLE free_slots");

@@ -5,7 +5,7 @@ namespace Custodian.Node.Tests.Notices;
 public sealed class KeyNoticeRuleTests
 {
     [Fact]
-    public void Decide_AfterARestore_TellsOfEachDelayedAttempt_AndOfALockOnlyAtTheLast()
+    public void Decide_AfterARestore_TellsNothingOfATypo_AndOfALockOnlyAtTheLast()
     {
         Account account = RestoreRule.Decide(new AccountSketch().Read("A1")).Change!.Next;
         List<string> told = [];
@@ -17,6 +17,6 @@ public sealed class KeyNoticeRuleTests
             account = change.Next;
         }
 
-        Assert.Equal(["", "KeyAttempts", "KeyAttempts", "KeyAttempts", "KeyLocked"], told);
+        Assert.Equal(["", "", "", "KeyAttempts", "KeyLocked"], told);
     }
 }

@@ -38,6 +38,24 @@ public sealed class BackupSeriesTests : IDisposable
         Assert.Equal(future, series.FindOldest());
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Accept_ClockWasAheadOrBehind_KeepsThoseThatWereMadeLast(bool hasOrderFile)
+    {
+        await AddAsync(Monday.AddYears(10), keep: 3);
+        if (!hasOrderFile)
+        {
+            File.Delete(Assert.Single(Directory.GetFiles(Folder, ".order-*")));
+        }
+
+        await AddAsync(Monday, keep: 3);
+        string behind = await AddAsync(Monday.AddYears(-10), keep: 3);
+        string[] last = [await AddAsync(Monday.AddDays(2), keep: 3), await AddAsync(Monday.AddDays(3), keep: 3)];
+
+        Assert.Equal([behind, .. last, Path.Combine(Folder, "newest")], List());
+    }
+
     [Fact]
     public async Task Series_TooLittleSpaceOrASecondRun_IsRefused()
     {
@@ -95,14 +113,19 @@ public sealed class BackupSeriesTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    private string[] List() => [.. Directory.GetFileSystemEntries(Folder).Order(StringComparer.Ordinal)];
+    private string[] List() =>
+        [
+            .. Directory
+                .GetFileSystemEntries(Folder, "*", new EnumerationOptions { AttributesToSkip = FileAttributes.Hidden })
+                .Order(StringComparer.Ordinal),
+        ];
 
-    private Task<BackupSeries> OpenAsync(long createdMs = 1) =>
-        BackupSeries.OpenAsync(Folder, keep: 2, "node-1", createdMs, CancellationToken.None);
+    private Task<BackupSeries> OpenAsync(long createdMs = 1, int keep = 2) =>
+        BackupSeries.OpenAsync(Folder, keep, "node-1", createdMs, CancellationToken.None);
 
-    private async Task<string> AddAsync(DateTimeOffset made, long createdMs = 1)
+    private async Task<string> AddAsync(DateTimeOffset made, long createdMs = 1, int keep = 2)
     {
-        using BackupSeries series = await OpenAsync(createdMs);
+        using BackupSeries series = await OpenAsync(createdMs, keep);
         await File.WriteAllTextAsync(series.Unchecked, "a backup");
         return series.Accept(made);
     }

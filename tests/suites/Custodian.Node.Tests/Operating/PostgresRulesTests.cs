@@ -53,6 +53,24 @@ public sealed class PostgresRulesTests
         Assert.Equal(word, PostgresRules.Judge(facts, Loss).Single(part => part.Needed == "synchronous standbys").Word);
     }
 
+    [Theory]
+    [InlineData(true, "", "weaker", "set synchronous_mode and synchronous_mode_strict in Patroni")]
+    [InlineData(true, "ANY 1 (a, b, c)", "weaker", "leave synchronous_standby_names to it")]
+    [InlineData(true, "a", "ok", "Patroni names another")]
+    [InlineData(false, "", "weaker", "turn on the synchronous mode of your cluster manager")]
+    [InlineData(false, "ANY 1 (a, b, c)", "ok", "A cluster manager may promote any standby")]
+    [InlineData(false, "a", "weaker", "name another connected standby")]
+    public void Judge_TwoStandbysStream_GivesAdviceThatFitsAClusterManager(bool hasPatroni, string names, string word, string advice)
+    {
+        PostgresFacts facts = Sound with { StandbyNames = names, HasPatroni = hasPatroni };
+
+        DatabaseFinding found = PostgresRules.Judge(facts, Loss).Single(part => part.Needed == "synchronous standbys");
+
+        Assert.Equal(word, found.Word);
+        Assert.Contains(advice, found.Text, StringComparison.Ordinal);
+        Assert.Equal(names == "" || (hasPatroni && word != "ok") ? [found] : [], PostgresRules.FindLossAtFailover(facts, Loss));
+    }
+
     [Fact]
     [Trait("Stage", "node")]
     public void Examine_RoleWithWeakSettings_SeesWhichOfThemTheDriverReplaces()

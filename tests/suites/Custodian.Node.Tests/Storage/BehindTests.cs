@@ -31,6 +31,18 @@ public sealed class BehindTests : StoreTests
         Assert.Equal([lost + 1, lost + 2], await EpochsAsync(store));
     }
 
+    [Fact]
+    public async Task Limit_AnotherReplicaHasFinishedFirst_StillCountsAllAccounts()
+    {
+        await using NodeStore store = _folder.Open();
+        await store.AddAsync(_account, _record);
+        await store.Restore.MarkBehindAsync(0, CancellationToken.None);
+
+        (int accounts, _) = await NodeRestore.LimitAsync(store.Database, 64, _ => Task.CompletedTask, CancellationToken.None);
+
+        Assert.Equal(1, accounts);
+    }
+
     /// <summary>Other writes are refused in this state, because the end of the log that this process wrote is missing.</summary>
     [Fact]
     public async Task MarkBehind_OlderDatabaseWasPutBackMeanwhile_LetsTheNodeGoOn()

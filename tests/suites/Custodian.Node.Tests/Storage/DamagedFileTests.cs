@@ -61,7 +61,7 @@ public sealed class DamagedFileTests : StoreTests
     [InlineData(SQLitePCL.raw.SQLITE_NOTADB)]
     public void Translate_DamagedFile_SendsToABackupAndNotToAnotherCommandThatFails(int code)
     {
-        string message = SqliteFaults.Translate(new SqliteException("", code), "/data/custodian.db").Message;
+        string message = SqliteFaults.Translate(new SqliteException("", code), "/data/custodian.db", "/data/custodian.db").Message;
 
         Assert.Contains("find the newest backup that the command 'verify' calls sound", message, StringComparison.Ordinal);
         Assert.Contains("put the backup in place with 'restore --from'", message, StringComparison.Ordinal);

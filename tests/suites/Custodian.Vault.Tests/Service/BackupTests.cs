@@ -197,7 +197,10 @@ public sealed class BackupTests : IDisposable
         Assert.Equal(0, await _folder.RunAsync("backup", "--to", folder, "--keep", "2"));
         Assert.Equal(
             [passed, new FileInfo(newest).LinkTarget, "newest"],
-            Directory.GetFileSystemEntries(folder).Select(Path.GetFileName).Order(StringComparer.Ordinal)
+            Directory
+                .GetFileSystemEntries(folder, "*", new EnumerationOptions { AttributesToSkip = FileAttributes.Hidden })
+                .Select(Path.GetFileName)
+                .Order(StringComparer.Ordinal)
         );
     }
 

@@ -23,7 +23,7 @@ public sealed class FullDiskTests
         Assert.Equal("STORAGE_UNAVAILABLE", await Device.RefusalOf(() => anna.ApplyAsync(anna.Next())));
         Assert.Equal(kept.Ciphertext, (await anna.ReadAsync(kept.Attribute)).Content);
         Assert.False(vault.Runtime.Readiness.Current.IsReady);
-        Assert.Contains(vault.TakeErrors(), line => line.Contains("the disk is full", StringComparison.Ordinal));
+        Assert.Contains(vault.TakeErrors(), line => line.Contains($"the disk of {folder.Data} is full", StringComparison.Ordinal));
 
         disk.MakeRoom();
         Assert.Equal(content, (await anna.ReadAsync((await anna.PutAsync(content)).Attribute)).Content);
