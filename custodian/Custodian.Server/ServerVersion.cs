@@ -12,7 +12,7 @@ internal static class ServerVersion
     internal static string Text { get; } =
         typeof(ServerVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
 
-    /// <summary>Others get no such header, so that nobody can scan for servers that lack an update.</summary>
+    /// <summary>Only callers on this machine get it, which includes a proxy here. So a scan does not find servers that lack an update.</summary>
     internal static void TellOwnMachine(HttpResponse response)
     {
         ConnectionInfo connection = response.HttpContext.Connection;

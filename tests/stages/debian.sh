@@ -275,8 +275,8 @@ until_true inside systemctl is-failed custodian
 
 inside dpkg --purge custodian 2>/dev/null
 [ -e "$system/var/lib/custodian/custodian.db" ] || fail "purging the package deleted the database"
-dead=$(inside find /etc/systemd/system -name 'custodian*' -xtype l)
-[ -z "$dead" ] || fail "purging the packages left dead links: $dead"
+dead_links() { inside find /etc/systemd/system -path '*custodian*' -xtype l; }
+[ -z "$(dead_links)" ] || fail "purging the packages left dead links: $(dead_links)"
 
 echo "making a node and a vault with one command each"
 rm -rf "$system"/{etc,var/lib,etc/default}/custodian{,-vault} "$system"/etc/systemd/system/custodian*.service.d "$system/root/vault.json"
@@ -330,8 +330,7 @@ done
 has_tpm_rights() { [[ $(inside id -nG custodian) == *tss* ]] || [ -e "$system/etc/systemd/system/custodian.service.d" ]; }
 lose_machine() {
   inside systemctl disable --now custodian 2>/dev/null
-  inside dpkg --purge custodian >"$work/purge" 2>&1
-  [ ! -e "$system/var/lib/custodian/tpm-keys.json" ] || grep -q 'stay in the TPM' "$work/purge" || fail "purging does not mention the TPM"
+  inside dpkg --purge custodian >/dev/null 2>&1
   inside deluser --quiet --system custodian
   rm -rf "$system"/{etc,var/lib,var/backups,etc/default}/custodian "$system/etc/systemd/system/custodian.service.d"
   inside apt-get install -y /root/custodian.deb >"$work/apt" 2>&1 || fail "$(tail "$work/apt")"
@@ -392,6 +391,15 @@ refused 'no PIN for the HSM' init "${node_flags[@]}" --tpm </dev/null
 echo "CUSTODIAN_PIN=$(cat "$work/pin")" >>"$system/etc/default/custodian"
 inside systemctl restart custodian
 until_true is_ready
+
+echo "purging the package of a node on a TPM, and installing it again"
+inside dpkg --purge custodian >"$work/said" 2>&1
+grep -q 'stay in the TPM' "$work/said" || fail "purging does not mention the keys in the TPM"
+[ -z "$(dead_links)" ] || fail "purging the package left dead links: $(dead_links)"
+inside dpkg -i /root/custodian.deb >/dev/null
+inside systemctl enable --now custodian 2>/dev/null
+until_true is_ready
+property DeviceAllow | grep -q '^/dev/tpmrm0 rw' || fail "the service has lost its TPM"
 
 echo "losing the machine with its TPM, and restoring the node on another"
 inside custodian backup --to /var/backups/custodian/last.db >/dev/null

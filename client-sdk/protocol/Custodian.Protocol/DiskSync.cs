@@ -58,7 +58,7 @@ internal static class DiskSync
         }
     }
 
-    /// <summary>Syncs the folder of a file that was made, renamed or removed. Windows needs no such step.</summary>
+    /// <summary>Syncs the folder of a file that was made, renamed or removed. On Windows this does nothing.</summary>
     /// <returns>False if this user may not open the folder, as with one that only accepts new files.</returns>
     /// <exception cref="DiskSyncException">A power cut may undo the change.</exception>
     internal static bool FolderOf(string path)

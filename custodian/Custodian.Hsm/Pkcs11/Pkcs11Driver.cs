@@ -31,7 +31,7 @@ internal sealed class Pkcs11Driver(Pkcs11HsmOptions options) : IHsmDriver
 
             // This comes first, so that a module that a node cannot use gets no keys.
             ModuleCapability.ProveAll(connection, options.Evaluation);
-            return new KeyMaker(connection).MakeAll(options.Evaluation);
+            return Make(connection, maker => maker.MakeAll(options.Evaluation));
         });
 
     public TokenKeyDescription Rotate(KeyPurpose purpose, uint above) =>
@@ -42,7 +42,7 @@ internal sealed class Pkcs11Driver(Pkcs11HsmOptions options) : IHsmDriver
             var before = fit.Where(key => options.Authorised?.Contains(key.Name) == true).MaxBy(key => key.Name.Version);
             var taken = found.Where(key => key.Purpose == purpose).Select(key => key.Version).ToHashSet();
             var version = TokenKeys.NextVersion(options, purpose, above, fit.Select(key => key.Name), taken);
-            return new KeyMaker(connection).MakeVersion(options.Evaluation, purpose, version, before?.Handle);
+            return Make(connection, maker => maker.MakeVersion(options.Evaluation, purpose, version, before?.Handle));
         });
 
     public void Retire(TokenKey key) =>
@@ -52,8 +52,12 @@ internal sealed class Pkcs11Driver(Pkcs11HsmOptions options) : IHsmDriver
             TokenKeys.RequireSuccessor(options, key, fit.ConvertAll(one => one.Name));
             using var session = connection.OpenSession(readWrite: true);
             session.Destroy(fit.Single(one => one.Name == key).Handle);
+            connection.Folder?.Sync();
             return true;
         });
+
+    private static T Make<T>(TokenConnection connection, Func<KeyMaker, T> make) =>
+        connection.Folder is { } folder ? folder.Add(() => make(new(connection))) : make(new(connection));
 
     private T Run<T>(Func<TokenConnection, T> act) =>
         ReturnValue.Guard(() =>
@@ -61,9 +65,7 @@ internal sealed class Pkcs11Driver(Pkcs11HsmOptions options) : IHsmDriver
             using var connection = TokenConnection.Open(options);
             try
             {
-                var result = act(connection);
-                connection.Folder?.Sync();
-                return result;
+                return act(connection);
             }
             catch (HsmException e)
             {

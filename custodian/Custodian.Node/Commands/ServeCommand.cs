@@ -22,8 +22,8 @@ internal static class ServeCommand
     {
         configuration.RequireRollbackWatch();
         using FileClaim? alone = ServeAlone(configuration);
-        ServerStart.Begin(configuration);
         ReadyFile.Forget(readyFile);
+        ServerStart.Begin(configuration);
         ServerCertificate certificate = ServerCertificate.Load(configuration.Tls);
 
         if (configuration.Database.IsShared)

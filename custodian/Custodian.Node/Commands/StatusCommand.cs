@@ -76,7 +76,7 @@ internal static class StatusCommand
         Task<string[]> unreached = WitnessClient.FindUnreachedAsync(common.ReadWitnesses(parsed), cancellation);
         ReadyAnswer serving = await ReadyProbe.AskAsync(configuration, TimeProvider.System, cancellation);
         string[] warnings = [.. serving.Warnings, .. startProblems, .. configuration.Hsm.Device.Warnings];
-        using IDisposable guard = FrozenDisk.Guard(configuration, serving);
+        await FrozenDisk.RefuseAsync(configuration, serving, cancellation);
         try
         {
             return await PrintAsync(configuration, serving, warnings, await unreached, parsed.GetValue(common.Json), cancellation);

@@ -15,16 +15,19 @@ internal static class DataHistory
     /// <summary>Records a finished backup.</summary>
     /// <param name="database">The path of the database.</param>
     /// <param name="made">The moment that the backup shows.</param>
-    internal static void NoteBackup(string database, DateTimeOffset made) =>
+    internal static void NoteBackup(string database, DateTimeOffset made)
+    {
+        // The existing file may belong to another user. Therefore it is replaced, not changed.
+        string unfinished = $"{database}{BackupSuffix}.{Environment.ProcessId}";
         Try(() =>
         {
-            // The existing file may belong to another user. Therefore it is replaced, not changed.
-            string unfinished = $"{database}{BackupSuffix}.{Environment.ProcessId}";
             File.WriteAllText(unfinished, LineOf(made));
             DurableFile.Sync(unfinished);
             File.Move(unfinished, database + BackupSuffix, overwrite: true);
             DiskSync.FolderOf(database);
         });
+        Try(() => File.Delete(unfinished));
+    }
 
     /// <summary>Records that a commit failed with an unknown outcome.</summary>
     internal static void NoteFailedCommit(string database, DateTimeOffset failed) =>

@@ -8,7 +8,7 @@ internal static class MissingIndexes
     /// <summary>Another restore would lose the newer rows, but only it brings back the rows that the first one left out.</summary>
     internal const string Advice =
         "an interrupted pg_restore leaves them out; if a server has used this database since, add them with 'pg_restore --section=post-data' "
-        + "from a dump of the same schema; otherwise restore the whole dump into an empty database";
+        + "from a dump of the same schema, and ignore its errors about those that exist; otherwise restore the whole dump into an empty database";
 
     /// <summary>Null if none is missing.</summary>
     internal static string? Describe(IReadOnlyList<IndexShape> missing) =>

@@ -25,7 +25,7 @@ internal abstract class Sql : IDisposable
     /// <summary>Whether replicas on other machines use the database, too.</summary>
     internal virtual bool IsShared => false;
 
-    /// <summary>Whether the disk may have lost data that this process has written. Then only another process may write again.</summary>
+    /// <summary>Whether the disk has failed in a checkpoint. Then this process writes no more, as after a failed commit.</summary>
     internal virtual bool IsLost => false;
 
     /// <summary>Whether a call waits for the statements. Then a server that is silent for some seconds counts as gone.</summary>

@@ -13,7 +13,7 @@ internal sealed partial class HungCommitWatch(Func<TimeSpan> commitAge, Readines
     /// <summary>The reason that <c>/readyz</c> gives.</summary>
     internal const string Fault = "a write to the database hangs";
 
-    internal static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan IntervalWhileHung = TimeSpan.FromMilliseconds(200);
 

@@ -144,7 +144,9 @@ internal sealed class BackupSeries : IDisposable
     private IEnumerable<string> ListPassed()
     {
         string? newest = new FileInfo(LinkToNewest).LinkTarget;
-        string[] order = File.Exists(OrderFile) ? File.ReadAllLines(OrderFile) : [];
+
+        // If root has made a backup by hand, the list is root's. The timer's next run replaces it.
+        string[] order = File.Exists(OrderFile) && !FileFailure.IsForbidden(OrderFile) ? File.ReadAllLines(OrderFile) : [];
         return new DirectoryInfo(_folder)
             .GetFileSystemInfos($"*{_suffix}")
             .Where(entry => DateTime.TryParseExact(entry.Name[..^_suffix.Length], TimeFormat, CultureInfo.InvariantCulture, default, out _))

@@ -1,21 +1,47 @@
+using System.ComponentModel;
+using System.Diagnostics;
 using Custodian.Server.Host;
 
 namespace Custodian.Server.Operating;
 
-/// <summary>Keeps <c>status</c> from hanging without a word. A process that waits for a frozen disk cannot even be killed.</summary>
+/// <summary>Keeps <c>status</c> away from a frozen disk. A process that waits for one cannot end, and cannot even be killed.</summary>
 internal static class FrozenDisk
 {
-    /// <summary>Comes before the command opens the database. If the result is not disposed soon, it tells the operator of the wait.</summary>
-    /// <exception cref="OperatorException">The server has already noticed that its disk hangs.</exception>
-    internal static IDisposable Guard(ServerSettings server, ReadyAnswer serving)
+    /// <summary>Comes before the command opens the database.</summary>
+    /// <exception cref="OperatorException">The disk does not answer.</exception>
+    internal static async Task RefuseAsync(ServerSettings server, ReadyAnswer serving, CancellationToken cancellation)
     {
-        string advice = $"check whether the disk of {server.DataFolder} is frozen or failing";
-        if (serving.HasHungCommit && !server.Database.IsShared)
+        if (!server.Database.IsShared && (serving.HasHungCommit || await HangsAsync(server, cancellation)))
         {
-            throw new OperatorException($"the server is not ready: {serving.Text}; {advice}", ExitCode.NotReady);
+            Terminal.Note($"serving: {serving.Text}");
+            throw new OperatorException(
+                $"the disk of {server.DataFolder} does not answer; check whether it is frozen or failing",
+                ExitCode.NotReady
+            );
         }
+    }
 
-        string note = $"serving: {serving.Text}; the rest takes long{(server.Database.IsShared ? "" : $"; if it does not come, {advice}")}";
-        return TimeProvider.System.CreateTimer(_ => Terminal.Note(note), null, HungCommitWatch.Limit, Timeout.InfiniteTimeSpan);
+    /// <summary>An idle server has not noticed yet. So another process sets the folder's time of access, and hangs in place of this one.</summary>
+    private static async Task<bool> HangsAsync(ServerSettings server, CancellationToken cancellation)
+    {
+        try
+        {
+            // It must not inherit this command's output, because a script waits until that is closed.
+            var start = new ProcessStartInfo("/bin/touch", ["-a", "-c", server.DataFolder])
+            {
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            };
+
+            // The environment may have the HSM's PIN.
+            start.Environment.Clear();
+            using Process touch = Process.Start(start)!;
+            await touch.WaitForExitAsync(cancellation).WaitAsync(server.Deadlines.Handshake, TimeProvider.System, cancellation);
+            return false;
+        }
+        catch (Exception failure) when (failure is TimeoutException or Win32Exception)
+        {
+            return failure is TimeoutException;
+        }
     }
 }

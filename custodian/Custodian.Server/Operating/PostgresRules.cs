@@ -10,7 +10,7 @@ internal static partial class PostgresRules
 {
     private const string Pooler = "the server's own setting did not hold; connect directly, or through a pooler in session mode";
     private const string Standbys = "synchronous standbys";
-    private const string PatroniSettings = "synchronous_mode and synchronous_mode_strict";
+    private const string PatroniSettings = "synchronous_mode, synchronous_mode_strict and failsafe_mode";
     private const string Managers = "A cluster manager may promote any standby, unless its own synchronous mode is on";
 
     /// <param name="loss">What the program loses with its last commits; a clause.</param>
@@ -30,10 +30,11 @@ internal static partial class PostgresRules
             return [new(Standbys, "replication is asynchronous", Weaker, $"a failover forgets the last commits, so that {loss}; {advice}")];
         }
 
-        // In its synchronous mode, Patroni names exactly the standbys that a commit waits for. Only its quorum mode names more.
+        // Patroni names exactly the standbys that a commit waits for, without ANY or FIRST, except in its quorum mode.
         (int wanted, int connected) = CountStandbys(facts);
         string meaning = $"a failover can forget the last commits, so that {loss}; unless its synchronous_mode is 'quorum', {ForPatroni}";
-        return facts.HasPatroni && connected > wanted
+        bool isByHand = connected > wanted || (connected == wanted && Method().IsMatch(facts.StandbyNames));
+        return facts.HasPatroni && isByHand
             ? [new(Standbys, $"Patroni may promote a standby that '{facts.StandbyNames}' did not wait for", Weaker, meaning)]
             : [];
     }
@@ -125,6 +126,9 @@ internal static partial class PostgresRules
 
     [GeneratedRegex(@"\A\s*(?:(?:ANY|FIRST)\s+)?([0-9]{1,9})\s*\((.*)\)\s*\z", RegexOptions.IgnoreCase | RegexOptions.Singleline)]
     private static partial Regex Counted();
+
+    [GeneratedRegex(@"\A\s*(ANY|FIRST)\s", RegexOptions.IgnoreCase)]
+    private static partial Regex Method();
 
     [GeneratedRegex(
         """

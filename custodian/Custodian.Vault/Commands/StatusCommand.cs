@@ -75,7 +75,7 @@ internal static class StatusCommand
         IssuerKeyProbe[] issuers = await Task.WhenAll(
             configuration.Issuers.Select(issuer => IssuerKeyProbe.TakeAsync(issuer, cancellation))
         );
-        using IDisposable guard = FrozenDisk.Guard(configuration, serving);
+        await FrozenDisk.RefuseAsync(configuration, serving, cancellation);
         var backup = BackupAge.Of(configuration, configuration.Database.Read(VaultDatabase.ReadIdentity).CreatedMs);
         string? chain = configuration.FindBrokenChain() is { IsSure: true } broken ? broken.Found : null;
         string[] warnings = [.. serving.Warnings, .. startProblems.Append(backup?.Warning).Append(chain).OfType<string>()];

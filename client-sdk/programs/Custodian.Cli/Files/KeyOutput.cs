@@ -18,6 +18,9 @@ internal sealed class KeyOutput : IDisposable
     /// <summary>The file's full name, or null for standard output.</summary>
     internal string? Path => _file?.FullPath;
 
+    /// <inheritdoc cref="PrivateFile.IsCommitted"/>
+    internal bool IsCommitted => _file is { IsCommitted: true };
+
     /// <summary>Makes sure, before an attempt is spent, that the key can be written.</summary>
     /// <exception cref="CommandFailedException">It cannot, or the file exists and may not be replaced.</exception>
     internal static KeyOutput Claim(string name, bool overwrite, CommandEnvironment environment) =>

@@ -34,20 +34,24 @@ internal sealed class SoftHsmFolder(string path)
     }
 
     /// <summary>Comes before a login. Only a trial knows this user's quota, and whether they may use the blocks that root reserves.</summary>
-    /// <exception cref="HsmException">This user has no room for the token's file.</exception>
+    /// <exception cref="HsmException">This user has no room for the token's file, or the disk fails.</exception>
     public void RequireRoom()
     {
-        var size = new FileInfo(Path.Combine(path, TokenFile)).Length;
+        var (size, isMade) = (0L, false);
         try
         {
+            size = new FileInfo(Path.Combine(path, TokenFile)).Length;
             var name = Path.Combine(path, $"{Guid.NewGuid():n}.trial");
             using var trial = File.OpenHandle(name, FileMode.CreateNew, FileAccess.Write, options: FileOptions.DeleteOnClose);
+            isMade = true;
             RandomAccess.Write(trial, new byte[size], 0);
+            DiskSync.File(trial, name);
         }
-        catch (IOException e) when (e.HResult == OverQuota || (e.HResult == DiskFull && new DriveInfo(path).AvailableFreeSpace < size))
+        catch (IOException e) when (isMade || (e.HResult is DiskFull or OverQuota && new DriveInfo(path).AvailableFreeSpace < size))
         {
             // The class is not Fatal, because the same login works as soon as there is room.
-            var why = $"The disk of {path} is full, and a login would destroy SoftHSM's token there; make room first.";
+            var cause = e is DiskSyncException failed ? $"failed to store a file ({failed.Reason})" : "is full";
+            var why = $"The disk of {path} {cause}, and a login would destroy SoftHSM's token there; correct that first.";
             throw new HsmException(HsmErrorClass.Login, 0, RoomCheck, why);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -56,11 +60,29 @@ internal sealed class SoftHsmFolder(string path)
         }
     }
 
-    /// <summary>Comes after a login, and after keys were made or destroyed.</summary>
+    /// <summary>Makes keys, and syncs them. If that fails, it removes them, because the cache would make them look sound.</summary>
+    /// <exception cref="HsmException">The keys were not made, or the disk failed.</exception>
+    public T Add<T>(Func<T> makeKeys)
+    {
+        var former = ListObjects();
+        var made = makeKeys();
+        try
+        {
+            Sync();
+            return made;
+        }
+        catch (HsmException)
+        {
+            Guard(() => Array.ForEach([.. ListObjects().Except(former)], File.Delete));
+            throw;
+        }
+    }
+
+    /// <summary>Comes after a login, and after a key was destroyed.</summary>
     /// <exception cref="HsmException">The disk may lack the change.</exception>
     public void Sync()
     {
-        foreach (var name in Directory.GetFiles(path, "*.object"))
+        foreach (var name in ListObjects())
         {
             Guard(() =>
             {
@@ -71,6 +93,8 @@ internal sealed class SoftHsmFolder(string path)
         Guard(() => DiskSync.FolderOf(Path.Combine(path, TokenFile)));
         Guard(() => DiskSync.FolderOf(path));
     }
+
+    private string[] ListObjects() => Directory.Exists(path) ? Directory.GetFiles(path, "*.object") : [];
 
     private static void Guard(Action sync)
     {

@@ -28,18 +28,15 @@ internal sealed partial class PostgresSql
         sql.IsHurried = true;
         try
         {
+            const string Check = $"check {PostgresSettings.Section}:schema";
             string? problem =
-                !sql.HasHead() ? "has no tables"
-                : !sql.Finds("SELECT 1 FROM log_head") ? "lacks its rows, as after an interrupted pg_restore"
-                : !sql.Finds("SELECT 1 FROM log_head WHERE id = 1 AND program = ?1", (long)schema.ApplicationId) ? "is another program's"
+                !sql.HasHead() ? $"has no tables; {Check}"
+                : !sql.Finds("SELECT 1 FROM log_head") ? "lacks its rows, as after an interrupted pg_restore; restore the whole dump again"
+                : !sql.Finds("SELECT 1 FROM log_head WHERE id = 1 AND program = ?1", (long)schema.ApplicationId)
+                    ? $"is another program's; {Check}"
                 : null;
             sql.IsHurried = false;
-            return problem is null
-                ? sql
-                : throw new StorageException(
-                    StorageFault.Unavailable,
-                    $"the database {sql.Name} {problem}; check {PostgresSettings.Section}:schema"
-                );
+            return problem is null ? sql : throw new StorageException(StorageFault.Unavailable, $"the database {sql.Name} {problem}");
         }
         catch
         {

@@ -30,6 +30,8 @@ internal static class SqliteFaults
     /// <summary>SQLite's codes do not tell a full or read-only disk from a missing permission or a failing disk.</summary>
     private static string? BlameDisk(SqliteException failure, string path, string file) =>
         failure.SqliteErrorCode is raw.SQLITE_FULL or raw.SQLITE_CANTOPEN or raw.SQLITE_READONLY or raw.SQLITE_IOERR
+        && failure.SqliteExtendedErrorCode != raw.SQLITE_IOERR_READ
+        && File.Exists(file)
         && DiskTrouble.Of(Path.GetDirectoryName(file)) is { } trouble
             ? $"the database {path} cannot be {(file == path ? "written" : "copied")}: {trouble}"
             : null;

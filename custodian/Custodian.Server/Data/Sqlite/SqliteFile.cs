@@ -188,15 +188,10 @@ internal sealed partial class SqliteFile : Sql
         }
 
         _statements.Clear();
-        if (_connection.Handle is { } open && FailedSyncs.Include(open))
-        {
-            const int NoCheckpointOnClose = 1006;
-            raw.sqlite3_db_config(open, NoCheckpointOnClose, 1, out _);
-        }
-
         _connection.Dispose();
     }
 
+    /// <summary>The write-ahead log may have a gap from a failed commit before the last start. No commit must rest on that log.</summary>
     private void RefuseAfterFailedCheckpoint()
     {
         if (IsLost)

@@ -1,4 +1,6 @@
 using Custodian.EndToEnd.Tests.Node;
+using Custodian.Hsm;
+using Custodian.Hsm.Pkcs11.Keys;
 using Custodian.Vault;
 using Microsoft.Data.Sqlite;
 
@@ -41,7 +43,7 @@ public sealed class FailedSyncTests
         ProcessOutcome outcome = await realm.CustodyThroughAsync([.. Inject("EIO"), "-P", stick.Folder], "recover", stick["key.pem"]);
 
         await stick.RepairAsync();
-        Expect.Says("a power cut may remove", Expect.ExitCode(CannotWrite, outcome));
+        Expect.Says("custody: a power cut may remove", Expect.ExitCode(CannotWrite, outcome));
         Assert.Equal(key, await File.ReadAllBytesAsync(stick["key.pem"]));
     }
 
@@ -103,14 +105,36 @@ public sealed class FailedSyncTests
     }
 
     [FailingDiskFact]
-    public async Task Rotate_WithSoftHsmOnBlocksThatFail_DoesNotSucceed()
+    public async Task Rotate_WithSoftHsmOnBlocksThatFail_FailsAndTheTokenSurvives()
     {
         await using FailingDisk disk = await FailingDisk.MakeAsync();
         await using Realm realm = await Realm.CreateAsync(1);
         await disk.TakeAsync(Path.Combine(realm.Nodes[0].Folder, "tokens"));
         await disk.FailFreeBlocksAsync();
 
-        Expect.Says("the disk failed to store", Expect.ExitCode(1, await realm.Nodes[0].RunAsync("keys", "rotate", "--purpose", "seal")));
+        ProcessOutcome rotated = await realm.Nodes[0].RunAsync("keys", "rotate", "--purpose", "seal");
+
+        await disk.RepairAsync();
+        Expect.Says("failed to store a file", Expect.ExitCode(1, rotated));
+        Expect.Success(await realm.Nodes[0].RunAsync("verify"));
+    }
+
+    [FailingDiskFact]
+    public async Task Add_KeyOfSoftHsmOnBlocksThatFail_LeavesNoKeyToAdopt()
+    {
+        await using FailingDisk disk = await FailingDisk.MakeAsync();
+        await File.WriteAllTextAsync(disk["former.object"], "a key");
+        await disk.FailFreeBlocksAsync();
+
+        Assert.Throws<HsmException>(() => new SoftHsmFolder(disk.Folder).Add(MakeKey));
+
+        Assert.Equal([disk["former.object"]], Directory.GetFiles(disk.Folder));
+
+        bool MakeKey()
+        {
+            File.WriteAllText(disk["new.object"], "another key");
+            return true;
+        }
     }
 
     [FailingDiskFact]
@@ -210,12 +234,18 @@ public sealed class FailedSyncTests
             disk.Heal();
         }
 
-        // A Delete is answered after a checkpoint.
-        await Assert.ThrowsAsync<RpcException>(users[^1].DeleteAsync);
+        // SQLite remembers the copied pages as long as any process has the database open, such as a long 'verify'.
+        using (SqliteConnection idle = Database.Open(disk["custodian.db"]))
+        {
+            Execute(idle, "SELECT count(*) FROM accounts");
 
-        // A node that goes on makes its next checkpoint at the latest when it stops.
-        node.Process.Terminate();
-        await node.Process.WaitAsync();
+            // A Delete is answered after a checkpoint.
+            await Assert.ThrowsAsync<RpcException>(users[^1].DeleteAsync);
+            Expect.ExitCode(1, await node.Process.WaitAsync());
+            await node.StartAsync();
+            Expect.Success(await node.StopAsync());
+        }
+
         await disk.RepairAsync();
         await node.StartAsync();
         Expect.Success(await node.RunAsync("verify"));
@@ -237,6 +267,7 @@ public sealed class FailedSyncTests
     private static async Task<Realm> StartOnAsync(FailingDisk disk)
     {
         Realm realm = await Realm.StartAsync(1, prepare: node => node.MoveData(disk.Folder));
+        await realm.Nodes[0].UsesAsync("custodian/seal/1");
         Array.ForEach(
             ["the database failed", "could not write a change", "outcome is unknown", "write-ahead log", "checkpoint"],
             realm.Expected.Add

@@ -4,6 +4,7 @@ using Custodian.Client;
 namespace Custodian.EndToEnd.Tests.Disks;
 
 /// <summary>A server's file system is frozen, so its writes hang without an error.</summary>
+/// <remarks>SQLite's first read after a commit writes to its shared index. So each test reads once after the last commit.</remarks>
 [Trait("Stage", "endtoend-disks")]
 public sealed class FrozenDiskTests
 {
@@ -20,6 +21,7 @@ public sealed class FrozenDiskTests
         await Task.WhenAll(realm.Nodes.Select(node => node.StartAsync()));
         await using CustodianClient device = realm.Client("anna");
         (await device.EnrollAsync(new byte[] { 1, 2, 3 }, DiskSteps.Secret, new EnrollOptions { MaxAttempts = 2 })).Dispose();
+        await frozen.UsesAsync("custodian/seal/1");
         await Eventually.HoldsAsync(() => Node.LostGroundTests.IsLogSigned(disk["custodian.db"]));
         await device.DescribeAsync();
 
@@ -57,14 +59,13 @@ public sealed class FrozenDiskTests
         await vault.StartAsync();
         Vault.VaultClient device = await vault.OpenAsync(new Vault.MemoryVaultStore());
         await WitnessedVault.PutAsync(device, "passport");
-        await vault.StopAsync();
-        await vault.StartAsync(null, $"listen={new Uri(vault.Address).Authority}");
+        await Eventually.HoldsAsync(() => Node.LostGroundTests.IsLogSigned(vault.DatabaseFile, "log"));
         Vault.VaultClient reader = await vault.OpenAsync(new Vault.MemoryVaultStore());
         Task put;
 
         await using (await disk.FreezeAsync())
         {
-            put = WitnessedVault.PutAsync(await vault.OpenAsync(new Vault.MemoryVaultStore()), "licence");
+            put = WitnessedVault.PutAsync(device, "licence");
             await vault.Process.Output.UntilAsync(log => log.Contains(Hung, StringComparison.Ordinal));
 
             Assert.Equal(HttpStatusCode.ServiceUnavailable, await ReadinessAsync(realm, vault.Address));
@@ -75,6 +76,24 @@ public sealed class FrozenDiskTests
 
         await put;
         await Eventually.HoldsAsync(async () => await ReadinessAsync(realm, vault.Address) == HttpStatusCode.OK);
+    }
+
+    [FailingDiskFact]
+    public async Task Status_OnAFrozenDiskThatNoServerHasNoticed_EndsAndSaysSo()
+    {
+        await using FailingDisk disk = await FailingDisk.MakeAsync();
+        await using Realm realm = await Realm.CreateAsync(1);
+        await using WitnessedVault vault = await WitnessedVault.CreateAsync(realm, nodesKeys: null, settings =>
+            settings["data"] = disk["data"]
+        );
+        realm.Nodes[0].MoveData(disk.Folder);
+        string[] status = ["status", "--override", "limits:handshake_s=1"];
+
+        await using (await disk.FreezeAsync())
+        {
+            Expect.Says("is frozen or failing", Expect.ExitCode(4, await vault.RunAsync(status)));
+            Expect.Says("is frozen or failing", Expect.ExitCode(4, await realm.Nodes[0].RunAsync(status)));
+        }
     }
 
     private static async Task<HttpStatusCode> ReadinessAsync(Realm realm, string address)

@@ -144,12 +144,12 @@ public sealed class LostGroundTests
         Expect.Success(await node.StopAsync());
     }
 
-    /// <summary>Whether the node has stored a checkpoint of its whole audit log. The second line of a checkpoint is the log's size.</summary>
-    internal static bool IsLogSigned(string database)
+    /// <summary>Whether a server has stored a checkpoint of its whole audit log. The second line of a checkpoint is the log's size.</summary>
+    internal static bool IsLogSigned(string database, string log = "audit")
     {
         using SqliteConnection connection = Database.Open(database);
         using SqliteCommand command = connection.CreateCommand();
-        command.CommandText = "SELECT count(*) FROM log_checkpoint WHERE instr(note, char(10) || (SELECT max(id) FROM audit) || char(10))";
+        command.CommandText = $"SELECT count(*) FROM log_checkpoint WHERE instr(note, char(10) || (SELECT max(id) FROM {log}) || char(10))";
         return command.ExecuteScalar() is 1L;
     }
 

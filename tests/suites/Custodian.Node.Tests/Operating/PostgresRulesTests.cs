@@ -54,8 +54,9 @@ public sealed class PostgresRulesTests
     }
 
     [Theory]
-    [InlineData(true, "", "weaker", "set synchronous_mode and synchronous_mode_strict in Patroni")]
+    [InlineData(true, "", "weaker", "set synchronous_mode, synchronous_mode_strict and failsafe_mode in Patroni")]
     [InlineData(true, "ANY 1 (a, b, c)", "weaker", "leave synchronous_standby_names to it")]
+    [InlineData(true, "FIRST 1 (a)", "weaker", "leave synchronous_standby_names to it")]
     [InlineData(true, "a", "ok", "Patroni names another")]
     [InlineData(false, "", "weaker", "turn on the synchronous mode of your cluster manager")]
     [InlineData(false, "ANY 1 (a, b, c)", "ok", "A cluster manager may promote any standby")]

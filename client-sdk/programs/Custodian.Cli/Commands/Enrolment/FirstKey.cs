@@ -74,7 +74,7 @@ internal static class FirstKey
         {
             call.Reporter.WarnIfUnsynced(key.WithBytes(bytes => file.Commit(bytes)));
         }
-        catch (CommandFailedException failure)
+        catch (CommandFailedException failure) when (!file.IsCommitted)
         {
             throw new CommandFailedException(
                 failure.ExitCode,

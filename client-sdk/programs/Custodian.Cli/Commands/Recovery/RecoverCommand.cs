@@ -126,16 +126,12 @@ internal static class RecoverCommand
 
     private static void WriteKey(KeyCommandContext call, KeyOutput output, RecoverResult recovered)
     {
+        string? former = call.KeepsCopies ? output.NameForFormer(recovered.PrivateKey) : null;
         try
         {
-            string? former = call.KeepsCopies ? output.NameForFormer(recovered.PrivateKey) : null;
             call.Reporter.WarnIfUnsynced(output.Write(recovered.PrivateKey, former));
-            if (former is not null)
-            {
-                call.Reporter.Warn($"{output.Path} had another content; that is in {former} now");
-            }
         }
-        catch (CommandFailedException failure)
+        catch (CommandFailedException failure) when (!output.IsCommitted)
         {
             throw new CommandFailedException(
                 failure.ExitCode,
@@ -143,6 +139,13 @@ internal static class RecoverCommand
                 $"the secret is right, but the key is not written: {failure.Message}",
                 "the key is still kept; make room or name another file, and recover again"
             );
+        }
+        finally
+        {
+            if (former is not null && output.IsCommitted)
+            {
+                call.Reporter.Warn($"{output.Path} had another content; that is in {former} now");
+            }
         }
     }
 

@@ -7,7 +7,10 @@ export const cantGetIn: typeof english.cantGetIn = {
       "Ihr Geheimnis gilt nicht mehr",
       "Es gab zu viele falsche Versuche. Waren es nicht Ihre, ändern Sie das Passwort Ihrer Anmeldung.",
     ],
-    remains: ["Reste eines früheren Schlüssels sind im Weg", "Die Reste öffnen nichts mehr. Falls Sie eine Schlüsseldatei haben, behalten Sie sie. Sie können daneben neu beginnen."],
+    remains: [
+      "Reste eines früheren Schlüssels sind im Weg",
+      "Die Reste öffnen nichts mehr. Falls Sie eine Schlüsseldatei haben, behalten Sie sie. Sie können daneben neu beginnen.",
+    ],
     fileLost: ["So kommen Sie hinein", "Suchen Sie eine Datei, deren Name mit „vault-key“ beginnt. Nichts hier löscht Ihre Daten."],
     lost: [
       "Zu viele Ihrer Verwahrer haben geschlossen",

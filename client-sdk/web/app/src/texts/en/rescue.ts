@@ -9,7 +9,10 @@ export const cantGetIn = {
       "Your secret no longer works",
       "There were too many wrong attempts. If they were not yours, change the password of your sign-in.",
     ],
-    remains: ["Remains of an earlier key are in the way", "They open nothing any more, so keep any key file that you have. You can make a fresh start beside them."],
+    remains: [
+      "Remains of an earlier key are in the way",
+      "They open nothing any more, so keep any key file that you have. You can make a fresh start beside them.",
+    ],
     fileLost: ["Let's get you in", "Look for a file whose name begins with “vault-key”. Nothing here deletes your data."],
     lost: [
       "Too many of your custodians have closed",
