@@ -51,14 +51,15 @@ internal static class StatusCommand
         return common.Build(
             "status",
             """
-            Shows whether the node answers and is ready, its version, what it holds, and whether its HSM works. Also shows when its certificate ends, whether its
-            issuers have keys, whether other nodes witness the audit log, and since when a restored database lacks attempts.
+            Shows whether the node answers and is ready, its version, what it holds, and whether its HSM works. Also shows when its certificate
+            ends, whether its issuers have keys, whether other nodes witness the audit log, and since when a restored database lacks attempts.
             Shows the age of the last backup, and warns if backups are overdue, or if a new servers.json needs a restart.
             Names accounts that the node refused because their rows were edited. Only 'custodian verify' checks all accounts.
             Lists the throttled accounts.
             For each retired or gone node, counts the records and sheets here that still name it. A retired node says whether it may close.
             With replicas, lists the live ones and their leader, and asks only the one at 'listen'.
-            Exit status 4: the node does not answer or is not ready. 5: it is ready, but its HSM lacks the key of some records, a disk takes no writes, PostgreSQL lacks an index or a constraint, or the last backup is older than backup:max_age_days.
+            Exit status 4: the node does not answer or is not ready. 5: it is ready, but its HSM lacks the key of some records, a disk takes no
+            writes, PostgreSQL lacks an index or a constraint, or the last backup is older than backup:max_age_days.
             """,
             [],
             (parsed, configuration, cancellation) => RunAsync(common, parsed, configuration, cancellation)

@@ -39,7 +39,7 @@ internal sealed partial class HungCommitWatch(Func<TimeSpan> commitAge, Readines
     [LoggerMessage(
         1,
         LogLevel.Error,
-        "a write to the database has hung for {Seconds} s; the server is not ready until it ends; check the disk"
+        "a write to the database has hung for {Seconds} s; the server is not ready until it ends; check the disk, or PostgreSQL and its standbys"
     )]
     private static partial void LogHung(ILogger logger, double seconds);
 

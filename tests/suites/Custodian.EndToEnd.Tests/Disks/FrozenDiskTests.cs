@@ -59,7 +59,7 @@ public sealed class FrozenDiskTests
         await vault.StartAsync();
         Vault.VaultClient device = await vault.OpenAsync(new Vault.MemoryVaultStore());
         await WitnessedVault.PutAsync(device, "passport");
-        await Eventually.HoldsAsync(() => Node.LostGroundTests.IsLogSigned(vault.DatabaseFile, "log"));
+        await Eventually.HoldsAsync(() => Node.LostGroundTests.IsLogSigned(disk["data/vault.db"], "log"));
         Vault.VaultClient reader = await vault.OpenAsync(new Vault.MemoryVaultStore());
         Task put;
 

@@ -12,6 +12,7 @@ internal static class ReplicaLogs
         "the database takes no heartbeat",
         "the database failed, Unavailable",
         "the outcome of a COMMIT is unknown",
+        "a write to the database has hung",
         "waited too long for the HSM or the database",
         "the audit log has no new checkpoint: the database",
         "the audit log has no new checkpoint: the connection",
