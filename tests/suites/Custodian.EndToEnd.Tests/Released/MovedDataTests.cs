@@ -21,6 +21,7 @@ public sealed class MovedDataTests : IAsyncLifetime
     [FakeClockFact]
     public async Task Move_OfTheSecondReleaseToPostgresAndBack_GivesKeyAndVaultBackEachTime()
     {
+        _release.Expected = ["replication is asynchronous"];
         NameSharedServers();
         await MoveAsync("postgres");
 
