@@ -258,6 +258,18 @@ internal sealed class ClientFlows(ClientCore core)
         };
     }
 
+    internal async Task<DeleteResult> DeleteRecoveredAsync(
+        RecoverResult recovered,
+        GuardedProgress progress,
+        CancellationToken cancellation
+    )
+    {
+        using OwnerKeyRing owners = recovered.Owners();
+        Operation operation = new(core, progress);
+        AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
+        return await new Removal(operation, view.WithStrays(), owners).RunAsync(cancellation).ConfigureAwait(false);
+    }
+
     internal async Task<DeleteResult> DeleteAsync(SecretBytes secret, GuardedProgress progress, CancellationToken cancellation)
     {
         using SecretBytes utf8 = secret;

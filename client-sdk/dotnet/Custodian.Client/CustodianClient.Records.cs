@@ -319,6 +319,24 @@ public sealed partial class CustodianClient
         return CallAsync(progress, told => _flows.DeleteAsync(utf8, told, cancellation));
     }
 
+    /// <summary>
+    /// Deletes a recovered record, and the former ones at nodes that have missed a change. It can be repeated, and leaves a record that has
+    /// replaced this one since the recovery.
+    /// </summary>
+    /// <inheritdoc cref="DeleteAsync(SecretBytes, IProgress{CustodyProgress}?, CancellationToken)" path="/remarks"/>
+    /// <param name="recovered">The result of the recovery, not disposed. Await its <see cref="RecoverResult.Settlement"/> first.</param>
+    /// <param name="progress">Told about each node; may be called from any thread.</param>
+    /// <param name="cancellation">Cancels; what was deleted stays deleted.</param>
+    public Task<DeleteResult> DeleteRecoveredAsync(
+        RecoverResult recovered,
+        IProgress<CustodyProgress>? progress = null,
+        CancellationToken cancellation = default
+    )
+    {
+        ArgumentNullException.ThrowIfNull(recovered);
+        return CallAsync(progress, told => _flows.DeleteRecoveredAsync(recovered, told, cancellation));
+    }
+
     /// <summary>Refuses the owner key as the key to keep: it would overwrite the user's private key.</summary>
     private static void ThrowIfOwnerKey(SecretBytes ownerKey, ReadOnlySpan<byte> key)
     {

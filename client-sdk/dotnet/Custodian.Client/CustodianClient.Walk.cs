@@ -1,5 +1,4 @@
 using Custodian.Client.Accounts;
-using Custodian.Client.Enrolment;
 using Custodian.Client.Operations;
 using Custodian.Client.Secrets;
 
@@ -38,19 +37,6 @@ public sealed partial class CustodianClient
         using CustodianClient unasked = With(options => (options.IsUnasked, options.SawDepositFail) = (true, sawDepositFail));
         (await unasked.RenewAsync(recovered, secret.Span).ConfigureAwait(false)).Dispose();
     }
-
-    /// <summary>Deletes a recovered record, and the former ones at nodes that have missed a change. It can be repeated.</summary>
-    internal Task<DeleteResult> DeleteRecoveredAsync(
-        RecoverResult recovered,
-        IProgress<CustodyProgress>? progress,
-        CancellationToken cancellation
-    ) => CallAsync(progress, async told =>
-        {
-            using OwnerKeyRing owners = recovered.Owners();
-            Operation operation = new(_core, told);
-            AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
-            return await new Removal(operation, view.WithStrays(), owners).RunAsync(cancellation).ConfigureAwait(false);
-        });
 
     /// <summary>Has each node refuse the user's logins that are older than this client's. Throws nothing for nodes that fail.</summary>
     internal Task<KeyValuePair<NodeId, NodeOutcome>[]> EndLoginsAsync(IEnumerable<CustodianNode> nodes, CancellationToken cancellation) =>

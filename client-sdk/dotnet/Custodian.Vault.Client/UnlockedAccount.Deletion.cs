@@ -82,10 +82,9 @@ public sealed partial class UnlockedAccount
 
         SettlementReport settled = await Recovered.Settlement.ConfigureAwait(false);
         AccountDescription kept = (await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false)).WithRecord();
-        AccountException.ThrowIf(!HasEveryAnswer(kept.Nodes), AccountProblem.NodesMissing);
-        bool isReplaced = kept.Record!.Id != Recovered.Record.Id;
-        bool holdsAnother = settled.Leftovers.Concat(kept.Leftovers).Any(other => other.IsHeld);
-        if (isReplaced || holdsAnother)
+        DeletionRule rule = new(Custodians.Custodians, kept with { Leftovers = [.. kept.Leftovers, .. settled.Leftovers] }, Recovered);
+        AccountException.ThrowIf(!rule.SilentNodes.IsEmpty, AccountProblem.NodesMissing);
+        if (rule.HasOtherRecord)
         {
             throw new SeveralKeysException(1, kept.Leftovers, kept.Nodes);
         }
@@ -99,8 +98,8 @@ public sealed partial class UnlockedAccount
         }
 
         // The key is not deleted if it still opens an older vault, which a reset has set aside.
-        bool opensVault = Device.HasVault && await Servers.OpensVaultAsync(Key, cancellation).ConfigureAwait(false);
-        AccountException.ThrowIf(opensVault, AccountProblem.KeyStillNeeded);
+        bool isNeeded = Device.HasVault && await Servers.VaultNeedsAsync(Key, staying: null, cancellation).ConfigureAwait(false);
+        AccountException.ThrowIf(isNeeded, AccountProblem.KeyStillNeeded);
         if (Level == RootHolder.Service)
         {
             // A record without attempts is skipped, because nobody can open or delete it. A thief of the login can use the attempts up.
@@ -118,9 +117,6 @@ public sealed partial class UnlockedAccount
         await RequireCompleteAsync(Custodians, Custodians.DeleteRecoveredAsync(Recovered, Device.Progress, cancellation))
             .ConfigureAwait(false);
     }
-
-    private bool HasEveryAnswer(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
-        Custodians.Custodians.Participants.All(node => nodes[node.Id].HasAnswered);
 
     private static async Task<DeleteResult> RequireCompleteAsync(CustodianClient client, Task<DeleteResult> deletion)
     {

@@ -63,4 +63,7 @@ public sealed partial class UnlockedAccount
         Device.Notes.Read().Missed is { IsTried: false } missed
         && missed.Record == $"{Recovered.Record.Id}"
         && HasEveryAnswer((await Custodians.DescribeAsync().ConfigureAwait(false)).Nodes);
+
+    private bool HasEveryAnswer(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
+        Custodians.Custodians.Participants.All(node => nodes[node.Id].HasAnswered);
 }

@@ -167,8 +167,10 @@ public sealed partial class UnlockedAccount
                 KeyMaterial.ThrowIfZeros(Key.Span, nameof(Key));
 
                 // The app may have passed a wrong key, or another device may have replaced this one since the unlocking.
-                AccountException.ThrowIf(await IsOtherKeyAsync(cancellation).ConfigureAwait(false), AccountProblem.OtherKey);
-                AccountException.ThrowIf(!await Device.FitsVaultAsync(Key, cancellation).ConfigureAwait(false), AccountProblem.OtherKey);
+                VaultKeyrings? vault = Device.HasVault ? await Servers.KeyringsAsync(cancellation).ConfigureAwait(false) : null;
+                bool? isInRecord = await IsOtherKeyAsync(cancellation).ConfigureAwait(false) ? false : null;
+                bool mayBeRight = FreshStartRule.Judge(Key, vault, isInRecord) is KeyStanding.Confirmed or KeyStanding.Unconfirmed;
+                AccountException.ThrowIf(!mayBeRight, AccountProblem.OtherKey);
                 int start = number ?? await Device.FreeStartAsync(cancellation).ConfigureAwait(false);
                 await Device.EnrolAsync(start, Key, typed, cancellation).ConfigureAwait(false);
                 _recovered?.Dispose();

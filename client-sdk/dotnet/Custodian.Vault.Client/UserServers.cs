@@ -75,8 +75,15 @@ public sealed partial class UserServers
     public async Task<bool> OpensVaultAsync(SecretBytes key, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(key);
+        return (await KeyringsAsync(cancellation).ConfigureAwait(false)).OpensWith(key);
+    }
+
+    /// <summary>Asks the vault once, for <see cref="KeyDestruction"/> and <see cref="FreshStartRule"/>. It needs only the login.</summary>
+    /// <inheritdoc cref="OpensVaultAsync" path="/exception"/>
+    public async Task<VaultKeyrings> KeyringsAsync(CancellationToken cancellation = default)
+    {
         Require(Vault is not null, "Vault should be given");
-        return (await ShownKeyrings.AskAsync(Vault!, cancellation).ConfigureAwait(false)).OpensAny(key);
+        return new(await ShownKeyrings.AskAsync(Vault!, cancellation).ConfigureAwait(false));
     }
 
     /// <summary>
@@ -92,8 +99,8 @@ public sealed partial class UserServers
     /// <inheritdoc cref="OpensVaultAsync" path="/exception"/>
     public async Task<bool> VaultNeedsAsync(SecretBytes? key, SecretBytes? staying, CancellationToken cancellation = default)
     {
-        Require(Vault is not null, "Vault should be given");
-        return (await ShownKeyrings.AskAsync(Vault!, cancellation).ConfigureAwait(false)).Needs(key, staying);
+        KeyDestruction destruction = new(key is null ? [] : [key], HasUnread: key is null, staying is null ? [] : [staying]);
+        return destruction.NeedOf(await KeyringsAsync(cancellation).ConfigureAwait(false)) != VaultNeed.None;
     }
 
     /// <summary>

@@ -189,6 +189,9 @@ public sealed class RecoverResult : IDisposable
         return null;
     }
 
+    /// <summary>The recovered key that a record is known to hold; null if its key is unknown.</summary>
+    internal SecretBytes? KeyOf(RecordId record) => OtherKeys.Prepend(_key).FirstOrDefault(key => key.KeptIn.Contains(record))?.PrivateKey;
+
     /// <summary>Whether the recovery gave a record's owner key.</summary>
     internal bool Owns(Header record)
     {

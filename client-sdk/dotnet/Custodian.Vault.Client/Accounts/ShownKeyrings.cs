@@ -22,6 +22,9 @@ internal enum KeyMatch
 /// <param name="Older">The keyrings of the earlier accounts, which were replaced after a reset.</param>
 internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] Older)
 {
+    /// <summary>Whether a reset has set the newest account aside.</summary>
+    internal bool IsSetAside { get; init; }
+
     /// <exception cref="VaultException">The vault does not answer, or its answer is invalid.</exception>
     internal static async Task<ShownKeyrings> AskAsync(VaultOptions vault, CancellationToken cancellation)
     {
@@ -29,13 +32,17 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
         ulong counter = (await calls.StateAsync(cancellation).ConfigureAwait(false)).Counter;
         long since = (long)Math.Clamp(counter, 1, long.MaxValue) - 1;
         OpenAnswer answer = await calls.OpenAsync(since, cancellation, withoutGrants: true).ConfigureAwait(false);
+        long nowMs = answer.State.TimeMs > 0 ? answer.State.TimeMs : vault.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds();
         try
         {
             return new ShownKeyrings(
                 vault.Vault,
                 [.. answer.State.Keyrings.Select(name => answer.Find(ObjectHash.TryRead(name.Span, out ObjectHash hash) ? hash : default))],
                 [.. answer.Older.SelectMany(account => account.Keyrings).Select(keyring => keyring.ToStringUtf8())]
-            );
+            )
+            {
+                IsSetAside = answer.State.ResetMs > 0 && answer.State.ResetMs <= nowMs,
+            };
         }
         catch (VaultFormatException wrong)
         {
@@ -105,18 +112,6 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
         return spellings.All.Any(spelling => IsRootOf(spelling, [.. Present, .. Older]));
     }
 
-    /// <summary>See <see cref="UserServers.VaultNeedsAsync"/>.</summary>
-    internal bool Needs(SecretBytes? key, SecretBytes? staying)
-    {
-        return IsCutOff(Present) || IsCutOff(Older);
-
-        bool IsCutOff(string[] keyrings)
-        {
-            bool mayOpen = key is null ? keyrings.Length > 0 : FitOf(key, keyrings) == KeyMatch.Opened;
-            return mayOpen && (staying is null || FitOf(staying, keyrings) != KeyMatch.Opened);
-        }
-    }
-
     /// <summary>
     /// Finds, among the former keys that a root contains for older backups, the key that opens the present account, or else an older
     /// account. Null if there is no such key.
@@ -126,7 +121,7 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
     private static byte[]? FindOpening(CarriedKeys carried, string[] keyrings) =>
         keyrings.SelectMany(keyring => carried.All.Where(key => Keyring.IsUnder(keyring, key))).FirstOrDefault();
 
-    private KeyMatch FitOf(SecretBytes key, string[] keyrings)
+    internal KeyMatch FitOf(SecretBytes key, string[] keyrings)
     {
         using var spellings = RootSpellings.Of(key.Span);
         return keyrings.Length == 0 ? KeyMatch.None

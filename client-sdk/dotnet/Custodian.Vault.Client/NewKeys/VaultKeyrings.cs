@@ -1,0 +1,17 @@
+using Custodian.Client;
+
+namespace Custodian.Vault;
+
+/// <summary>Tells which keys open a login's accounts at the vault. Get it from <see cref="UserServers.KeyringsAsync"/>.</summary>
+public sealed class VaultKeyrings
+{
+    internal VaultKeyrings(ShownKeyrings shown) => Shown = shown;
+
+    /// <summary>Whether the vault shows an account of this login that no reset has set aside.</summary>
+    public bool HasAccount => Shown is { Present.Length: > 0, IsSetAside: false };
+
+    internal ShownKeyrings Shown { get; }
+
+    /// <summary>Whether a key opens any of the accounts, including those that a reset has set aside.</summary>
+    public bool OpensWith(SecretBytes key) => Shown.OpensAny(key);
+}
