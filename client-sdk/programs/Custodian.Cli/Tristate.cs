@@ -7,3 +7,9 @@ internal enum Tristate
     Yes,
     No,
 }
+
+internal static class Tristates
+{
+    /// <summary>The answer as the SDK's rules take it: null for unknown.</summary>
+    internal static bool? OrNull(this Tristate answer) => answer == Tristate.Unknown ? null : answer == Tristate.Yes;
+}

@@ -25,8 +25,8 @@ internal sealed class DeviceWithVault : IAsyncDisposable
     /// <summary>The file that names the vault.</summary>
     internal string VaultFile => Folder["vault.json"];
 
-    internal static async Task<DeviceWithVault> StartAsync() =>
-        await new DeviceWithVault(await CustodyAtNodes.StartAsync(), await TestVault.StartAsync(), ownsServers: true).SetUpAsync();
+    internal static async Task<DeviceWithVault> StartAsync(TimeProvider? vaultTime = null) =>
+        await new DeviceWithVault(await CustodyAtNodes.StartAsync(), await TestVault.StartAsync(vaultTime), ownsServers: true).SetUpAsync();
 
     /// <summary>A new device of the same person.</summary>
     internal Task<DeviceWithVault> AnotherAsync() => new DeviceWithVault(Custodians, Vault, ownsServers: false).SetUpAsync();

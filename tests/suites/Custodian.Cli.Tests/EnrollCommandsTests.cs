@@ -174,6 +174,7 @@ public sealed class EnrollCommandsTests : CustodyTests
     [Fact]
     public async Task Delete_ThisDeviceUsesAVault_NamesItBeforeThePersonAgrees()
     {
+        await EnrolAsync();
         using TemporaryFolder home = new();
         using PseudoTerminal terminal = new();
         (Custody.Home, Custody.TerminalPath) = (home.Path, terminal.Path);

@@ -101,7 +101,7 @@ public sealed class LeftoverCommandsTests : DeviceWithVaultTests
         AssertSays(ExitCode.Done, "no longer opens your vault", await Device.PersonAsync(["check"], ("secret: ", "new")));
         var refused = await Device.ScriptAsync("new\nnew\n", "change-secret", "--key", Device.Key("new"));
 
-        AssertSays(ExitCode.Conflict, "does not open with the new key", refused);
+        AssertSays(ExitCode.Conflict, "may open your vault test-vault, and the new key does not", refused);
     }
 
     [Fact]

@@ -53,15 +53,20 @@ public sealed class SuspendedPromptTests : IDisposable
     [Fact]
     public async Task Delete_SuspendedAtTheQuestionAndContinued_AsksAgain()
     {
+        await using CustodyAtNodes nodes = await CustodyAtNodes.StartAsync();
+        (await nodes.Set.EnrolAsync(ScriptedSet.Key, "secret")).Dispose();
+        string tokens = _folder.Write("tokens.json", nodes.Tokens());
         using Process shell = StartShell();
         await _terminal.SeeAsync(Prompt);
-        _terminal.Type($"{OnCustodians("delete")}\n");
+        _terminal.Type($"TOKENS=$(cat '{tokens}') dotnet '{Custody}.dll' delete --set '{nodes.Folder["set.json"]}' --tokens-env TOKENS\n");
         await _terminal.SeeAsync("type \"delete\" to go on: ");
 
         _terminal.Type(CtrlZ);
         await _terminal.SeeAsync(Prompt);
         _terminal.Type("fg\n");
-        await _terminal.SeeAsync("\r\ntype \"delete\" to go on: ");
+
+        // .NET sets the keypad's mode again after the question, because the command has already printed its progress.
+        await _terminal.SeeAsync(screen => screen.Contains("\r\ntype \"delete\" to go on: ", StringComparison.Ordinal), "question");
         _terminal.Type("no\n");
 
         Assert.Contains("nothing was deleted", await _terminal.SeeAsync(Prompt), StringComparison.Ordinal);

@@ -67,20 +67,23 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
         Assert.DoesNotContain("your vault", said, StringComparison.Ordinal);
     }
 
-    /// <summary>The vault may be there, although this device has never opened it.</summary>
+    /// <summary>The vault may be there, although this device has never opened it. Only its answer shows that it is not.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task ChangeSecret_VaultIsOnlySetUpHere_RefusesAnotherKey(bool hasRootFile)
+    public async Task ChangeSecret_VaultIsOnlySetUpHere_RefusesAnotherKeyUntilTheVaultAnswers(bool hasRootFile)
     {
         string key = Device.Key("private");
         await Device.DoAsync("secret\n", "enroll", key);
         await Device.DoAsync("", ["vault", "setup", Device.VaultFile, .. hasRootFile ? ["--root", key] : Array.Empty<string>()]);
+        Device.HasVaultToken = false;
 
         var refused = await Device.ScriptAsync("secret\nanother\n", "change-secret", "--key", Device.Key("other"));
 
         AssertSays(ExitCode.Conflict, "custody vault change-root", refused);
         await Device.DoAsync("secret\nanother\n", "change-secret", "--key", key);
+        Device.HasVaultToken = true;
+        await Device.DoAsync("another\nthird\n", "change-secret", "--key", Device.Key("other"));
     }
 
     [Fact]
@@ -93,7 +96,7 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
 
         var refused = await laptop.ScriptAsync("secret\nanother\n", "change-secret", "--key", other);
 
-        AssertSays(ExitCode.Conflict, "has never opened your vault", refused);
+        AssertSays(ExitCode.Conflict, "the present key opens your vault", refused);
     }
 
     /// <summary>A business may have a root of its own, and change only the secret of another key.</summary>
@@ -105,9 +108,10 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
         Device.ForgetMarks();
         string[] change = ["change-secret", "--owner-key", Device.Folder["owner"], "--key", Device.Key("other")];
 
-        AssertSays(ExitCode.Conflict, "does not open with the new key", await Device.PersonAsync(change));
+        AssertSays(ExitCode.Conflict, "may open your vault", await Device.PersonAsync(change));
         AssertSays(ExitCode.Conflict, "may open your vault", await Device.ScriptAsync("another\n", change));
         Device.HasVaultToken = false;
+        AssertSays(ExitCode.Conflict, "does not open with the new key", await Device.PersonAsync(change));
         AssertSays(ExitCode.Done, "does not open with the new key", await Device.ScriptAsync("another\n", change));
     }
 
@@ -137,7 +141,7 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
         await using DeviceWithVault laptop = await NewDeviceAsync();
         laptop.HasVaultToken = false;
 
-        AssertSays(ExitCode.Done, "if this key opens your vault", await laptop.ScriptAsync("secret\n", "delete", "--yes"));
+        AssertSays(ExitCode.Done, "has no token for your vault", await laptop.ScriptAsync("secret\n", "delete", "--yes"));
     }
 
     [Theory]

@@ -35,6 +35,19 @@ internal static class SecretFile
         }
     }
 
+    /// <summary>The content of a file that this device has remembered, for the caller to dispose; null if it cannot be read.</summary>
+    internal static SecretBytes? TryRead(string? path)
+    {
+        try
+        {
+            return File.Exists(path) && !FileIdentity.IsPipeOrDevice(path) ? Read(path, content => new SecretBytes(content)) : null;
+        }
+        catch (CommandFailedException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Reads a stream to its end.</summary>
     /// <param name="name">The name of the stream in messages.</param>
     /// <param name="source">The stream. Its length need not be known.</param>

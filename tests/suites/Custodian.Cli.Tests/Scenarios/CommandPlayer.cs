@@ -41,10 +41,10 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
     /// <summary>Returns null if the step gives what it expects. Otherwise it returns the value seen, the error's code, or "done".</summary>
     internal async Task<string?> TakeAsync(JsonNode step)
     {
+        // Which fresh starts a look offers depends on an account's notes, which the command does not share.
+        string expected = step["expect"]?.ToJsonString().Trim('"').Split(" choose ")[0] ?? "done";
         if (await ObserveAsync(step) is { } seen)
         {
-            // Which fresh starts a look offers depends on an account's notes, which the command does not share.
-            string expected = step["expect"]!.ToString().Split(" choose ")[0];
             string value = JsonSerializer.Serialize(seen).Trim('"');
             return value == expected ? null : value;
         }
@@ -52,32 +52,43 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
         int status = await ActAsync(step);
         if (status != ExitCode.Done)
         {
-            return StatusesOf((string?)step["fails"]).Contains(status) ? null : (string?)_device.Result["error"] ?? $"exit {status}";
+            string error = ErrorOf(status);
+            return AccountFailures.Matches((string?)step["fails"], error) ? null : error;
         }
 
-        bool hasExpectedResult = (string?)step["do"] switch
+        string result = ResultOf((string)step["do"]!);
+        if (step["fails"] is null)
         {
-            "freshStart" => JsonNode.DeepEquals(step["expect"], _device.Result["started_over"]),
-            "deleteEverything" => step["expect"] is JsonArray { Count: 0 },
-            _ => true,
-        };
-        return step["fails"] is null && hasExpectedResult ? null : "done";
+            return result == expected ? null : result;
+        }
+
+        return _device.Said.Contains("cannot check whether this", StringComparison.Ordinal) ? "warned" : result;
     }
 
-    /// <summary>The exit statuses that mean the same as an account's error. The numbers of fresh starts may follow its name.</summary>
-    private static int[] StatusesOf(string? failure) =>
-        failure?.TrimEnd(" 0123456789".ToCharArray()) switch
+    /// <summary>Makes the step's key the user's key for the later steps, without any command.</summary>
+    internal void NameKeyFile(JsonNode step) => _device.Enter(_device.Write(KeyNamed((string)step["key"]!)));
+
+    /// <summary>The error's code, with the numbers of the fresh starts that it points to.</summary>
+    private string ErrorOf(int status)
+    {
+        int[] starts = _device.Result["started_over"]?.Deserialize<int[]>() ?? [];
+        return $"{(string?)_device.Result["error"] ?? $"exit {status}"} {string.Join(' ', starts)}".Trim();
+    }
+
+    /// <summary>What a command that has succeeded tells the user, in the words of the scenarios.</summary>
+    private string ResultOf(string action) =>
+        action switch
         {
-            null => [],
-            "WrongSecret" => [ExitCode.WrongSecret],
-            "Locked" => [ExitCode.Locked],
-            "TooFewNodes" or "EnrollmentRefused" or "OutdatedSet" or "RecordLost" => [ExitCode.TooFewNodes],
-            "nodesMissing" or "walk nodesMissing" or "vault unavailable" => [ExitCode.TooFewNodes],
-            "vault notFound" or "sheet deleted" => [ExitCode.NoRecord],
-            "UnsupportedSecret" or "argument" or "shortKey" => [ExitCode.Usage],
-            "otherKey" or "needsFreshStart" => [ExitCode.Usage, ExitCode.Conflict],
-            _ => [ExitCode.Conflict],
+            "changeSecret" => JsonSerializer.Serialize(IsChangeFinished(_device.Result)),
+            "freshStart" => StartedOver().Match(_device.Said) is { Success: true } number ? number.Value : "0",
+            "deleteEverything" when _device.Said.Contains("not reached", StringComparison.Ordinal) => "incomplete",
+            "deleteEverything" => $"[{SheetLeft().Match(LastResult).Value}]",
+            _ => "done",
         };
+
+    /// <summary>A change is finished if the new secret is in effect, and too few custodians are left for the former one.</summary>
+    private static bool IsChangeFinished(JsonNode result) =>
+        (bool)result["in_effect"]! && result["still_holding_old"]!.AsArray().Count < (int)result["threshold"]!;
 
     /// <summary>Returns what a step sees, or null if the step is one that acts.</summary>
     private async Task<object?> ObserveAsync(JsonNode step)
@@ -107,16 +118,23 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
         }
     }
 
-    /// <summary>Asks the SDK what the commands have left at the custodians and the vault.</summary>
+    /// <summary>Runs <c>custody status</c>. That command does not ask the vault, so the vault's account is looked up beside it.</summary>
     private async Task<string> LookAsync()
     {
-        await using CustodianClient client = new(_device.Set, TestCustodians.OptionsFor(_device.User));
-        VaultOptions? options = _device.HasVault ? vault.OptionsFor(_device.User) : null;
-        await using CustodianAccount account = new(new UserServers { Custodians = client, Vault = options });
-        AccountState state = await account.LookAsync();
-        string[] words = [$"{state.Status}", $"{state.Level}", $"{state.Loss}"];
-        return string.Join(' ', words.Select(JsonNamingPolicy.CamelCase.ConvertName)).Trim();
+        int status = await _device.CallAsync(["status", .. _device.FreshStart]);
+        return (status, (string?)_device.Result["error"]) switch
+        {
+            (ExitCode.Done, _) => "locked custodians",
+            (_, "key_lost") => "locked own certain",
+            (_, "too_few_nodes") => "unknown",
+            (_, "no_record") when _device.HasVault && vault.Script.IsOverloaded => "unknown",
+            (_, "no_record") => await HasVaultAccountAsync() ? "locked own" : "new",
+            _ => ErrorOf(status),
+        };
     }
+
+    private async Task<bool> HasVaultAccountAsync() =>
+        _device.HasVault && (await new UserServers { Vault = vault.OptionsFor(_device.User) }.KeyringsAsync()).HasAccount;
 
     private async Task<int> ActAsync(JsonNode step)
     {
@@ -131,9 +149,9 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
             "unlockWithSheet" => await ClaimSheetAsync(),
             "renew" => await SetSecretAsync(secret, "renew", "--allow-missing"),
             "changeSecret" => await SetSecretAsync($"{_device.Secret}\n{secret}", ["change-secret", .. OfNewRecord]),
-            "changeForgottenSecret" => Remember(secret, await _device.ChangeForgottenSecretAsync(secret, OfNewRecord)),
-            "freshStart" => await StartOverAsync(secret, _device.KeyFile),
-            "beginAgain" => await StartOverAsync(secret, key ?? _device.Write(AppRoots.OfCustodians)),
+            "changeForgottenSecret" => await ChangeForgottenSecretAsync(secret),
+            "freshStart" => await FreshStartAsync(secret),
+            "beginAgain" => await StartOverAsync(secret, key ?? _device.Write(AppRoots.OfCustodians), answer: "anyway"),
             "replaceKey" => await ReplaceKeyAsync(step, key),
             "deleteEverything" => await DeleteEverythingAsync(),
             "put" => await _device.AtVaultAsync("put", "--name", "Date of birth", "--text", Birthday),
@@ -198,8 +216,23 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
     private async Task<int> EnterAsync(string file, string secrets, params string[] command)
     {
         int status = await SetSecretAsync(secrets, command);
-        _device.KeyFile = status == ExitCode.Done ? file : _device.KeyFile;
+        return Entered(file, status);
+    }
+
+    private int Entered(string file, int status)
+    {
+        if (status == ExitCode.Done)
+        {
+            _device.Enter(file);
+        }
+
         return status;
+    }
+
+    private async Task<int> ChangeForgottenSecretAsync(string secret)
+    {
+        string[] command = ["change-secret", "--forgotten", "--key", _device.KeyFile, .. OfNewRecord];
+        return Remember(secret, await _device.AskAsync(secret, _ => "forgotten", command));
     }
 
     private async Task<int> EnrolAsync(string secret, string? key)
@@ -211,18 +244,26 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
             await File.WriteAllBytesAsync(file, AppRoots.OfCustodians);
         }
 
+        // Only a person is stopped from enrolling a key that does not open their vault.
+        if (key is not null && !vault.Script.IsOverloaded && await HasVaultAccountAsync())
+        {
+            return Entered(file, Remember(secret, await _device.AskAsync(secret, _ => "no", [.. command, .. OfNewRecord])));
+        }
+
         return await BeginVaultAsync(await EnterAsync(file, secret, [.. command, .. OfNewRecord]));
     }
 
     /// <summary>An account begins its vault at the sign-up, but <c>custody</c> does so with the first item.</summary>
     private async Task<int> BeginVaultAsync(int statusOfSignUp)
     {
-        if (statusOfSignUp == ExitCode.Done && _device.HasVault)
+        if (statusOfSignUp != ExitCode.Done || !_device.HasVault || vault.Script.IsOverloaded)
         {
-            await _device.AtVaultAsync("put", "--name", "Name", "--text", "Anna");
+            return statusOfSignUp;
         }
 
-        return statusOfSignUp;
+        int status = await _device.AtVaultAsync("put", "--name", "Name", "--text", "Anna");
+        _device.Result["error"] = $"enrolled, but the vault says {_device.Result["error"]}";
+        return status;
     }
 
     private async Task<int> RecoverAsync(string secret)
@@ -240,10 +281,21 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
     private async Task<int> UnlockWithKeyAsync(string key)
     {
         int status = await _device.UseKeyAsync(key);
-        return status == ExitCode.Done && _device.HasVault ? await _device.AtVaultAsync("list") : status;
+        return status == ExitCode.Done ? await _device.AtVaultAsync("list") : status;
     }
 
-    private Task<int> StartOverAsync(string secret, string key) => EnterAsync(key, secret, ["start-over", key, .. OfNewRecord]);
+    /// <summary>The user does not go on if the command doubts the key. If they need no fresh start, they enrol, as it advises.</summary>
+    private async Task<int> FreshStartAsync(string secret)
+    {
+        int status = await StartOverAsync(secret, _device.KeyFile, answer: "no");
+        return status == ExitCode.NoRecord ? await EnrolAsync(secret, _device.KeyFile) : status;
+    }
+
+    private async Task<int> StartOverAsync(string secret, string key, string answer)
+    {
+        int status = await _device.AskAsync(secret, _ => answer, ["start-over", key, .. OfNewRecord]);
+        return Entered(key, Remember(secret, status));
+    }
 
     private Task<int> ReplaceKeyAsync(JsonNode step, string? key)
     {
@@ -252,11 +304,47 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
         return EnterAsync(file, secrets, ["stolen", key is null ? "--new-key" : "--key", file, .. OfNewRecord]);
     }
 
-    /// <summary>The key goes first, because that command is the one that may be refused. The key's file still opens the vault.</summary>
+    /// <summary>The vault goes before the key, as in an account. While the vault exists, its guard must refuse, or ask.</summary>
     private async Task<int> DeleteEverythingAsync()
     {
-        int status = _device.Secret == "" ? ExitCode.Done : await _device.TypeAsync(_device.Secret, "delete", "--yes", "--without-vault");
-        return status == ExitCode.Done && _device.HasVault ? await _device.AtVaultAsync("delete", "--yes") : status;
+        bool hasSecret = _device.Secret != "";
+        if (await HasVaultAccountAsync())
+        {
+            if (hasSecret)
+            {
+                await _device.AskAsync(_device.Secret, _ => "no", "delete", "--yes");
+                bool hasAsked = _device.Said.Contains("your vault then depends on another copy", StringComparison.Ordinal);
+                Assert.True(hasAsked || (string?)_device.Result["error"] == "vault_needs_key", $"the vault had no guard: {LastResult}");
+
+                // The user reads the question once, because they want to keep the vault if the key cannot go.
+                int declined = await DeleteKeyAsync(answer: "no", "--without-vault");
+                if ((string?)_device.Result["error"] != "not_confirmed")
+                {
+                    return declined;
+                }
+            }
+
+            int status = await _device.AtVaultAsync("delete", "--yes");
+            if (status != ExitCode.Done || !hasSecret)
+            {
+                return status;
+            }
+        }
+
+        return await DeleteKeyAsync(answer: "delete");
+    }
+
+    /// <summary>The user declines if the question names a reason for which an account refuses. That reason is then the error.</summary>
+    private async Task<int> DeleteKeyAsync(string answer, params string[] options)
+    {
+        int status = await _device.AskAsync(_device.Secret, screen => ObstacleIn(screen) is null ? answer : "no", ["delete", .. options]);
+        _device.Result["error"] = ObstacleIn(_device.Said) ?? (string?)_device.Result["error"];
+        return status;
+
+        static string? ObstacleIn(string screen) =>
+            screen.Contains("do not answer, so their parts stay", StringComparison.Ordinal) ? "silent_nodes"
+            : screen.Contains("has left another version", StringComparison.Ordinal) ? "other_record"
+            : null;
     }
 
     private async Task<int> LoseVaultAsync()
@@ -280,6 +368,12 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
         int status = await _device.CallAsync("sheet", "claim", _device.NewPath(), "--code-file", _device.Write(_sheetCode));
         return status == ExitCode.Done ? await _device.UseKeyAsync((string)_device.Result["key_file"]!) : status;
     }
+
+    [GeneratedRegex(@"(?<=custody recover FILE --started-over )\d")]
+    private static partial Regex StartedOver();
+
+    [GeneratedRegex(@"(?<=does not delete your recovery sheet )\d|\d(?= may still give the key back)")]
+    private static partial Regex SheetLeft();
 
     [GeneratedRegex("(?<=class=\"secret\">)[^<]+")]
     private static partial Regex SheetCode();

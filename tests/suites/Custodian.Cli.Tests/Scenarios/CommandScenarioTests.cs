@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>
-/// <c>custody</c> takes an account's steps in code of its own. So it plays the scenarios of account-v1.json too.
+/// <c>custody</c> shares the SDK's rules, but orders an account's steps itself. So it plays the scenarios of account-v1.json too.
 /// </summary>
 [Trait("Stage", "client")]
 public sealed class CommandScenarioTests
@@ -53,7 +53,11 @@ public sealed class CommandScenarioTests
         StringBuilder printed = new();
         foreach ((int at, JsonNode step) in s_scenarios[name]["steps"]!.AsArray().OfType<JsonNode>().Index().Where(s => IsPlayed(s.Item)))
         {
-            if (await player.TakeAsync(step) is { } result)
+            if (IsUncheckedKeyFile(s_scenarios[name], step))
+            {
+                player.NameKeyFile(step);
+            }
+            else if (await player.TakeAsync(step) is { } result)
             {
                 differences.Add($"{at}: {result}");
                 printed.Append('\n').Append(step.ToJsonString()).Append(" printed ").Append(player.LastResult);
@@ -71,6 +75,12 @@ public sealed class CommandScenarioTests
 
     private static bool HasCommands(JsonNode scenario) =>
         !s_withoutCommand.Any(word => scenario.ToJsonString().Contains($"\"{word}\"", StringComparison.Ordinal));
+
+    /// <summary>This step is left out too: without a vault, no command takes a key file by itself, and an account accepts any file.</summary>
+    private static bool IsUncheckedKeyFile(JsonNode scenario, JsonNode step) =>
+        (string?)step["do"] == "unlockWithKey"
+        && step["fails"] is null
+        && scenario["servers"]?.AsArray().Any(server => (string?)server == "vault") == false;
 
     /// <summary>An account refuses some steps until it has seen the secret. A command always asks for the secret itself.</summary>
     private static bool IsPlayed(JsonNode step) => !s_skipped.Contains((string?)step["do"]) && (string?)step["fails"] != "needsSecret";

@@ -5,16 +5,34 @@ using Custodian.Vault;
 
 namespace Custodian.Client.Tests.Cli;
 
-/// <summary>One device of a scenario. It has its own state folder, and runs <c>custody</c> as a script would.</summary>
+/// <summary>One device of a scenario. It has its own state folder, and runs <c>custody</c> as a script or a person would.</summary>
 /// <param name="set">The custodians, as this device knows them.</param>
 /// <param name="vault">Null if the scenario has no vault.</param>
 /// <param name="user">Whose tokens the device has.</param>
 internal sealed class ScenarioDevice(CustodianSet set, VaultOptions? vault, string user) : IDisposable
 {
-    private static readonly string[] s_questions = ["to go on: ", "secret: ", "once more: "];
+    private static readonly string[] s_questions = ["to go on: ", "secret: ", "once more: ", "type no: "];
+
+    /// <summary>At a terminal, a command prints no JSON. These phrases stand for its error codes there.</summary>
+    private static readonly (string Phrase, string Code)[] s_errors =
+    [
+        ("does not open with this key", "vault_needs_key"),
+        ("opens your vault", "vault_needs_key"),
+        ("does not have the owner key", "no_owner_key"),
+        ("is not the key that your custodians keep", "another_key"),
+        ("has only zeros", "usage"),
+        ("no key is enrolled", "no_record"),
+        ("may still give the key back", "too_few_nodes"),
+        ("too many of its custodians have closed", "key_lost"),
+        ("cannot store your key", "too_few_nodes"),
+        ("which is guessed first", "unsupported_secret"),
+        ("nothing was deleted\n", "not_confirmed"),
+        ("nothing was changed\n", "not_confirmed"),
+    ];
 
     private readonly TemporaryFolder _folder = new();
     private int _files;
+    private bool _hasRootFile;
 
     internal CustodianSet Set => set;
 
@@ -31,8 +49,13 @@ internal sealed class ScenarioDevice(CustodianSet set, VaultOptions? vault, stri
     /// <summary>The option that chooses a fresh start, once the user has chosen one.</summary>
     internal string[] FreshStart { get; set; } = [];
 
-    /// <summary>The JSON that the last command has printed.</summary>
+    /// <summary>Whether <c>custody</c> has written or enrolled <see cref="KeyFile"/>, and so needs no <c>--root</c>.</summary>
+    internal bool RemembersKeyFile { get; private set; }
+
+    /// <summary>The JSON that the last command has printed, with all its other output as the member "said".</summary>
     internal JsonNode Result { get; private set; } = new JsonObject();
+
+    internal string Said => (string)Result["said"]!;
 
     public void Dispose() => _folder.Dispose();
 
@@ -86,36 +109,50 @@ internal sealed class ScenarioDevice(CustodianSet set, VaultOptions? vault, stri
     internal Task<int> CallAsync(params string[] command) => RunAsync("", [.. command, "--tokens-env", "TOKENS"]);
 
     /// <summary>Runs a command of the vault with the key that the user has unlocked, and returns its exit status.</summary>
-    internal Task<int> AtVaultAsync(params string[] command) => CallAsync(["vault", .. command, "--root", KeyFile]);
+    internal Task<int> AtVaultAsync(params string[] command) =>
+        CallAsync(RemembersKeyFile ? ["vault", .. command] : ["vault", .. command, "--root", KeyFile]);
 
-    /// <summary>Runs <c>change-secret --forgotten</c>, which works only at a terminal, and returns its exit status.</summary>
-    internal async Task<int> ChangeForgottenSecretAsync(string secret, string[] options)
+    /// <summary>Runs a command at a terminal, and returns its exit status. The person declines the recovery kit and the reminder.</summary>
+    /// <param name="confirm">What the person types when the screen asks whether to go on.</param>
+    internal async Task<int> AskAsync(string secret, Func<string, string> confirm, params string[] command)
     {
         using PseudoTerminal terminal = new();
         using Console console = new();
-        string[] command = ["change-secret", "--forgotten", "--key", KeyFile, .. options, "--tokens-env", "TOKENS"];
-        Task<int> running = RunAsync(console, command, input: "", terminal.Path);
+        Task<int> running = RunAsync(console, [.. command, "--tokens-env", "TOKENS"], input: "", terminal.Path);
+        StringBuilder screens = new();
         while (true)
         {
-            Task<string> asked = terminal.SeeAsync(
-                screen => s_questions.Any(end => screen.EndsWith(end, StringComparison.Ordinal)),
-                "question"
-            );
+            Task<string> asked = terminal.SeeAsync(screen => s_questions.Any(end => Ends(screen, end)), "question");
             if (await Task.WhenAny(asked, running) == running)
             {
-                Result = new JsonObject { ["message"] = console.Messages };
+                string failure = await running == ExitCode.Done ? "" : console.Messages.Split("custody: ")[^1].Split("hint: ")[0];
+                string? code = s_errors.FirstOrDefault(error => failure.Contains(error.Phrase, StringComparison.Ordinal)).Code;
+                Result = new JsonObject { ["error"] = code, ["said"] = $"{screens}{console.Messages}{console.Output}" };
                 return await running;
             }
 
-            terminal.Type((await asked).EndsWith(s_questions[0], StringComparison.Ordinal) ? "forgotten\n" : $"{secret}\n");
+            string screen = await asked;
+            screens.Append(screen);
+            terminal.Type($"{(Ends(screen, "to go on: ") ? confirm(screen) : Ends(screen, "type no: ") ? "no" : secret)}\n");
         }
+
+        static bool Ends(string screen, string end) => screen.EndsWith(end, StringComparison.Ordinal);
     }
 
-    /// <summary>Makes a file the user's key, and the root with which this device opens the vault.</summary>
+    /// <summary>Makes a file the root with which this device opens the vault.</summary>
     internal Task<int> UseKeyAsync(string file, params string[] options)
     {
         KeyFile = file;
-        return HasVault ? RunAsync("", ["vault", "setup", "--root", file, .. options]) : Task.FromResult(ExitCode.Done);
+        RemembersKeyFile = false;
+        _hasRootFile = true;
+        return RunAsync("", ["vault", "setup", "--root", file, .. options]);
+    }
+
+    /// <summary>Notes that a command has left the user's key in a file.</summary>
+    internal void Enter(string file)
+    {
+        KeyFile = file;
+        RemembersKeyFile = !_hasRootFile;
     }
 
     private async Task MustRunAsync(params string[] command) =>
@@ -126,6 +163,7 @@ internal sealed class ScenarioDevice(CustodianSet set, VaultOptions? vault, stri
         using Console console = new();
         int status = await RunAsync(console, [.. command, "--json"], input, terminal: "/nonexistent");
         Result = JsonNode.Parse(console.Output)!;
+        Result["said"] = console.Messages;
         return status;
     }
 

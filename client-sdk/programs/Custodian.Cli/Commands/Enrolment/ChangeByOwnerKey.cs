@@ -2,6 +2,7 @@ using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State.Keys;
+using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
@@ -59,8 +60,8 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
     /// <exception cref="CommandFailedException">A key or a vault would be lost by mistake.</exception>
     private async Task<Tristate> CheckAsync(SecretBytes key, AccountDescription? held, CancellationToken cancellation)
     {
-        KeptKey? kept = held?.Record is { } record && call.State is { } state ? new KeptKey(state.Folder, record.Id) : null;
-        Tristate isSame = kept is null ? Tristate.Unknown : key.WithBytes(kept.Is);
+        RecordId? present = held?.Record?.Id;
+        Tristate isSame = present is not null && call.State is not null ? call.State.Holds(present.Value, key) : Tristate.Unknown;
         if (isSame == Tristate.No)
         {
             options.RequirePrivate(call, key);
@@ -76,10 +77,12 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
             );
         }
 
-        options.Vaults.BeforeBlindChange(call, key, isSame);
+        using KnownKeys known = new(call.State, call.Environment);
+        SecretBytes? former = present is null ? null : known.Of(present.Value, key);
         LeftoverRecord[] unread = LeftoverRemoval.Unread(call, held?.Leftovers ?? [], key);
-        options.Vaults.BeforeRemoval(call, key, unread);
-        await options.Vaults.AskVaultAsync(call, keys: [], hasUnread: isSame != Tristate.Yes || unread.Length > 0, key, cancellation);
+        KeyDestruction change = new(former is null ? [] : [former], HasUnread: former is null || unread.Length > 0, [key]);
+        bool isAnotherKey = isSame == Tristate.No || (unread.Length > 0 && call.Roots.Comparisons.HasKeptARoot);
+        await options.Vaults.BeforeChangeAsync(call, change, unread is [] ? present : null, isAnotherKey, cancellation);
         await LeftoverRemoval.ConfirmAsync(call, unread, cancellation);
         return isSame;
     }

@@ -1,6 +1,7 @@
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
+using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
@@ -174,9 +175,9 @@ internal static class ChangeSecretCommand
             options.RequirePrivate(call, next);
         }
 
-        options.Vaults.BeforeChange(call, next, former);
-        options.Vaults.BeforeRemoval(call, next, unread);
-        await options.Vaults.AskVaultAsync(call, former, hasUnread: unread.Length > 0, next, cancellation);
+        KeyDestruction change = new([.. former], HasUnread: unread.Length > 0, [next]);
+        bool isAnotherKey = former.Length > 0 || call.Roots.Comparisons.HasKeptARoot;
+        await options.Vaults.BeforeChangeAsync(call, change, only: null, isAnotherKey, cancellation);
         await LeftoverRemoval.ConfirmAsync(call, unread, cancellation);
         return call.KeepsCopies ? FormerKey.Write(call, options.PathBeside(call.Parsed), former) : [];
     }

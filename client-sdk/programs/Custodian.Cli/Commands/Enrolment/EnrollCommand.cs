@@ -81,25 +81,25 @@ internal static class EnrollCommand
         };
 
     /// <summary>Reads the key, asks for a secret, and enrols the key. Later commands on this device use this key by default.</summary>
-    /// <param name="freshStart">The number under which a person who starts over enrols the key; null for the first key.</param>
+    /// <param name="freshStart">For a person who starts over: the new copy's number, and the copy in use. Null for the first key.</param>
     internal static async Task<EnrollResult> EnrolAsync(
         KeyCommandContext call,
         CustodianClient client,
-        int? freshStart,
+        (int Number, AccountDescription Beside)? freshStart,
         KeyOptions options,
         EnrollOptions how,
         CancellationToken cancellation
     )
     {
         using SecretBytes key = options.ReadKey(call);
-        options.Vaults.BeforeEnrolment(call, key);
         await call.RequireLoginAsync(cancellation);
         if (IsPersonThere(call))
         {
             await RefuseSecondAsync(call, client, cancellation);
         }
 
-        EnrollResult enrolled = await KeepAsync(call, client, freshStart, key, options, how, cancellation);
+        await options.Vaults.BeforeEnrolmentAsync(call, key, freshStart?.Beside, cancellation);
+        EnrollResult enrolled = await KeepAsync(call, client, freshStart?.Number, key, options, how, cancellation);
         RememberFile(call, call.Parsed.GetRequiredValue(options.File));
         return enrolled;
     }
@@ -127,7 +127,7 @@ internal static class EnrollCommand
 
         using PrivateFile file = FirstKey.Claim(path ?? await FirstKey.AskAsync(call, cancellation));
         using SecretBytes key = NewKey.Make();
-        options.Vaults.BeforeEnrolment(call, key);
+        await options.Vaults.BeforeEnrolmentAsync(call, key, beside: null, cancellation);
         EnrollResult enrolled = await KeepAsync(call, call.Client, freshStart: null, key, options, how, cancellation);
         try
         {
@@ -178,7 +178,7 @@ internal static class EnrollCommand
         call.State?.Keeper.NextKey = key;
         EnrollResult enrolled = await key.WithBytes(bytes => client.EnrollAsync(bytes, secret.Span, how, call.Progress, cancellation));
         call.State?.KeepFreshStart(call.Reporter, freshStart);
-        call.Roots.NoteKey(enrolled.Record.Id, key);
+        call.Roots.NoteKey(enrolled.Record.Id, key, call.Keyrings);
         return enrolled;
     }
 

@@ -14,7 +14,7 @@ internal sealed class SheetsAtDeletion
     private SheetsAtDeletion(KeyCommandContext call, int[] numbers, bool deletes) => (_call, Left, AreDeleted) = (call, numbers, deletes);
 
     /// <summary>Whether the command also deletes the recovery sheets that hold the key.</summary>
-    internal bool AreDeleted { get; }
+    private bool AreDeleted { get; }
 
     /// <summary>The numbers of the sheets that may still give the key back.</summary>
     internal int[] Left { get; private set; }
@@ -28,11 +28,11 @@ internal sealed class SheetsAtDeletion
             $"your {SheetReport.Names(Left)} can still give the key back afterwards; custody sheet delete NUMBER ends that, while you have the key",
         ];
 
-    /// <param name="hasSecret">Whether the command asks for the secret, and so can get the key.</param>
-    internal static async Task<SheetsAtDeletion> FindAsync(KeyCommandContext call, bool hasSecret, CancellationToken cancellation)
+    /// <param name="deletes">Whether the command gets the key, and the person does not go on using it.</param>
+    internal static async Task<SheetsAtDeletion> FindAsync(KeyCommandContext call, bool deletes, CancellationToken cancellation)
     {
         int[] numbers = [.. SheetReport.Live(await BackgroundSheetQuery.AskAsync(call, cancellation)).Select(sheet => sheet.Number)];
-        return new SheetsAtDeletion(call, numbers, numbers.Length > 0 && hasSecret && await IsLastCopyAsync(call, cancellation));
+        return new SheetsAtDeletion(call, numbers, numbers.Length > 0 && deletes);
     }
 
     /// <summary>
@@ -52,13 +52,4 @@ internal sealed class SheetsAtDeletion
         SheetWarnings.OfRemoval(_call.Reporter, removal);
         Left = [.. removal.Left];
     }
-
-    /// <summary>
-    /// Whether the command deletes the copy of the key that the person uses. After <c>custody start-over</c> has enrolled a second copy,
-    /// they may delete only the former copy. They still use the key then, so its recovery sheets must stay.
-    /// </summary>
-    private static async Task<bool> IsLastCopyAsync(KeyCommandContext call, CancellationToken cancellation) =>
-        call.Set.Id.FreshStartOf is not null
-            ? call.State?.IsKeyInUse == true
-            : (await call.Client.DescribeRestartsAsync(cancellation)).Count == 0;
 }

@@ -8,6 +8,9 @@ internal static class StartOverCommand
         that your custodians keep. So this command enrols the private key again, beside the old copy, under a new secret. You can do this
         nine times. If you have a vault, first try custody change-secret --forgotten --key FILE: the vault may keep the owner key.
 
+        Name your present key, which is the new one if you have replaced it. If your vault does not open with the file, custody stops a
+        person and warns a script.
+
         From then on, all commands on this device use the new copy. On another device, begin with
         custody recover FILE --started-over 1, or the number that is shown.
         If you find the old secret or its owner key, run custody delete --started-over 0. Until then, a thief has twice as many guesses.
@@ -38,12 +41,12 @@ internal static class StartOverCommand
                 call.RequireDistinctFiles([ownerKey], key.File);
                 await call.AllowDepositAsync(cancellation);
                 using PrivateFile? ownerKeyFile = call.ClaimForOwnerKey(ownerKey, overwrite: false);
-                int number = await FindFreeNumberAsync(call, cancellation);
+                (int number, AccountDescription present) = await FindFreeNumberAsync(call, cancellation);
                 using CustodianClient client = call.Client.ForRestart(number);
                 using EnrollResult enrolled = await EnrollCommand.EnrolAsync(
                     call,
                     client,
-                    number,
+                    (number, present),
                     key,
                     key.Beside(call.Parsed),
                     cancellation
@@ -57,9 +60,10 @@ internal static class StartOverCommand
     }
 
     /// <summary>
-    /// Finds the lowest unused number under which the key can be enrolled again, and tells the person what is about to happen.
+    /// Finds the lowest unused number under which the key can be enrolled again, and tells the person what is about to happen. It also returns
+    /// the copy that this device uses.
     /// </summary>
-    private static async Task<int> FindFreeNumberAsync(KeyCommandContext call, CancellationToken cancellation)
+    private static async Task<(int, AccountDescription)> FindFreeNumberAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         AccountDescription first = await call.Client.DescribeAsync(call.Progress, cancellation);
         if (first.Absence is RecordNotFoundException { Remains: [] })
@@ -76,8 +80,9 @@ internal static class StartOverCommand
         int free = Enumerable.Range(1, SetId.MaxFreshStarts).FirstOrDefault(number => !taken.ContainsKey(number));
         if (free > 0)
         {
-            Explain(call, first, taken);
-            return free;
+            AccountDescription present = taken.GetValueOrDefault(call.State?.FreshStart ?? 0, first);
+            Explain(call, present, taken.Values.Prepend(first).Count(copy => copy.Record is not null));
+            return (free, present);
         }
 
         // An enrolment number also looks taken if too few nodes answer for it. That failure is then reported instead of "no number is
@@ -96,9 +101,8 @@ internal static class StartOverCommand
     /// Tells the person how many copies of the key the custodians keep. Warns that no further copy is needed if this device has the owner
     /// key.
     /// </summary>
-    private static void Explain(KeyCommandContext call, AccountDescription first, IReadOnlyDictionary<int, AccountDescription> later)
+    private static void Explain(KeyCommandContext call, AccountDescription present, int copies)
     {
-        AccountDescription present = later.GetValueOrDefault(call.State?.FreshStart ?? 0, first);
         if (call.State?.HasOwnerKeyOf(present.Attempts) == true)
         {
             call.Reporter.Warn(
@@ -107,6 +111,6 @@ internal static class StartOverCommand
             );
         }
 
-        call.Reporter.Step(FreshStartHint.Plan(later.Values.Prepend(first).Count(account => account.Record is not null)));
+        call.Reporter.Step(FreshStartHint.Plan(copies));
     }
 }

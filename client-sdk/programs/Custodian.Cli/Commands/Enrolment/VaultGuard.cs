@@ -1,14 +1,13 @@
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.State.Vaults;
 using Custodian.Vault;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
 /// <summary>
-/// Stops a command that would leave the custodians without a key to the person's vault. Call it before the command changes anything. It
-/// checks this device's saved state, and also asks the vault before a key is destroyed. <see cref="NewRoot"/> guards the vault's own
-/// commands.
+/// Stops a command that would leave the custodians without a key to the person's vault. The SDK's rules decide, from the saved vault's
+/// answer. This device's files may be outdated, so they can only add a refusal or a warning, for a vault that the answer does not describe.
+/// <see cref="NewRoot"/> guards the vault's own commands.
 /// </summary>
 internal sealed class VaultGuard
 {
@@ -18,26 +17,27 @@ internal sealed class VaultGuard
     private const string Copy = "make sure that you have a copy of the key that you find without this device";
     private const string CopyFirst = $"{Copy}, or run custody vault export; then add --without-vault";
 
-    private const string ChangeRootFirst =
-        $"first run custody vault change-root with this key's file, then this command again; {RootReport.ChangedElsewhere}; {WayOut}";
+    private const string ChangeRootFirst = $"first run custody vault change-root with this key's file, then this command again; {WayOut}";
 
     private readonly Option<bool> _withoutVault = new("--without-vault")
     {
         Description = "go on even if your custodians then keep no key that opens your vault",
     };
 
-    private VaultId? _answering;
-
     internal void AddTo(Command command) => command.Add(_withoutVault);
 
     /// <summary>Whether the person has switched these checks off with <c>--without-vault</c>.</summary>
     internal bool IsWaived(ParseResult parsed) => parsed.GetValue(_withoutVault);
 
-    /// <summary>
-    /// Checks that the key to enrol opens the person's vaults. A script gets only a warning, because an enrolment destroys no key.
-    /// </summary>
-    /// <exception cref="CommandFailedException">A person's vault does not open with the key.</exception>
-    internal void BeforeEnrolment(KeyCommandContext call, SecretBytes key)
+    /// <summary>Checks that the key to enrol is the person's present key. A script is only warned, because no key is destroyed.</summary>
+    /// <param name="beside">For a fresh start, the record in use; otherwise null.</param>
+    /// <exception cref="CommandFailedException">A person's vault does not open with the key, or they do not want to go on.</exception>
+    internal async Task BeforeEnrolmentAsync(
+        KeyCommandContext call,
+        SecretBytes key,
+        AccountDescription? beside,
+        CancellationToken cancellation
+    )
     {
         // With --set, the command has no saved state and skips the check, because the key may belong to another app.
         if (call.State is null)
@@ -45,148 +45,122 @@ internal sealed class VaultGuard
             return;
         }
 
-        foreach (KnownVault vault in Vaults(call).Where(v => !v.HasOwnRoot && v.OpensWith(key) == Tristate.No))
+        KnownVault? saved = SetUp(call) is { HasOwnRoot: false } vault ? vault : null;
+        VaultKeyrings? answer = saved is null ? null : call.Keyrings ?? await VaultForKeyCommand.TryKeyringsAsync(call, cancellation);
+        bool? isInRecord = beside?.Record is { } record ? call.State.Holds(record.Id, key).OrNull() : null;
+
+        // After a reset, the person begins again with a new key, which need not open the vault that was set aside.
+        KeyStanding standing = FreshStartRule.Judge(key, answer is { HasAccount: true } ? answer : null, isInRecord);
+        if (standing == KeyStanding.NotOfVault)
         {
-            call.Caller.Object(
-                Code,
-                $"your vault {vault.Id} does not open with this key",
-                $"name the key that opens your vault; for a new key, {ChangeRootFirst}"
-            );
+            string hint = $"if you replaced your key on another device, name the new key's file; for a new key, {ChangeRootFirst}";
+            call.Caller.Object(Code, $"your vault {saved!.Id} does not open with this key", hint);
         }
+
+        const string KeepFormer = "keep the former copy, unless you are sure that it holds the same key";
+        if (beside is not null && saved is not null && answer is null)
+        {
+            call.Reporter.Warn($"custody cannot check whether this key opens your vault {saved.Id}, because it did not answer", KeepFormer);
+        }
+        else if (beside?.Record is not null && standing == KeyStanding.Unconfirmed)
+        {
+            call.Reporter.Warn("this device cannot check whether this is the key that your custodians keep", KeepFormer);
+        }
+
+        IEnumerable<string> doubts = Undescribed(call)
+            .Where(other => !other.HasOwnRoot && other.OpensWith(key) == Tristate.No)
+            .Select(other => $"this is not the key with which this device opens your vault {other.Id}");
+        string[] ofRecord =
+            standing == KeyStanding.NotOfRecord ? ["the copy that this device uses at your custodians holds another key"] : [];
+        await call.ConfirmAsync([.. ofRecord, .. doubts], cancellation);
     }
 
-    /// <summary>Checks that no vault depends on the <paramref name="former"/> keys, which a change is about to destroy.</summary>
-    /// <exception cref="CommandFailedException">A vault may need a former key, and is not known to open with the new key.</exception>
-    internal void BeforeChange(KeyCommandContext call, SecretBytes next, SecretBytes[] former)
+    /// <summary>Checks that no vault needs a key that a change destroys. A change that destroys no key does not ask the vault.</summary>
+    /// <param name="only">The record that is replaced, if no other record is destroyed with it; otherwise null.</param>
+    /// <param name="isAnotherKey">Whether the change certainly destroys a key. This device's files then stop scripts too.</param>
+    /// <exception cref="CommandFailedException">A vault may need a destroyed key, or the saved vault does not answer.</exception>
+    internal async Task BeforeChangeAsync(
+        KeyCommandContext call,
+        KeyDestruction change,
+        RecordId? only,
+        bool isAnotherKey,
+        CancellationToken cancellation
+    )
     {
-        BeforeChange(call, next, vault => former.Any(key => MayNeed(vault, key)), isAnotherKey: true);
-
-        // If this device has never opened a vault, nothing proves that the configured key file opens it. The vault may still need the
-        // former key, so the change is refused.
-        IEnumerable<KnownVault> neverOpened = Vaults(call).Where(vault => vault is { Stores.IsEmpty: true, HasOwnRoot: false });
-        foreach (KnownVault vault in neverOpened.Where(vault => former.Length > 0 && vault.OpensWith(next) == Tristate.Yes))
-        {
-            call.Caller.Object(
-                Code,
-                $"this device has never opened your vault {vault.Id}, so it may not open with the new key",
-                $"run custody vault list; if that fails, {ChangeRootFirst}",
-                stopsScripts: true
-            );
-        }
-    }
-
-    /// <summary>Checks the vaults before a change without the old secret, in which the former key cannot be read and tested.</summary>
-    /// <param name="isSame">Whether the custodians already keep the key that the change stores.</param>
-    /// <exception cref="CommandFailedException">A vault may need the former key.</exception>
-    internal void BeforeBlindChange(KeyCommandContext call, SecretBytes next, Tristate isSame)
-    {
-        // The custodians keep the same key as before, so no vault can lose its key.
-        if (isSame == Tristate.Yes)
+        if (!change.MayLoseKey)
         {
             return;
         }
 
-        BeforeChange(call, next, vault => NeedsKey(call, vault) != Tristate.No, isAnotherKey: isSame == Tristate.No);
-    }
-
-    /// <summary>
-    /// Checks the vaults before a change that also destroys records that no secret has opened. Such a record may hold the only copy of a
-    /// vault's root.
-    /// </summary>
-    /// <exception cref="CommandFailedException">A vault may need the key in an unopened record.</exception>
-    internal void BeforeRemoval(KeyCommandContext call, SecretBytes next, LeftoverRecord[] unread)
-    {
-        bool wasKept = call.Roots.Comparisons.Vaults.Values.Any(comparison => comparison.State != RootMatch.Apart);
-        BeforeChange(call, next, vault => unread.Length > 0 && !vault.HasOwnRoot, isAnotherKey: wasKept);
-    }
-
-    /// <summary>Checks from this device's saved state that no vault needs the key that is about to be deleted.</summary>
-    /// <returns>The vaults that may need the key, although this device cannot tell.</returns>
-    /// <exception cref="CommandFailedException">A vault needs the key.</exception>
-    internal List<KnownVault> BeforeDeletion(KeyCommandContext call)
-    {
-        List<KnownVault> doubts = [];
-        foreach (KnownVault vault in Vaults(call))
+        string[] questions = await AskVaultAsync(call, cancellation);
+        if (NeedOfSaved(call, change, only) is var need and not VaultNeed.None)
         {
-            Tristate needsKey = NeedsKey(call, vault);
-            if (needsKey == Tristate.Yes)
-            {
-                string message = $"this key opens your vault {vault.Id}: without your custodians, the vault is lost with this device";
-                call.Caller.Object(Code, message, CopyFirst, stopsScripts: true);
-            }
-            else if (needsKey == Tristate.Unknown)
-            {
-                doubts.Add(vault);
-            }
+            throw Refusal(call, need, "the present key", "the new key does not", ChangeRootFirst);
         }
 
-        return doubts;
+        foreach (KnownVault vault in Undescribed(call).Where(vault => NeedInFiles(call, vault, change, only) != VaultNeed.None))
+        {
+            string verb = vault.OpensWith(change.Staying[0]) == Tristate.Unknown ? "may not" : "does not";
+            string hint = $"{RootReport.ChangedElsewhere}; otherwise, {ChangeRootFirst}";
+            call.Caller.Object(Code, $"your vault {vault.Id} {verb} open with the new key", hint, stopsScripts: isAnotherKey);
+        }
+
+        await call.ConfirmAsync(questions, cancellation);
     }
 
-    /// <summary>
-    /// A warning for each vault that may need the key. A vault that has answered gets no warning, because its answer decides whether the
-    /// deletion is refused.
-    /// </summary>
-    internal IEnumerable<string> Doubts(List<KnownVault> unsure) =>
-        unsure
-            .Where(vault => vault.Id != _answering)
-            .Select(vault => $"if this key opens your vault {vault.Id}, {Copy}: else you may lose the vault");
-
-    /// <summary>
-    /// Whether the vault has an account of this login that may need the key. If not, a deletion need not recover the key to test it.
-    /// </summary>
-    /// <inheritdoc cref="AskVaultAsync" path="/exception"/>
-    internal Task<bool> HasVaultAsync(KeyCommandContext call, CancellationToken cancellation) =>
-        IsOfAnotherCopy(call) ? Task.FromResult(false) : NeedsAsync(call, key: null, staying: null, cancellation);
-
-    /// <summary>
-    /// Asks the vault whether it needs a key that is about to be destroyed, and stops the command if so. The device's saved state is not
-    /// enough, because it may be missing or outdated.
-    /// </summary>
-    /// <param name="keys">The keys that will be destroyed.</param>
-    /// <param name="hasUnread">Whether a record will also be destroyed whose key is unknown.</param>
-    /// <param name="staying">The key that the custodians will keep instead; null for a deletion.</param>
-    /// <exception cref="CommandFailedException">The vault may need a key that would be destroyed, or does not answer.</exception>
-    internal async Task AskVaultAsync(
+    /// <summary>Checks that no vault needs a key that is about to be deleted.</summary>
+    /// <param name="only">See <see cref="BeforeChangeAsync"/>.</param>
+    /// <param name="isFinal">False before the secret is typed. A key that is still unread is then no reason to refuse.</param>
+    /// <returns>The doubts that a person must confirm even with <c>--yes</c>, and those that it answers.</returns>
+    /// <inheritdoc cref="BeforeChangeAsync" path="/exception"/>
+    internal async Task<(string[] Questions, string[] Warnings)> BeforeDeletionAsync(
         KeyCommandContext call,
-        SecretBytes[] keys,
-        bool hasUnread,
-        SecretBytes? staying,
+        KeyDestruction deletion,
+        RecordId? only,
+        bool isFinal,
         CancellationToken cancellation
     )
     {
-        foreach (SecretBytes key in keys)
+        string[] questions = await AskVaultAsync(call, cancellation);
+        VaultNeed need = NeedOfSaved(call, deletion, only);
+        if (need == VaultNeed.Certain || (need == VaultNeed.Possible && isFinal))
         {
-            if (await NeedsAsync(call, key, staying, cancellation))
+            throw Refusal(call, need, "this key", "your custodians may have its only copy", CopyFirst);
+        }
+
+        List<string> warnings = [];
+        foreach (KnownVault vault in Undescribed(call))
+        {
+            need = NeedInFiles(call, vault, deletion, only);
+            bool wasKept = call.Roots.Comparisons.Of(vault.Id)?.State == RootMatch.Kept;
+            bool isNeeded = need == VaultNeed.Certain || (need == VaultNeed.Possible && isFinal && wasKept);
+            if (isNeeded && call.State is not null)
             {
-                throw CutOff(call, staying is null ? "this key opens" : "the present key opens", staying);
+                string message = $"your custodians' key opened your vault {vault.Id} on this device, and they may have its only copy";
+                call.Caller.Object(Code, message, CopyFirst, stopsScripts: true);
+            }
+
+            if (need != VaultNeed.None && vault.Id != SetUp(call)?.Id)
+            {
+                warnings.Add($"if this key opens your vault {vault.Id}, {Copy}: else you may lose the vault");
             }
         }
 
-        bool hasOtherRoot = SetUp(call) is { } vault && NeedsKey(call, vault) == Tristate.No;
-        if (hasUnread && !hasOtherRoot && await NeedsAsync(call, key: null, staying, cancellation))
-        {
-            throw CutOff(call, "a key that custody cannot read may open", staying);
-        }
+        return (questions, [.. warnings]);
     }
 
-    private CommandFailedException CutOff(KeyCommandContext call, string opens, SecretBytes? staying) =>
-        new(
-            ExitCode.Conflict,
-            Code,
-            $"nothing was changed: {opens} your vault {SetUp(call)!.Id}, and "
-                + (staying is null ? "your custodians may have its only copy" : "the new key does not"),
-            staying is null ? CopyFirst : ChangeRootFirst
-        );
-
-    private async Task<bool> NeedsAsync(KeyCommandContext call, SecretBytes? key, SecretBytes? staying, CancellationToken cancellation)
+    /// <summary>Asks the saved vault. Without a token for it, returns that as a doubt.</summary>
+    private async Task<string[]> AskVaultAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         await using VaultForKeyCommand? vault = SetUp(call) is null ? null : VaultForKeyCommand.Find(call, new VaultAccess());
         try
         {
-            bool isNeeded = vault is not null && await vault.NeedsAsync(key, staying, cancellation);
-            _answering = vault is { HasAnswered: true } ? vault.Options.Vault : null;
-            return isNeeded;
+            return vault is not null && await vault.KeyringsAsync(needsToken: false, cancellation) is null
+                ?
+                [
+                    $"this device has no token for your vault {vault.Options.Vault}, so it cannot check whether you lose the vault with the key",
+                ]
+                : [];
         }
         catch (VaultException silent)
         {
@@ -200,6 +174,36 @@ internal sealed class VaultGuard
         }
     }
 
+    /// <summary>An unread key is not needed if the person keeps the root themselves, and the vault confirms that root.</summary>
+    private VaultNeed NeedOfSaved(KeyCommandContext call, KeyDestruction keys, RecordId? only)
+    {
+        if (call.Keyrings is not { } answer || SetUp(call) is not { } vault)
+        {
+            return VaultNeed.None;
+        }
+
+        VaultNeed need = keys.NeedOf(answer);
+        bool mayUseOwnRoot = need == VaultNeed.Possible && HasOwnRoot(call, vault, only);
+        using SecretBytes? root = mayUseOwnRoot ? SecretFile.TryRead(vault.Saved!.RootPath) : null;
+        return root is null ? need : (keys with { Staying = [.. keys.Staying, root] }).NeedOf(answer);
+    }
+
+    private static VaultNeed NeedInFiles(KeyCommandContext call, KnownVault vault, KeyDestruction keys, RecordId? only)
+    {
+        VaultNeed need = keys.NeedOf(key => vault.OpensWith(key).OrNull());
+        return need == VaultNeed.Possible && HasOwnRoot(call, vault, only) ? VaultNeed.None : need;
+    }
+
+    /// <summary>Whether the person has said that they keep the root, or this very record's key was found not to be the root.</summary>
+    private static bool HasOwnRoot(KeyCommandContext call, KnownVault vault, RecordId? only) =>
+        vault.HasOwnRoot || call.Roots.Comparisons.Of(vault.Id) == new RootComparison($"{only}", RootMatch.Apart);
+
+    private CommandFailedException Refusal(KeyCommandContext call, VaultNeed need, string key, string consequence, string hint)
+    {
+        string opens = need == VaultNeed.Certain ? $"{key} opens" : "a key that custody cannot read may open";
+        return new(ExitCode.Conflict, Code, $"nothing was changed: {opens} your vault {SetUp(call)!.Id}, and {consequence}", hint);
+    }
+
     /// <summary>
     /// The vault that is set up on this device. Null with <c>--without-vault</c>, and with <c>--set</c>, where the key may belong to
     /// another app.
@@ -207,46 +211,10 @@ internal sealed class VaultGuard
     private KnownVault? SetUp(KeyCommandContext call) =>
         call.State is null || IsWaived(call.Parsed) ? null : KnownVault.SetUp(call.Environment);
 
-    /// <summary>
-    /// Whether the command acts on an unused copy of the key after <c>custody start-over</c>, while the copy in use is known to open the
-    /// vault.
-    /// </summary>
-    private bool IsOfAnotherCopy(KeyCommandContext call) =>
-        call.State is { IsKeyInUse: false } && SetUp(call) is { } vault && call.Roots.Comparisons.Of(vault.Id)?.State == RootMatch.Kept;
-
-    /// <param name="isAnotherKey">Whether the change certainly destroys a key. Scripts are then stopped too, instead of warned.</param>
-    private void BeforeChange(KeyCommandContext call, SecretBytes next, Func<KnownVault, bool> mayNeedFormer, bool isAnotherKey)
-    {
-        foreach (KnownVault vault in Vaults(call).Where(vault => vault.OpensWith(next) != Tristate.Yes && mayNeedFormer(vault)))
-        {
-            string verb = vault.OpensWith(next) == Tristate.Unknown ? "may not" : "does not";
-            call.Caller.Object(Code, $"your vault {vault.Id} {verb} open with the new key", ChangeRootFirst, stopsScripts: isAnotherKey);
-        }
-    }
-
-    /// <summary>
-    /// Whether a vault may need the key. If this device cannot test that, it assumes so, unless the person keeps the vault's root
-    /// themselves.
-    /// </summary>
-    private static bool MayNeed(KnownVault vault, SecretBytes key) =>
-        vault.OpensWith(key) switch
-        {
-            Tristate.Yes => true,
-            Tristate.No => false,
-            _ => !vault.HasOwnRoot,
-        };
-
-    /// <summary>Whether a vault needs the key that the command is about.</summary>
-    private static Tristate NeedsKey(KeyCommandContext call, KnownVault vault) =>
-        (call.Roots.Comparisons.Of(vault.Id)?.State, call.State) switch
-        {
-            // The command acts on an unused copy after custody start-over. The vault does not need that copy, because the copy in use opens
-            // it.
-            (RootMatch.Kept, { IsKeyInUse: false }) => Tristate.No,
-            (RootMatch.Kept, _) => Tristate.Yes,
-            (RootMatch.Apart, { IsKeyInUse: true }) => Tristate.No,
-            _ => vault.HasOwnRoot ? Tristate.No : Tristate.Unknown,
-        };
-
-    private ImmutableArray<KnownVault> Vaults(KeyCommandContext call) => IsWaived(call.Parsed) ? [] : KnownVault.All(call.Environment);
+    /// <summary>The vaults of which this device's files may know more than the saved vault's answer.</summary>
+    private IEnumerable<KnownVault> Undescribed(KeyCommandContext call) =>
+        from vault in IsWaived(call.Parsed) ? [] : KnownVault.All(call.Environment)
+        let isOnlySetUp = vault.Stores.IsEmpty && call.Keyrings is not null
+        where !isOnlySetUp && !vault.IsDescribedBy(call.Keyrings)
+        select vault;
 }

@@ -44,7 +44,7 @@ internal static class CheckCommand
         WarnOfBareRoot(call, recovered.PrivateKey);
         await SheetPassRepair.AfterAsync(call, sheets, recovered, cancellation);
         await OwnerKeyInVault.KeepAsync(call, recovered.PrivateKey, recovered.Record.Id, recovered.OwnerKey, cancellation);
-        using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
+        using SecretBytes? ownerKey = await LeftoverRemoval.OwnerKeyForAsync(call, recovered, cancellation);
         if (!mayRenew)
         {
             recovered.Dispose();

@@ -1,6 +1,7 @@
+using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
-using Custodian.Cli.State.Keys;
 using Custodian.Cli.State.Vaults;
+using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Recovery;
 
@@ -22,18 +23,35 @@ internal static class LeftoverRemoval
         return removable.Length > 0 && call.Caller.CanBeAsked && !IsVaultInDoubt(call, present) ? removable : [];
     }
 
-    /// <summary>A copy of the owner key for <see cref="OfferAsync"/>, for the caller to dispose; null if nothing will be offered.</summary>
-    internal static SecretBytes? OwnerKeyFor(KeyCommandContext call, RecoverResult recovered) =>
-        recovered is { Leftovers.IsEmpty: false, IsOlderRecord: false } && call.Caller.CanBeAsked
-            ? recovered.OwnerKey.WithBytes(key => new SecretBytes(key))
-            : null;
+    /// <summary>
+    /// A copy of the owner key for <see cref="OfferAsync"/>, for the caller to dispose; null if nothing will be offered. The saved vault
+    /// must confirm that it needs no other key than the recovered one, because this device may have missed a change of its root.
+    /// </summary>
+    internal static async Task<SecretBytes?> OwnerKeyForAsync(
+        KeyCommandContext call,
+        RecoverResult recovered,
+        CancellationToken cancellation
+    )
+    {
+        if (recovered.Leftovers.IsEmpty || recovered.IsOlderRecord || !call.Caller.CanBeAsked)
+        {
+            return null;
+        }
+
+        KeyDestruction removal = new([], HasUnread: true, [recovered.PrivateKey]);
+        bool isSafe =
+            call.State is null
+            || KnownVault.SetUp(call.Environment) is null or { HasOwnRoot: true }
+            || (await VaultForKeyCommand.TryKeyringsAsync(call, cancellation) is { } vault && removal.NeedOf(vault) == VaultNeed.None);
+        return isSafe ? recovered.OwnerKey.WithBytes(key => new SecretBytes(key)) : null;
+    }
 
     /// <summary>
     /// Offers to remove the records that an interrupted change has left, and does so if the person agrees. The command's main work is done,
     /// so Ctrl-C only declines the offer.
     /// </summary>
     /// <param name="ownerKey">
-    /// The present record's owner key, from <see cref="OwnerKeyFor"/>. It comes from a recovery, so the person knows the secret of the
+    /// The present record's owner key, from <see cref="OwnerKeyForAsync"/>. It comes from a recovery, so the person knows the secret of the
     /// record that stays.
     /// </param>
     /// <param name="settlement">The result of the clean-up at the nodes after the recovery; null if it has not come in time.</param>
@@ -112,7 +130,7 @@ internal static class LeftoverRemoval
         [
             .. from leftover in leftovers
             where leftover.Reason is not (LeftoverReason.SameKey or LeftoverReason.OtherKey)
-            where call.State is null || staying.WithBytes(new KeptKey(call.State.Folder, leftover.Record.Id).Is) != Tristate.Yes
+            where call.State?.Holds(leftover.Record.Id, staying) != Tristate.Yes
             select leftover,
         ];
 

@@ -100,7 +100,7 @@ internal static class RecoverCommand
         }
 
         await SheetPassRepair.AfterAsync(call, sheets, recovered, cancellation);
-        using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
+        using SecretBytes? ownerKey = await LeftoverRemoval.OwnerKeyForAsync(call, recovered, cancellation);
 
         // The key is zeroed now, unless a renewal may need it. Slow nodes can keep the process alive for seconds, and a core dump in that
         // time would contain the key.

@@ -11,17 +11,18 @@ internal sealed class FreshStartChoice : IDisposable
 {
     private readonly CustodianClient _first;
     private readonly CustodianClient? _later;
+    private readonly int _number;
     private readonly bool _isRemembered;
     private readonly CommandEnvironment _environment;
 
     /// <param name="given">The number of <c>--started-over</c>, 0 for the first key; null for the key that this device remembers.</param>
     internal FreshStartChoice(ClientInput input, CustodianClientOptions options, CommandEnvironment environment, int? given)
     {
-        int number = given ?? input.State?.FreshStart ?? 0;
+        _number = given ?? input.State?.FreshStart ?? 0;
         (_isRemembered, _environment) = (given is null, environment);
         _first = new CustodianClient(input.Set, options);
-        _later = number > 0 ? _first.ForRestart(number) : null;
-        State = _later is null ? input.State : input.State?.ForRestart(number, _later.Custodians.Id);
+        _later = _number > 0 ? _first.ForRestart(_number) : null;
+        State = _later is null ? input.State : input.State?.ForRestart(_number, _later.Custodians.Id);
     }
 
     /// <summary>The client of the key's record.</summary>
@@ -29,6 +30,18 @@ internal sealed class FreshStartChoice : IDisposable
 
     /// <summary>The files of this device for the key; null with <c>--set</c>.</summary>
     internal CommandState? State { get; }
+
+    /// <summary>Asks for the user's other copies of the key, by number. A copy is included unless it is certain that none exists.</summary>
+    internal async Task<Dictionary<int, AccountDescription>> DescribeOthersAsync(CancellationToken cancellation)
+    {
+        Dictionary<int, AccountDescription> all = new(await _first.DescribeRestartsAsync(cancellation));
+        if (_later is not null)
+        {
+            all[0] = await _first.DescribeAsync(progress: null, cancellation);
+        }
+
+        return all.Where(copy => copy.Key != _number && copy.Value.Absence is not RecordNotFoundException).ToDictionary();
+    }
 
     /// <summary>The failure of a command, with a hint if another key may be meant.</summary>
     /// <param name="error">See <see cref="FreshStartHint.MayExplain"/>.</param>

@@ -4,6 +4,7 @@ using Custodian.Cli.State.Logins;
 using Custodian.Cli.State.Setup;
 using Custodian.Cli.State.Vaults;
 using Custodian.Cli.Tokens;
+using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Running;
 
@@ -69,6 +70,9 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     /// <summary>How the roots of this device's vaults stand to the person's key. With <c>--set</c>, nothing is known.</summary>
     internal RootWatch Roots => State?.Roots(Environment) ?? new RootWatch(Environment, account: null);
 
+    /// <summary>The saved vault's last answer in this command; null if it has given none.</summary>
+    internal VaultKeyrings? Keyrings { get; set; }
+
     /// <summary>
     /// Whether a key that would be lost is copied beside its file. Under a script with <c>--set</c>, such copies would pile up.
     /// </summary>
@@ -107,6 +111,24 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     internal Task<CommandFailedException> ExplainAsync(Exception error, CancellationToken cancellation) =>
         _key.ExplainAsync(error, Secrets, cancellation);
 
+    /// <inheritdoc cref="FreshStartChoice.DescribeOthersAsync"/>
+    internal Task<Dictionary<int, AccountDescription>> DescribeOtherCopiesAsync(CancellationToken cancellation) =>
+        _key.DescribeOthersAsync(cancellation);
+
+    /// <summary>Asks a person whether to go on despite these doubts. A script is only warned.</summary>
+    /// <exception cref="CommandFailedException">The person does not agree.</exception>
+    internal async Task ConfirmAsync(string[] doubts, CancellationToken cancellation)
+    {
+        if (doubts.Length > 0 && Caller.CanBeAsked)
+        {
+            Progress.Pause();
+            await TypedConfirmation.RequireAsync(Environment, string.Join('\n', doubts), "anyway", "run it in a terminal", cancellation);
+            return;
+        }
+
+        Array.ForEach(doubts, doubt => Reporter.Warn(doubt));
+    }
+
     /// <summary>Makes a record in the place of the present one, and has this device remember which key it holds.</summary>
     /// <param name="replace">Makes the record.</param>
     internal async Task<EnrollResult> ReplaceAsync(SecretBytes key, SecretBytesReading.Reading<Task<EnrollResult>> replace)
@@ -115,7 +137,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
         EnrollResult made = await key.WithBytes(replace);
         if (State?.IsKeyInUse == true)
         {
-            Roots.NoteKey(made.Record.Id, key);
+            Roots.NoteKey(made.Record.Id, key, Keyrings);
             WarnOfVaults(made.Record.Id);
         }
 

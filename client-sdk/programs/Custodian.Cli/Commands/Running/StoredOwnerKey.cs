@@ -50,18 +50,24 @@ internal static class StoredOwnerKey
         CancellationToken cancellation
     )
     {
+        CommandState state = RequireAllowed(call);
+        AccountDescription held = await call.Client.DescribeAsync(call.Progress, cancellation);
+        RecordSummary present = held.Record ?? throw held.Absence!;
+        return (SavedAccount.OwnerKey(state.Folder, present.Id), held);
+    }
+
+    /// <exception cref="CommandFailedException">No person is at the terminal, or the command has <c>--set</c>.</exception>
+    internal static CommandState RequireAllowed(KeyCommandContext call)
+    {
         if (call.Secrets.IsStandardInput || !call.Reporter.IsForPerson)
         {
             throw CommandFailedException.Usage("--forgotten asks at a terminal", "scripts name the owner key's file with --owner-key FILE");
         }
 
-        CommandState state = call.State
+        return call.State
             ?? throw CommandFailedException.Usage(
                 "--forgotten does not go together with --set",
                 "run custody setup, then this command again without --set; or name the owner key's file with --owner-key FILE"
             );
-        AccountDescription held = await call.Client.DescribeAsync(call.Progress, cancellation);
-        RecordSummary present = held.Record ?? throw held.Absence!;
-        return (SavedAccount.OwnerKey(state.Folder, present.Id), held);
     }
 }

@@ -34,17 +34,7 @@ internal sealed class TheftFiles
     internal List<string> Former { get; } = [];
 
     /// <summary>The root in this device's file, for the caller to dispose; null if there is none that can be read.</summary>
-    internal SecretBytes? ReadRoot()
-    {
-        try
-        {
-            return File.Exists(_root) && !FileIdentity.IsPipeOrDevice(_root) ? SecretFile.Read(_root, root => new SecretBytes(root)) : null;
-        }
-        catch (CommandFailedException)
-        {
-            return null;
-        }
-    }
+    internal SecretBytes? ReadRoot() => SecretFile.TryRead(_root);
 
     /// <exception cref="CommandFailedException">The new key's file cannot be written.</exception>
     internal string KeepNew(SecretBytes key) => New = Write(_new, key);

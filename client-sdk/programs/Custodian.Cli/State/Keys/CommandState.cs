@@ -1,3 +1,5 @@
+using Custodian.Cli.Secrets;
+
 namespace Custodian.Cli.State.Keys;
 
 /// <summary>
@@ -30,6 +32,9 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
     /// <param name="attempts">The records that the custodians hold. The first is the one in use, and its owner key is needed.</param>
     internal bool HasOwnerKeyOf(ImmutableArray<RecordAttempts> attempts) =>
         attempts is [var inUse, ..] && SavedAccount.HasOwnerKeyOf(Folder, inUse.Record.Id);
+
+    /// <inheritdoc cref="KeptKey.Is"/>
+    internal Tristate Holds(RecordId record, SecretBytes key) => key.WithBytes(new KeptKey(Folder, record).Is);
 
     /// <summary>The same for a fresh start, which is another account.</summary>
     internal CommandState ForRestart(int number, SetId freshStart) => this with { Set = freshStart, ChosenFreshStart = number };
@@ -71,11 +76,11 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
     /// <summary>How the roots of this device's vaults stand to the key in use.</summary>
     internal RootWatch Roots(CommandEnvironment environment) => new(environment, AccountIn(_firstSet));
 
-    /// <summary>After a deletion: removes the owner keys, and no other command means the deleted key any more.</summary>
+    /// <summary>After a deletion: removes the owner keys. If the deleted copy was in use, commands mean the first one again.</summary>
     internal void Forget(Reporter reporter)
     {
         Account?.RemoveOwnerKeysBut(null);
-        if (ChosenFreshStart is not null)
+        if (IsKeyInUse)
         {
             KeepFreshStart(reporter, null);
         }
@@ -90,6 +95,11 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
     internal void Keep(Reporter reporter, RecoverResult recovered)
     {
         KeepFreshStart(reporter, ChosenFreshStart);
+        KeepOwnerKey(reporter, recovered);
+    }
+
+    internal void KeepOwnerKey(Reporter reporter, RecoverResult recovered)
+    {
         try
         {
             Account?.KeepOwnerKey(recovered.Record.Id, recovered.OwnerKey);

@@ -1,5 +1,6 @@
 using Custodian.Cli.State.Setup;
 using Custodian.Cli.State.Vaults;
+using Custodian.Vault;
 using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.State.Keys;
@@ -32,12 +33,13 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
     }
 
     /// <summary>Notes that the custodians keep this key now.</summary>
-    internal void NoteKey(RecordId record, SecretBytes key) =>
+    /// <param name="answer">The saved vault's answer, if the command has asked it.</param>
+    internal void NoteKey(RecordId record, SecretBytes key, VaultKeyrings? answer = null) =>
         Keep(
             KnownVault
                 .All(environment)
                 .Aggregate(Comparisons with { Record = record.ToString() }, (comparisons, vault) =>
-                    comparisons.With(vault.Id, vault.OpensWith(key))
+                    comparisons.With(vault.Id, vault.OpensWith(key, answer))
                 )
         );
 

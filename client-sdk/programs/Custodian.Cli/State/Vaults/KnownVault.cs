@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State.Setup;
 using Custodian.Vault;
@@ -43,10 +44,20 @@ internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores
     internal static KnownVault? Find(CommandEnvironment environment, VaultId id) =>
         All(environment).FirstOrDefault(vault => vault.Id == id);
 
-    /// <summary>Whether the key opens the vault, judged from this device's files alone.</summary>
-    internal Tristate OpensWith(SecretBytes key) => key.WithBytes(OpensWith);
+    /// <summary>
+    /// Whether the saved vault's answer replaces this device's files. It does not if the files know several logins, because the answer is
+    /// about one of them. Nor does it if the answer has no account, because a vault may have lost the account.
+    /// </summary>
+    internal bool IsDescribedBy([NotNullWhen(true)] VaultKeyrings? answer) =>
+        Saved is not null && answer is { HasAccount: true } && Stores.Length <= 1;
 
-    /// <inheritdoc cref="OpensWith(SecretBytes)"/>
+    /// <summary>Whether the key opens the vault, judged from the saved vault's answer, or else from this device's files.</summary>
+    internal Tristate OpensWith(SecretBytes key, VaultKeyrings? answer = null) =>
+        !IsDescribedBy(answer) ? key.WithBytes(OpensWith)
+        : answer.OpensWith(key) ? Tristate.Yes
+        : Tristate.No;
+
+    /// <summary>Whether the key opens the vault, judged from this device's files alone.</summary>
     internal Tristate OpensWith(ReadOnlySpan<byte> key)
     {
         using var spellings = RootSpellings.Of(key);

@@ -1,9 +1,7 @@
-using System.Security.Cryptography;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State.Setup;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault.Opening;
 
@@ -27,9 +25,6 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
 
     /// <summary>The options for a client of the vault on this device.</summary>
     internal VaultOptions Options { get; }
-
-    /// <summary>Whether the vault has answered <see cref="NeedsAsync"/>.</summary>
-    internal bool HasAnswered { get; private set; }
 
     private TokenSource Tokens => _login ?? _call.Tokens;
 
@@ -77,51 +72,41 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
             : await vault.Tokens.AtVaultAsync(vault.Options.Vault, () => servers.FindOwnerKeyAsync(key, cancellation), cancellation);
     }
 
-    /// <summary>Whether the person has an account at the vault, whichever root opens it.</summary>
-    /// <exception cref="VaultException">The vault gives no valid answer.</exception>
-    internal async Task<bool> HasAccountAsync(CancellationToken cancellation)
+    /// <summary>Asks the saved vault for its keyrings, as an optional task. Null if there is no saved vault, or no answer in time.</summary>
+    internal static async Task<VaultKeyrings?> TryKeyringsAsync(KeyCommandContext call, CancellationToken cancellation)
     {
-        _call.Progress.Pause();
-        using IDisposable wait = _call.Reporter.Wait("the vault");
-        try
-        {
-            byte[] anyRoot = RandomNumberGenerator.GetBytes(RootSpellings.LeastLength);
-            using VaultClient opened = await OpenAsync(anyRoot, Options with { Store = new MemoryVaultStore() }, cancellation);
-            return true;
-        }
-        catch (VaultException closed) when (closed.Failure is VaultFailure.WrongRoot or VaultFailure.NotFound)
-        {
-            return closed.Failure == VaultFailure.WrongRoot;
-        }
+        await TryAsync(call, async (servers, either) => call.Keyrings = await servers.KeyringsAsync(either), cancellation);
+        return call.Keyrings;
     }
 
-    /// <summary>See <see cref="UserServers.VaultNeedsAsync"/>. False if this device has no token for the vault.</summary>
+    /// <summary>Whether the person has an account at the vault, whichever root opens it.</summary>
     /// <exception cref="VaultException">The vault gives no valid answer.</exception>
-    internal async Task<bool> NeedsAsync(SecretBytes? key, SecretBytes? staying, CancellationToken cancellation)
+    internal async Task<bool> HasAccountAsync(CancellationToken cancellation) =>
+        await KeyringsAsync(needsToken: true, cancellation) is { HasAccount: true };
+
+    /// <summary>Asks the vault for its keyrings, and keeps the answer in the command's context.</summary>
+    /// <param name="needsToken">Whether a missing token for the vault is a failure. Otherwise the result is then null.</param>
+    /// <exception cref="VaultException">The vault gives no valid answer.</exception>
+    internal async Task<VaultKeyrings?> KeyringsAsync(bool needsToken, CancellationToken cancellation)
     {
         _call.Progress.Pause();
         using IDisposable wait = _call.Reporter.Wait("the vault");
-        return await Tokens.AtVaultAsync(Options.Vault, AskAsync, cancellation);
+        return _call.Keyrings = await Tokens.AtVaultAsync(Options.Vault, AskAsync, cancellation);
 
         // A missing token is caught only inside this function. AtVaultAsync may renew the login, which can fail with the same exit code,
         // and that failure must stop the command.
-        async Task<bool> AskAsync()
+        async Task<VaultKeyrings?> AskAsync()
         {
             try
             {
-                bool isNeeded = await new UserServers { Vault = Options }.VaultNeedsAsync(key, staying, cancellation);
-                HasAnswered = true;
-                return isNeeded;
+                return await new UserServers { Vault = Options }.KeyringsAsync(cancellation);
             }
-            catch (CommandFailedException noToken) when (noToken.ExitCode == ExitCode.TokenRefused)
+            catch (CommandFailedException noToken) when (!needsToken && noToken.ExitCode == ExitCode.TokenRefused)
             {
-                return false;
+                return null;
             }
         }
     }
 
     public ValueTask DisposeAsync() => _login?.DisposeAsync() ?? ValueTask.CompletedTask;
-
-    private Task<VaultClient> OpenAsync(byte[] root, VaultOptions options, CancellationToken cancellation) =>
-        Tokens.AtVaultAsync(options.Vault, () => VaultClient.OpenAsync(root, options, cancellation), cancellation);
 }
