@@ -6,7 +6,10 @@ public enum VaultCause
     /// <summary>The failure and its message say all that is known.</summary>
     Other,
 
-    /// <summary>The access token has expired, or is not one for this vault and user. The user should log in again.</summary>
+    /// <summary>
+    /// The access token has expired, or is not one for this vault and user. The user should log in again, unless they hold a recovery sheet
+    /// or <see cref="VaultException.ClockAhead"/> shows that the device's clock is wrong.
+    /// </summary>
     TokenRejected,
 
     /// <summary>The server is not trusted. A proxy may be reading along, or the vault has another certificate now.</summary>

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Custodian.Client;
+using Custodian.Client.Access;
 
 namespace Custodian.Vault;
 
@@ -46,9 +47,7 @@ public sealed partial class VaultClient
             {
                 Pass = pass,
                 Token = _ =>
-                    ValueTask.FromResult(
-                        KeyToken.Sign(pass, options.Vault.Value, options.TimeProvider.GetUtcNow(), (sheet.Issuer, sheet.Subject))
-                    ),
+                    ValueTask.FromResult(SheetTokens.Sign(pass, options.Vault.Value, options.TimeProvider, (sheet.Issuer, sheet.Subject))),
                 Audience = null,
                 SubjectClaim = "sub",
                 Store = new MemoryVaultStore(),

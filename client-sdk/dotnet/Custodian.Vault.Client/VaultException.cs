@@ -101,6 +101,11 @@ public sealed class VaultException : Exception
     /// <summary>Whether the vault says that a bound login is too old. The user must log in again.</summary>
     public bool IsLoginEnded { get; private init; }
 
+    /// <summary>
+    /// How far the device's clock is ahead of the vault's, if the vault refused a token for that; negative if it is behind. Otherwise null.
+    /// </summary>
+    public TimeSpan? ClockAhead => Outcome?.Refusal?.ClockAhead;
+
     /// <summary>Whether the vault lacks changes that this device saw. A vault that was restored from a backup does that.</summary>
     internal bool LacksChanges { get; init; }
 

@@ -6,8 +6,11 @@ internal sealed class SheetTokens(SigningKey claim, TimeProvider time) : INodeTo
     /// <summary>A token begins this much earlier, so that the device's clock may be as far ahead as behind.</summary>
     private static readonly TimeSpan s_halfLife = TimeSpan.FromSeconds(LoginToken.LongestLifeSeconds / 2);
 
-    public ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation) =>
-        ValueTask.FromResult(KeyToken.Sign(claim, node.Value, time.GetUtcNow() - s_halfLife));
+    /// <summary>A token for a node, or with an owner for a vault. It is valid from five minutes ago until five minutes ahead.</summary>
+    internal static string Sign(SigningKey key, string server, TimeProvider time, (string Issuer, string Subject)? owner = null) =>
+        KeyToken.Sign(key, server, time.GetUtcNow() - s_halfLife, owner);
+
+    public ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation) => ValueTask.FromResult(Sign(claim, node.Value, time));
 
     public bool IsKept(NodeId node) => false;
 

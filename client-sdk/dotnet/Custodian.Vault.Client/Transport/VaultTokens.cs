@@ -31,7 +31,8 @@ internal sealed class VaultTokens(VaultOptions options)
     /// <exception cref="VaultException">The app gave no token for this vault and account.</exception>
     internal async ValueTask<string> TakeAsync(CancellationToken cancellation)
     {
-        if (_token is { } kept && kept.IsFresh(options.TimeProvider))
+        // A sheet signs a new token for each call. If the device's clock is slow, a kept token would expire early.
+        if (options.Pass is null && _token is { } kept && kept.IsFresh(options.TimeProvider))
         {
             return kept.Text;
         }

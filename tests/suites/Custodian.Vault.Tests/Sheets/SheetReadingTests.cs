@@ -40,6 +40,34 @@ public sealed class SheetReadingTests : SheetOwnerTests
         }
     }
 
+    [Theory]
+    [InlineData(5)]
+    [InlineData(-5)]
+    public async Task Holder_ClockIsFiveMinutesOff_ReadsARealVault_AndBeyondThatIsToldByHowMuch(int minutes)
+    {
+        using VaultFolder folder = new();
+        TestClock clock = new();
+        await using ServedVault vault = await ServedVault.StartAsync(folder, clock);
+        using VaultClient anna = await VaultClient.OpenAsync(BytesOf(_root), vault.OptionsFor("anna"));
+        await using CustodianClient custodians = new(_nodes.Set, OptionsOf(folder.Issuer.Name, TimeProvider.System));
+        using OpenedSheet opened = await OpenAsync(
+            (await MakeAsync(servers: new() { Custodians = custodians, Vault = vault.OptionsFor("anna") })).Code
+        );
+        TestClock device = new(clock.GetUtcNow()) { DateAhead = TimeSpan.FromMinutes(minutes) };
+
+        using VaultClient brother = await VaultClient.OpenWithSheetAsync(opened, vault.OptionsFor("nobody", device));
+
+        // A token that the client had kept would still be valid.
+        device.DateAhead *= 4;
+        var refused = await Assert.ThrowsAsync<VaultException>(() => brother.RefreshAsync());
+        Assert.Contains(
+            $"this device's clock is 20 minutes {(minutes > 0 ? "ahead" : "behind")}",
+            refused.Message,
+            StringComparison.Ordinal
+        );
+        Assert.Equal((VaultCause.TokenRejected, 4 * minutes), (refused.Cause, Math.Round(refused.ClockAhead!.Value.TotalMinutes)));
+    }
+
     [Fact]
     [Trait("Stage", "vault")]
     public async Task Client_OpenedWithASheet_RefusesAllButReading_AndItsReadingIsNoContacts()

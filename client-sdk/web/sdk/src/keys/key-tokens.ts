@@ -8,7 +8,8 @@ import { bytesOf } from "../base/bytes.js";
 import type { SigningKey } from "../cryptography/signatures.js";
 import type { User } from "../transport/token.js";
 
-const LIFE_S = 300;
+/** The longest life that servers accept. Half of it lies in the past, so that the device's clock may be as far ahead as behind. */
+const LIFE_S = 600;
 
 export class KeyTokens {
   /**
@@ -23,7 +24,7 @@ export class KeyTokens {
   /** @param server A `node_id` or `vault_id`. */
   tokenFor(server: string): string {
     const { key, owner } = this;
-    const iat = Math.floor(Date.now() / 1000);
+    const iat = Math.floor(Date.now() / 1000) - LIFE_S / 2;
     const header = { alg: "ES256", typ: owner ? "custodian-pass+jwt" : "custodian-sheet+jwt", kid: toBase64Url(key.publicKey) };
     const payload = { aud: server, iat, exp: iat + LIFE_S, iss: owner?.issuer, sub: owner?.subject };
     const signed = [header, payload].map((part) => toBase64Url(bytesOf(JSON.stringify(part)))).join(".");

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { stopSheet, tidySheets } from "../../src/entries/sheets.js";
 import { Line } from "../harness/line.js";
 import { ALL, claimAndOpen, holderOf, openVaultBy, SheetOwner, SHORT } from "../harness/sheet-owner.js";
@@ -25,4 +25,32 @@ test("Sheets_OneStoppedAndOneClaimedWithTwoNodesDown_LetOnlyTheSecondHolderRead"
     { state: "stopped", evaluatedByToken: undefined },
     { state: "open", evaluatedByToken: expect.any(Date), evaluatedByLogin: undefined },
   ]);
+});
+
+/** Makes and opens a sheet, and then sets this device's clock ahead. */
+async function sheetWithClockAhead(minutes: number) {
+  const anna = await SheetOwner.withVault();
+  const sheet = await anna.print({ kind: "drawer" });
+  const opened = await holderOf(sheet, { login: anna.custodians }).open();
+  const { now } = Date;
+  const clock = vi.spyOn(Date, "now").mockImplementation(() => now() + minutes * 60_000);
+  onTestFinished(() => clock.mockRestore());
+  return { holder: holderOf(sheet), opened };
+}
+
+test.each([5, -4])("Holder_WhoseClockIsOffByMinutes_ReachesTheNodesAndTheVault: %i", async (minutes) => {
+  const { holder, opened } = await sheetWithClockAhead(minutes);
+
+  expect.soft(await holder.check().catch(String)).toMatchObject({ state: "idle" });
+  expect((await openVaultBy(opened)).list()).toEqual([]);
+});
+
+test.each([
+  [20, /this device's clock is 2\d minutes ahead/],
+  [-20, /this device's clock is (19|20) minutes behind/],
+])("Holder_WhoseClockIsFarOff_IsToldByHowMuch: %i", async (minutes, words) => {
+  const { holder, opened } = await sheetWithClockAhead(minutes);
+
+  await expect(holder.check()).rejects.toThrow(words);
+  await expect(openVaultBy(opened)).rejects.toThrow(words);
 });
