@@ -31,6 +31,26 @@ public sealed class SheetClaimTests : DeviceWithSheetsTests
         Assert.Matches("(?s)run custody stolen.*run custody sheet stop 1", (await Device.ScriptAsync("", "sheet", "list")).Messages);
     }
 
+    [Theory]
+    [InlineData(true, "wrong_clock", "clock is 3 hours ahead")]
+    [InlineData(false, "token_refused", "the vault rejected")]
+    public async Task Claim_TheVaultRefusesTheTokensTimes_PointsToTheClockAndToNoLogin(bool tellsTime, string code, string words)
+    {
+        await BeginAsync();
+        string page = await MakeAsync("--trusted", "--wait", "1d");
+        await WaitOutAsync(page, days: 1);
+        DateTimeOffset? time = tellsTime ? TimeProvider.System.GetUtcNow().AddHours(-3) : null;
+        Device.Vault.Script.Open = _ =>
+            throw RefusedCall.Because(RefusalReason.TokenRejected, field: "iat", expected: "in the past", serverTime: time);
+
+        var failed = await HolderAsync(page, "claim", Recovered, "--json");
+
+        AssertSays(ExitCode.TokenRefused, words, failed);
+        Assert.DoesNotMatch("log ?in", failed.Output);
+        Assert.Contains("date, time and time zone", failed.Output, StringComparison.Ordinal);
+        Assert.Equal((code, RecoveredKey), ((string?)Json(failed)["error"], (string?)Json(failed)["key_file"]));
+    }
+
     [Fact]
     [Trait("Stage", "client")]
     public async Task Claim_TheVaultFails_KeepsTheKeyAndGoesOnWithTheSameFolder()

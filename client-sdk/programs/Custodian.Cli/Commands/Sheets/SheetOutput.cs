@@ -133,16 +133,22 @@ internal sealed class SheetOutput
             );
             return false;
         }
+        catch (VaultException refused) when (refused is { Cause: VaultCause.TokenRejected, ClockAhead: null })
+        {
+            // The sheet has signed the token, so the usual advice to log in again cannot help.
+            throw AfterKey(refused, "check this device's date, time and time zone; if they are right, tell the makers of the app");
+        }
         catch (VaultException error)
         {
             throw AfterKey(error);
         }
     }
 
-    private CommandFailedException AfterKey(Exception error)
+    private CommandFailedException AfterKey(Exception error, string? hint = null)
     {
         CommandFailedException failure = Failures.Of(error);
-        return new(failure.ExitCode, failure.Code, $"the key is in {KeyPath}, but the vault did not open: {failure.Message}", failure.Hint)
+        string code = error is VaultException { ClockAhead: not null } ? "wrong_clock" : failure.Code;
+        return new(failure.ExitCode, code, $"the key is in {KeyPath}, but the vault did not open: {failure.Message}", hint ?? failure.Hint)
         {
             Details = [new("key_file", KeyPath)],
         };

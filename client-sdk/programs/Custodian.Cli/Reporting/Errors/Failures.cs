@@ -14,6 +14,8 @@ internal static class Failures
         "tell the app or company that the server's certificate file may lack its intermediate. If every server fails in this way, a proxy "
         + "may stand in between: try another network";
 
+    internal const string SetClock = "set this device's date, time and time zone, and run the command again";
+
     private const string CheckProxy = "check that the proxy runs, and check its port, password and kind (http or socks5); then try again";
 
     private const string Charged =

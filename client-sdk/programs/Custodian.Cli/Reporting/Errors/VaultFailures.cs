@@ -15,7 +15,10 @@ internal static class VaultFailures
     private const string Foreign =
         "somebody with your login may have put another vault in the place of yours: custody vault reset --help says what to do then";
 
-    internal static CommandFailedException Of(VaultException error) => OfCause(error.Cause, Wording.Of(error)) ?? OfFailure(error);
+    internal static CommandFailedException Of(VaultException error) =>
+        error.ClockAhead is null
+            ? OfCause(error.Cause, Wording.Of(error)) ?? OfFailure(error)
+            : new(ExitCode.TokenRefused, "token_refused", Wording.Of(error), Failures.SetClock);
 
     internal static CommandFailedException Of(TemporaryFileException error)
     {

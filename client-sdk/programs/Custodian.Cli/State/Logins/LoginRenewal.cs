@@ -153,7 +153,7 @@ internal sealed class LoginRenewal(
             ExitCode.TokenRefused,
             "token_refused",
             isClock ? "your custodians refuse your login, because this device's clock is wrong" : "your custodians refuse your login",
-            isClock ? "set this device's date, time and time zone, and run the command again"
+            isClock ? Failures.SetClock
                 : hasMoved
                     ? "your login server has moved: run custody setup, with the newest fingerprint; if that does not help, tell the makers of the app"
                 : "sign out at your login's website and run custody login, or custody setup if your login server has moved; "
