@@ -405,10 +405,11 @@ test("Holder_WithAWrongClock_IsToldToSetIt", async () => {
   const tab = await app.newDevice();
   const started = tab.page.waitForEvent("worker");
   await tab.visit("#/sheet");
-  await (await started).evaluate("{ const now = Date.now; Date.now = () => now() - 3 * 3600_000; }");
+  await (await started).evaluate("{ const now = Date.now; Date.now = () => now() - 185 * 60_000; }");
   await giveCode(tab, code);
 
   await tab.sees("This device's clock is wrong");
+  await tab.sees("It is about 3 hours behind.");
 });
 
 /** A code with a right checksum, which no sheet has. */

@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
+import { TokenRejectedError } from "../../sdk/src/custody/errors.js";
 import { ownSheets } from "../../sdk/src/sheets/owner-view.js";
+import { errorOf } from "../../sdk/src/vault/errors.js";
 import { readJson } from "../../sdk/test/harness/repository.js";
 import { headerOf, keyOf, ownerAnswers, setOf } from "../../sdk/test/sheets/made-up.js";
+import { problemOf } from "../src/bridge/problem.js";
 import { bannerOf, DAY_MS, firstWait, needsCare, waitsFrom } from "../src/bridge/sheets.js";
 import { entriesOf, withSheets } from "../src/engine/activity/entries.js";
 import { overviewOf, sheetsLeftOf, withUnanswered } from "../src/engine/sheets/overview.js";
@@ -161,4 +164,12 @@ test.each([
   const lines = quarterlyCalendarOf("title", "description", "id@acme.example", new Date(`${today}T10:00Z`)).split("\r\n");
 
   expect(lines).toEqual(expect.arrayContaining(["UID:id@acme.example", "RRULE:FREQ=MONTHLY;INTERVAL=3", `DTSTART:${first}T100000Z`]));
+});
+
+test("ProblemOf_ServersRefuseTheClock_HasTheDifferenceThatOneLiarCannotChange", () => {
+  const refused = (clockAheadMs: number): any => ({ condition: "refused", refusal: { reason: "TOKEN_REJECTED", clockAheadMs } });
+  const nodes = new Map([-DAY_MS, 900_000, 1_000_000].map((ms, at) => [`node-${at}`, refused(ms)]));
+
+  expect(problemOf(new TokenRejectedError(nodes))).toMatchObject({ kind: "clockWrong", clockAheadMs: 900_000 });
+  expect(problemOf(errorOf(refused(-DAY_MS)))).toMatchObject({ kind: "clockWrong", clockAheadMs: -DAY_MS });
 });

@@ -34,6 +34,8 @@ export interface Problem {
   readonly detail: string;
   readonly attemptsLeft?: number;
   readonly waitMs?: number;
+  /** With `clockWrong`: how far the device's clock is ahead of the servers'. It is negative if the clock is behind. */
+  readonly clockAheadMs?: number;
   readonly hints?: readonly (SecretHint | LookAlike)[];
   /** The vault's answer was lost, and it may have made the change. */
   readonly mayHaveChanged?: boolean;
@@ -114,8 +116,8 @@ export function problemOf(thrown: unknown): Problem {
     const cause = problemOf(thrown.cause);
     return cause.kind === "offline" ? cause : { ...cause, kind: kindOf(thrown) };
   }
-  const { attemptsLeft, delayMs, mayHaveChanged, outcome } = thrown as Error &
-    Partial<Pick<WrongSecretError, "attemptsLeft" | "delayMs"> & Pick<VaultError, "mayHaveChanged" | "outcome">>;
+  const { attemptsLeft, delayMs, mayHaveChanged, outcome, nodes } = thrown as Error &
+    Partial<Pick<WrongSecretError, "attemptsLeft" | "delayMs" | "nodes"> & Pick<VaultError, "mayHaveChanged" | "outcome">>;
   const [kind, isLoginRefused] = [kindOf(thrown), outcome?.refusal?.isLoginEnded];
   const isCostUnknown = kind !== "custody.costAttempt" && (thrown as { mayHaveCostAttempt?: boolean }).mayHaveCostAttempt;
   return {
@@ -123,6 +125,7 @@ export function problemOf(thrown: unknown): Problem {
     detail: `${thrown.name}: ${thrown.message}`,
     attemptsLeft,
     waitMs: delayMs,
+    clockAheadMs: kind === "clockWrong" ? clockAheadOf([outcome, ...(nodes?.values() ?? [])]) : undefined,
     mayHaveChanged,
     isCostUnknown,
     isLoginRefused,
@@ -178,5 +181,11 @@ function ofRejectedTokens(outcomes: readonly (NodeOutcome | undefined)[]): Probl
   if (outcomes.some((outcome) => outcome?.condition === "noToken" || outcome?.refusal?.isLoginEnded)) {
     return "login.ended";
   }
-  return outcomes.some((outcome) => outcome?.refusal?.clockAheadMs !== undefined) ? "clockWrong" : "login.misconfigured";
+  return clockAheadOf(outcomes) === undefined ? "login.misconfigured" : "clockWrong";
+}
+
+/** The median, because one server may tell a false time. */
+function clockAheadOf(outcomes: readonly (NodeOutcome | undefined)[]): number | undefined {
+  const differences = outcomes.flatMap((outcome) => outcome?.refusal?.clockAheadMs ?? []).sort((one, other) => one - other);
+  return differences[Math.floor(differences.length / 2)];
 }

@@ -9,6 +9,8 @@ export interface Formats {
   readonly size: (bytes: number) => string;
   /** Such as `3 minutes`, rounded up. */
   readonly duration: (ms: number) => string;
+  /** The same, rounded to the nearest unit. */
+  readonly roughDuration: (ms: number) => string;
   readonly number: (value: number) => string;
   /** Such as `A, B and C`. */
   readonly list: (words: readonly string[]) => string;
@@ -29,6 +31,10 @@ export function formatsOf(locale: string): Formats {
     // Others choose some of the times, and one that is out of range must not end the screen.
     return (time) => (Number.isNaN(new Date(time).getTime()) ? "?" : format.format(time));
   };
+  const durations = (round: (units: number) => number) => (ms: number) => {
+    const [unit, length] = DURATIONS.find(([, length]) => ms >= 2 * length) ?? ["second", 1000];
+    return round(ms / length).toLocaleString(locale, { style: "unit", unit, unitDisplay: "long" });
+  };
   const sizes = SIZES.map(
     (unit, at) => new Intl.NumberFormat(locale, { style: "unit", unit, unitDisplay: at ? "short" : "long", maximumFractionDigits: 1 }),
   );
@@ -40,10 +46,8 @@ export function formatsOf(locale: string): Formats {
       const at = Math.min(SIZES.length - 1, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
       return sizes[at]?.format(bytes / 1000 ** at) ?? "";
     },
-    duration(ms) {
-      const [unit, length] = DURATIONS.find(([, length]) => ms >= 2 * length) ?? ["second", 1000];
-      return Math.ceil(ms / length).toLocaleString(locale, { style: "unit", unit, unitDisplay: "long" });
-    },
+    duration: durations(Math.ceil),
+    roughDuration: durations(Math.round),
     number: (value) => value.toLocaleString(locale),
     list: (words) => new Intl.ListFormat(locale).format(words),
   };

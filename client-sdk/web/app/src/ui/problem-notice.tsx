@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { Problem, ProblemKind } from "../bridge/problem.js";
 import { useCause } from "../page/causes.js";
+import { useFormats } from "../page/formats.js";
 import { useTexts } from "../page/language.js";
 import { FOR_OTHER_TAB } from "../page/login.js";
 import { useNeedsNewLogin, useSite } from "../page/site.js";
@@ -36,11 +37,13 @@ export function ProblemNotice({ problem: given, note, onRetry }: ProblemNoticePr
   const t = useTexts().problemNotice;
   const words = useTexts().problems;
   const { help } = useSite().settings;
+  const { roughDuration } = useFormats();
   const problem = useCause(given);
   if (!problem) {
     return null;
   }
   const [title, nextStep] = words[problem.kind];
+  const { clockAheadMs } = problem;
   const needsSupport = problem.isServersFault ?? FOR_SUPPORT.includes(problem.kind);
   const actions = [
     problem.kind === "login.ended" && <SignInAgain key="login" />,
@@ -63,6 +66,7 @@ export function ProblemNotice({ problem: given, note, onRetry }: ProblemNoticePr
   return (
     <Notice tone="danger" title={title} actions={actions.length > 0 && actions}>
       <p>
+        {clockAheadMs !== undefined && `${(clockAheadMs > 0 ? t.clockAhead : t.clockBehind)(roughDuration(Math.abs(clockAheadMs)))} `}
         {problem.isServersFault ? t.serversFault : nextStep} {problem.mayHaveChanged && t.mayHaveChanged} {note}
       </p>
       {needsSupport && (

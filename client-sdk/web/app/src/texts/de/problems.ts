@@ -11,6 +11,8 @@ export const problemNotice: typeof english.problemNotice = {
   details: "Angaben für den Support",
   help: "Hilfe holen",
   mayHaveChanged: "Vielleicht hat es trotzdem geklappt. Sehen Sie nach, bevor Sie es wiederholen.",
+  clockAhead: (duration: string) => `Sie geht etwa ${duration} vor.`,
+  clockBehind: (duration: string) => `Sie geht etwa ${duration} nach.`,
 };
 
 export const problems: typeof english.problems = {
@@ -39,7 +41,7 @@ export const problems: typeof english.problems = {
   ],
   fileUnreadable: ["Die Datei lässt sich nicht lesen", "Vielleicht wurde sie verschoben oder geändert. Fügen Sie sie erneut hinzu."],
   newVersion: ["Es gibt eine neue Version dieser App", "Laden Sie die Seite neu. Was Sie gespeichert haben, ist sicher."],
-  clockWrong: ["Die Uhr dieses Geräts geht falsch", "Stellen Sie Datum und Uhrzeit ein und versuchen Sie es erneut."],
+  clockWrong: ["Die Uhr dieses Geräts geht falsch", "Stellen Sie Datum, Uhrzeit und Zeitzone ein und versuchen Sie es erneut."],
   "login.ended": [
     "Ihre Anmeldung ist abgelaufen",
     "Melden Sie sich in einem neuen Tab an und machen Sie dann hier weiter. Nichts geht verloren.",

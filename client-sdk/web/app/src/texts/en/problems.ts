@@ -13,6 +13,8 @@ export const problemNotice = {
   details: "Details for support",
   help: "Get help",
   mayHaveChanged: "It may still have worked. Look before you repeat it.",
+  clockAhead: (duration: string) => `It is about ${duration} ahead.`,
+  clockBehind: (duration: string) => `It is about ${duration} behind.`,
 };
 
 /** For each problem: what happened, and what the person can do. */
@@ -30,7 +32,7 @@ export const problems: Record<ProblemKind, Pair> = {
   ],
   fileUnreadable: ["The file cannot be read", "It may have been moved or changed. Add it again."],
   newVersion: BUILT_IN.problems.newVersion,
-  clockWrong: ["This device's clock is wrong", "Set its date and time, and try again."],
+  clockWrong: ["This device's clock is wrong", "Set its date, time and time zone, and try again."],
   "login.ended": ["Your sign-in has ended", "Sign in again in a new tab, and then go on here. Nothing is lost."],
   "login.unavailable": ["The sign-in service does not answer", "Check your connection, and try again in a moment."],
   "login.denied": ["You were not signed in", "The sign-in was cancelled or refused. You can try again."],
