@@ -169,7 +169,8 @@ public sealed partial class UnlockedAccount
                 // The app may have passed a wrong key, or another device may have replaced this one since the unlocking.
                 VaultKeyrings? vault = Device.HasVault ? await Servers.KeyringsAsync(cancellation).ConfigureAwait(false) : null;
                 bool? isInRecord = await IsOtherKeyAsync(cancellation).ConfigureAwait(false) ? false : null;
-                bool mayBeRight = FreshStartRule.Judge(Key, vault, isInRecord) is KeyStanding.Confirmed or KeyStanding.Unconfirmed;
+                KeyStanding standing = FreshStartRule.Judge(Key, vault, isInRecord);
+                bool mayBeRight = standing is KeyStanding.Confirmed or KeyStanding.Unconfirmed or KeyStanding.OpensFormerVault;
                 AccountException.ThrowIf(!mayBeRight, AccountProblem.OtherKey);
                 int start = number ?? await Device.FreeStartAsync(cancellation).ConfigureAwait(false);
                 await Device.EnrolAsync(start, Key, typed, cancellation).ConfigureAwait(false);

@@ -75,7 +75,7 @@ public sealed partial class UserServers
     public async Task<bool> OpensVaultAsync(SecretBytes key, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(key);
-        return (await KeyringsAsync(cancellation).ConfigureAwait(false)).OpensWith(key);
+        return (await KeyringsAsync(cancellation).ConfigureAwait(false)).Shown.OpensAny(key);
     }
 
     /// <summary>Asks the vault once, for <see cref="KeyDestruction"/> and <see cref="FreshStartRule"/>. It needs only the login.</summary>
@@ -99,7 +99,7 @@ public sealed partial class UserServers
     /// <inheritdoc cref="OpensVaultAsync" path="/exception"/>
     public async Task<bool> VaultNeedsAsync(SecretBytes? key, SecretBytes? staying, CancellationToken cancellation = default)
     {
-        KeyDestruction destruction = new(key is null ? [] : [key], HasUnread: key is null, staying is null ? [] : [staying]);
+        KeyDestruction destruction = new(key is null ? [] : [key], HasUnknownKey: key is null, staying is null ? [] : [staying]);
         return destruction.NeedOf(await KeyringsAsync(cancellation).ConfigureAwait(false)) != VaultNeed.None;
     }
 

@@ -18,6 +18,8 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
         await using DeviceWithVault other = await Device.AnotherAsync();
         await (isOnANewDevice ? other : Device).DoAsync("secret\n", "enroll", Key);
         await DeleteWithoutTheLastNodeAsync();
+        AssertSays(ExitCode.NoRecord, "run custody delete on the device", await Device.ScriptAsync("", "status"));
+        AssertSays(ExitCode.TooFewNodes, "run custody delete again", await Device.ScriptAsync("secret\n", "enroll", Key));
 
         AssertSays(ExitCode.Done, "\"complete\":true", await Device.ScriptAsync("", [.. s_delete, "--json"]));
 
@@ -60,7 +62,7 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
         Nodes.Nodes.ToList().ForEach(node => node.Script.Describe = _ => { });
         terminal.Type("delete\n");
 
-        Assert.NotEqual(ExitCode.Done, (await deletion).Status);
+        Assert.NotEqual(ExitCode.Done, (await deletion.WaitAsync(Patience.Limit)).Status);
         Assert.All(Nodes.Nodes, node => Assert.Equal(0, node.Script.Count("Delete")));
     }
 
@@ -82,13 +84,15 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
         await Device.DoAsync("second\n", "start-over", Key);
         await Device.DoAsync("third\n", "start-over", Key);
 
-        await Device.DoAsync("second\n", [.. s_delete, "--started-over", "1"]);
+        var unused = await Device.PersonAsync(["delete", "--started-over", "1"], ("to go on: ", "delete"), ("secret: ", "second"));
         await Device.DoAsync("third\n", "check");
         var first = await Device.ScriptAsync("secret\n", [.. s_delete, "--started-over", "0"]);
         var last = await Device.ScriptAsync("third\n", [.. s_delete, "--without-vault"]);
 
+        AssertSays(ExitCode.Done, "this removes copy 1 of your key from all 5 custodians of test-set, for good", unused);
         AssertSays(ExitCode.Done, "; this copy of the key cannot be recovered any more", first);
-        AssertSays(ExitCode.Done, "custody delete --started-over 2", first);
+        AssertSays(ExitCode.Done, "custody delete --started-over 0", unused);
+        Assert.DoesNotContain("--started-over 2", unused.Messages + first.Messages, StringComparison.Ordinal);
         AssertSays(ExitCode.Done, "; the key cannot be recovered any more", last);
         Assert.DoesNotContain("--started-over", last.Messages, StringComparison.Ordinal);
     }
@@ -115,17 +119,55 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
     }
 
     /// <summary>The person has made the fresh start because they forgot the first copy's secret.</summary>
-    [Fact]
-    public async Task Delete_TheCopyInUseWhileTheFirstOpensTheVault_AsksEvenWithYesAndLeavesTheSheets()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Delete_TheCopyInUseWhileTheFirstOpensTheVault_AsksEvenWithYesAndLeavesTheSheets(bool hasKeyFile)
     {
         Nodes.Subject = "anna";
         await Device.BeginVaultAsync();
         await Device.DoAsync("", "sheet", "make", Device.Folder["sheet.html"], "--key", Key, "--random-key");
         await Device.DoAsync("second\n", "start-over", Key);
+        (string, string)[] answers = [("to go on: ", "no")];
+        if (!hasKeyFile)
+        {
+            File.Delete(Key);
+            answers = [("secret: ", "second"), .. answers];
+        }
 
-        AssertSays(ExitCode.Failed, "know the secret of that copy", await Device.PersonAsync(s_delete, ("to go on: ", "no")));
+        AssertSays(ExitCode.Failed, "know that copy's secret", await Device.PersonAsync(s_delete, answers));
         AssertSays(ExitCode.Done, "recovery sheet 1 may still give the key back", await Device.ScriptAsync("second\n", s_delete));
         await Device.DoAsync("secret\n", "check");
+    }
+
+    [Fact]
+    public async Task Delete_AnotherDeviceDeletesTheOtherCopyDuringTheQuestion_IsRefused()
+    {
+        await Device.BeginVaultAsync();
+        await Device.DoAsync("second\n", "start-over", Key, "--owner-key", Device.Folder["owner.key"]);
+        await using DeviceWithVault phone = await Device.AnotherAsync();
+        using PseudoTerminal terminal = new();
+        var deletion = Device.RunAsync([.. s_delete, "--owner-key", Device.Folder["owner.key"]], terminal.Path, "");
+        await terminal.SeeAsync("to go on: ");
+
+        await phone.DoAsync("secret\n", s_delete);
+        terminal.Type("delete\n");
+
+        AssertSays(ExitCode.Conflict, "this key opens your vault", await deletion.WaitAsync(Patience.Limit));
+    }
+
+    [Fact]
+    public async Task Delete_TheCopyInUseWasRenewedElsewhere_AdvisesARecoveryThatLetsTheFirstGo()
+    {
+        await Device.BeginVaultAsync();
+        await Device.DoAsync("second\n", "start-over", Key);
+        await using DeviceWithVault phone = await Device.AnotherAsync();
+        await phone.DoAsync("second\n", "renew", "--started-over", "1");
+        string[] first = [.. s_delete, "--started-over", "0"];
+
+        AssertSays(ExitCode.Conflict, "run custody recover FILE, and this command again", await Device.ScriptAsync("secret\n", first));
+        await Device.DoAsync("second\n", "recover", Device.Folder["back.pem"]);
+        await Device.DoAsync("secret\n", first);
     }
 
     [Fact]
@@ -153,7 +195,7 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
     private async Task DeleteWithoutTheLastNodeAsync(params string[] options)
     {
         Silence(Nodes[4]);
-        AssertSays(ExitCode.Done, "run the command again", await Device.ScriptAsync("secret\n", [.. s_delete, .. options]));
+        AssertSays(ExitCode.Done, "again on this device", await Device.ScriptAsync("secret\n", [.. s_delete, .. options]));
         Nodes.Heal();
     }
 }

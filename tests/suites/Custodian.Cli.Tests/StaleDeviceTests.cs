@@ -88,6 +88,43 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     }
 
     [Fact]
+    public async Task Delete_TheFirstCopyWithoutATokenForTheVault_AsksAgainWhenTheSecretShowsAnotherKey()
+    {
+        await MissTheChangeAsync();
+        await Device.DoAsync("second\n", "start-over", Former);
+        string[] delete = ["delete", "--yes", "--started-over", "0"];
+        AssertSays(ExitCode.Conflict, "another key, so get this one with", await Device.ScriptAsync("secret\n", delete));
+        Device.HasVaultToken = false;
+
+        var declined = await Device.PersonAsync(delete, ("to go on: ", "delete"), ("secret: ", "secret"), ("to go on: ", "no"));
+
+        AssertSays(ExitCode.Failed, "no other copy is known to hold this key", declined);
+        await AssertPresentKeyIsKeptAsync("--started-over", "0");
+    }
+
+    /// <summary>The laptop's files say that the present key does not open the vault. That must not clear it for deletion.</summary>
+    [Fact]
+    public async Task Delete_TheVaultCannotBeAskedAndOnceOpenedWithTheCustodiansKey_IsRefused()
+    {
+        await MissTheChangeAsync();
+        Device.HasVaultToken = false;
+
+        AssertSays(ExitCode.Conflict, "opens your vault", await Device.ScriptAsync("secret\n", "delete", "--yes"));
+    }
+
+    [Fact]
+    public async Task Delete_WithAnOwnerKeyWhileTheOwnRootIsAlsoTheCustodiansKey_IsRefused()
+    {
+        await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Former, "--own-root");
+        await Device.DoAsync("", "vault", "list");
+        await Device.DoAsync("secret\n", "enroll", Former);
+        await using DeviceWithVault phone = await Device.AnotherAsync();
+        await phone.DoAsync("secret\n", "renew", "--new-owner-key", OwnerKey);
+
+        AssertSays(ExitCode.Conflict, "may open your vault", await Device.ScriptAsync("", "delete", "--yes", "--owner-key", OwnerKey));
+    }
+
+    [Fact]
     public async Task Delete_TheFreshStartWithTheFormerKey_GoesOn()
     {
         await MissTheChangeAsync();
@@ -104,10 +141,7 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     [InlineData("third\n", "change-secret --key FORMER --owner-key OWNER")]
     public async Task Destroying_WithAnOwnerKeyAfterTheVaultLeftItsOwnRoot_IsRefused(string secrets, string line)
     {
-        await Device.DoAsync("secret\n", "enroll", Former);
-        await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Device.Key("own"), "--own-root");
-        await Device.DoAsync("", "vault", "list");
-        await ChangeOnThePhoneAsync(from: "own");
+        await MissTheEndOfTheOwnRootAsync();
 
         AssertSays(ExitCode.Conflict, "may open your vault", await Device.ScriptAsync(secrets, Words(line)));
         await AssertPresentKeyIsKeptAsync();
@@ -192,10 +226,12 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     }
 
     /// <summary>The phone began to go back to the former key. The vault still needs the record that this change has left.</summary>
-    [Fact]
-    public async Task Check_TheVaultNeedsTheOlderVersion_DoesNotOfferToRemoveIt()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Check_TheVaultNeedsTheOlderVersion_DoesNotOfferToRemoveIt(bool hadOwnRoot)
     {
-        await MissTheChangeAsync();
+        await (hadOwnRoot ? MissTheEndOfTheOwnRootAsync() : MissTheChangeAsync());
         await using DeviceWithVault phone = await Device.AnotherAsync();
         Device.Custodians.Set.Refuse(RefusedCall.Because(RefusalReason.InvalidRequest), "Retire", "Delete");
         await phone.DoAsync("secret\nsecond\n", "change-secret", "--key", Former);
@@ -220,6 +256,14 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     {
         await Device.BeginVaultAsync();
         await ChangeOnThePhoneAsync(from: "private");
+    }
+
+    private async Task MissTheEndOfTheOwnRootAsync()
+    {
+        await Device.DoAsync("secret\n", "enroll", Former);
+        await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Device.Key("own"), "--own-root");
+        await Device.DoAsync("", "vault", "list");
+        await ChangeOnThePhoneAsync(from: "own");
     }
 
     /// <summary>Takes the manual's four steps to another key. The secret stays.</summary>

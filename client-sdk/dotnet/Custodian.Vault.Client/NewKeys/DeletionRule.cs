@@ -40,7 +40,7 @@ public sealed class DeletionRule(CustodianSet set, AccountDescription held, Reco
         bool mayHideRecord = held.Record is null && held.Absence is not RecordNotFoundException;
         return new(
             [.. keys.OfType<SecretBytes>()],
-            HasUnread: mayHideRecord || keys.Any(key => key is null),
+            HasUnknownKey: mayHideRecord || keys.Any(key => key is null),
             [.. otherCopies.Where(IsRecoverable).Select(copy => keyOf(copy.Record!.Id)).OfType<SecretBytes>()]
         );
     }

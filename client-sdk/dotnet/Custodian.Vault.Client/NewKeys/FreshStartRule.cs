@@ -14,11 +14,14 @@ public enum KeyStanding
     /// <summary>It opens the vault only with other line ends. An account does not try those after a recovery.</summary>
     OtherSpelling,
 
+    /// <summary>It opens only an account that a reset has replaced. The user can still undo that reset.</summary>
+    OpensFormerVault,
+
     /// <summary>The user has a vault, and the key does not open it.</summary>
-    NotOfVault,
+    DoesNotOpenVault,
 
     /// <summary>The user has no vault, and the custodians' record holds another key.</summary>
-    NotOfRecord,
+    NotInRecord,
 }
 
 /// <summary>
@@ -37,13 +40,14 @@ public static class FreshStartRule
         if (vault is { Shown.Present.Length: > 0 })
         {
             using SecretBytes? fitting = vault.Shown.SpellingOfAny(key);
-            return fitting is null ? KeyStanding.NotOfVault
-                : fitting.FixedTimeEquals(key) ? KeyStanding.Confirmed
-                : KeyStanding.OtherSpelling;
+            return fitting is null ? KeyStanding.DoesNotOpenVault
+                : !fitting.FixedTimeEquals(key) ? KeyStanding.OtherSpelling
+                : vault.OpensWith(key) ? KeyStanding.Confirmed
+                : KeyStanding.OpensFormerVault;
         }
 
         return isInRecord is null ? KeyStanding.Unconfirmed
             : isInRecord.Value ? KeyStanding.Confirmed
-            : KeyStanding.NotOfRecord;
+            : KeyStanding.NotInRecord;
     }
 }

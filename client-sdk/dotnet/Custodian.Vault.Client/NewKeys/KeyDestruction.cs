@@ -18,12 +18,12 @@ public enum VaultNeed
 
 /// <summary>What a deletion or a change does to the keys that the custodians keep. Pure. It disposes none of the keys.</summary>
 /// <param name="Destroyed">The keys of the records that are destroyed, as far as the device knows them.</param>
-/// <param name="HasUnread">Whether a record is destroyed whose key the device does not know.</param>
+/// <param name="HasUnknownKey">Whether a record is destroyed whose key the device does not know.</param>
 /// <param name="Staying">The keys that the custodians keep afterwards.</param>
-public sealed record KeyDestruction(ImmutableArray<SecretBytes> Destroyed, bool HasUnread, ImmutableArray<SecretBytes> Staying)
+public sealed record KeyDestruction(ImmutableArray<SecretBytes> Destroyed, bool HasUnknownKey, ImmutableArray<SecretBytes> Staying)
 {
     /// <summary>Whether the custodians may lose a key altogether.</summary>
-    public bool MayLoseKey => HasUnread || Destroyed.Any(key => !Staying.Any(key.FixedTimeEquals));
+    public bool MayLoseKey => HasUnknownKey || Destroyed.Any(key => !Staying.Any(key.FixedTimeEquals));
 
     /// <summary>Judges the present account at a vault, and those that a reset has set aside. The greater need is returned.</summary>
     public VaultNeed NeedOf(VaultKeyrings vault)
@@ -49,6 +49,6 @@ public sealed record KeyDestruction(ImmutableArray<SecretBytes> Destroyed, bool 
             return VaultNeed.Certain;
         }
 
-        return HasUnread || Destroyed.Any(key => opensWith(key) is null) ? VaultNeed.Possible : VaultNeed.None;
+        return HasUnknownKey || Destroyed.Any(key => opensWith(key) is null) ? VaultNeed.Possible : VaultNeed.None;
     }
 }

@@ -12,6 +12,6 @@ public sealed class VaultKeyrings
 
     internal ShownKeyrings Shown { get; }
 
-    /// <summary>Whether a key opens any of the accounts, including those that a reset has set aside.</summary>
-    public bool OpensWith(SecretBytes key) => Shown.OpensAny(key);
+    /// <summary>Whether a key opens the login's newest account.</summary>
+    public bool OpensWith(SecretBytes key) => Shown.PresentFit(key) == KeyMatch.Opened;
 }

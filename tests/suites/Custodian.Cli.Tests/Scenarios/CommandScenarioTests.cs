@@ -76,7 +76,7 @@ public sealed class CommandScenarioTests
     private static bool HasCommands(JsonNode scenario) =>
         !s_withoutCommand.Any(word => scenario.ToJsonString().Contains($"\"{word}\"", StringComparison.Ordinal));
 
-    /// <summary>This step is left out too: without a vault, no command takes a key file by itself, and an account accepts any file.</summary>
+    /// <summary>This step is left out too. Without a vault, no command only takes a key file, and an account accepts any file.</summary>
     private static bool IsUncheckedKeyFile(JsonNode scenario, JsonNode step) =>
         (string?)step["do"] == "unlockWithKey"
         && step["fails"] is null

@@ -12,8 +12,8 @@ internal static class IntendedDifferences
         "it succeeds once too few shares are left to recover the key, and names the custodians that keep them";
     private const string BlockedByRemains = "it refuses too, and names the custodians that keep the remains";
     private const string NoStore = "it has no store of owner keys: a new device needs the vault, an owner key's file, or a fresh start";
-    private const string CannotTell = "without a store of owner keys it cannot tell, so it warns; deleting the former copy asks again";
-    private const string AnyFile = "start-over enrols whichever file the person names and confirms, because the former record stays";
+    private const string CannotTell = "without a store of owner keys it cannot tell, so it warns; the former record stays";
+    private const string AnyFile = "start-over enrols whichever file the person names, after a warning, because the former record stays";
 
     internal static readonly (string Scenario, string Results, string Why)[] All =
     [

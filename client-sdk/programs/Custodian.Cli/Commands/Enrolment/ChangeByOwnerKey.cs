@@ -2,7 +2,6 @@ using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State.Keys;
-using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
@@ -78,11 +77,9 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
         }
 
         using KnownKeys known = new(call.State, call.Environment);
-        SecretBytes? former = present is null ? null : known.Of(present.Value, key);
+        SecretBytes? former = isSame == Tristate.No ? known.Of(present!.Value) : null;
         LeftoverRecord[] unread = LeftoverRemoval.Unread(call, held?.Leftovers ?? [], key);
-        KeyDestruction change = new(former is null ? [] : [former], HasUnread: former is null || unread.Length > 0, [key]);
-        bool isAnotherKey = isSame == Tristate.No || (unread.Length > 0 && call.Roots.Comparisons.HasKeptARoot);
-        await options.Vaults.BeforeChangeAsync(call, change, unread is [] ? present : null, isAnotherKey, cancellation);
+        await options.Vaults.BeforeChangeAsync(call, key, isSame, former is null ? [] : [former], unread, cancellation);
         await LeftoverRemoval.ConfirmAsync(call, unread, cancellation);
         return isSame;
     }

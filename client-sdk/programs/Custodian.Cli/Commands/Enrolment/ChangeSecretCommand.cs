@@ -1,7 +1,6 @@
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
-using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
@@ -175,9 +174,7 @@ internal static class ChangeSecretCommand
             options.RequirePrivate(call, next);
         }
 
-        KeyDestruction change = new([.. former], HasUnread: unread.Length > 0, [next]);
-        bool isAnotherKey = former.Length > 0 || call.Roots.Comparisons.HasKeptARoot;
-        await options.Vaults.BeforeChangeAsync(call, change, only: null, isAnotherKey, cancellation);
+        await options.Vaults.BeforeChangeAsync(call, next, isSame: former is [] ? Tristate.Yes : Tristate.No, former, unread, cancellation);
         await LeftoverRemoval.ConfirmAsync(call, unread, cancellation);
         return call.KeepsCopies ? FormerKey.Write(call, options.PathBeside(call.Parsed), former) : [];
     }

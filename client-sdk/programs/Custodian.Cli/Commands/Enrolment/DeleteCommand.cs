@@ -11,11 +11,12 @@ internal static class DeleteCommand
         give the owner key, the file that --owner-key of custody enroll wrote.
 
         If this key opens your vault, the vault is lost with the last file that has the key. So custody asks the vault, and refuses if it
-        may need the key or does not answer, unless you add --without-vault. After a fresh start, a copy may go if this device knows that
-        another copy opens the vault. Without a token for the vault, a person is asked even with --yes, and a script is warned.
+        may need the key or does not answer, unless you add --without-vault. After a fresh start, you can delete one copy if this device
+        knows that another copy opens the vault. Without a token for the vault, a person is asked even with --yes, and a script is warned.
 
-        With the secret, the recovery sheets that hold this key are deleted too. If a custodian does not answer, run the command again on
-        this device when it is back. That needs no secret, if too few parts are left to give the key back.
+        With the secret, the recovery sheets that hold this key are deleted too, unless you go on using another copy. If a custodian does
+        not answer, run the command again on this device when it is back. That needs no secret, if too few parts are left to give the key
+        back. With --json, complete is false while a part is left.
         """;
 
     private static readonly InterruptionHint Interrupted = new(
@@ -52,19 +53,20 @@ internal static class DeleteCommand
                 call.Parsed.GetValue(forgotten) ? await deletion.WithForgottenSecretAsync(cancellation)
                 : call.Parsed.GetValue(ownerKey) is { } path ? await deletion.WithOwnerKeyAsync(path, cancellation)
                 : await deletion.WithSecretAsync(cancellation);
+            int? inUse = call.State is { } state ? state.FreshStart ?? 0 : null;
             if (deleted.IsComplete)
             {
                 call.State?.Forget(call.Reporter);
             }
 
-            Report(call, deleted, deletion);
+            Report(call, deleted, deletion, inUse);
         });
         return command;
     }
 
     // The deletion has failed if the remaining nodes reach the lowest threshold that the set ever had, because they could still recover a
     // record from that time.
-    private static void Report(KeyCommandContext call, DeleteResult deleted, Deletion deletion)
+    private static void Report(KeyCommandContext call, DeleteResult deleted, Deletion deletion, int? inUse)
     {
         string remaining = NodeReport.Join(deleted.Remaining);
         if (deleted.Remaining.Length >= call.Set.MinThreshold)
@@ -82,10 +84,13 @@ internal static class DeleteCommand
 
         if (!deleted.IsComplete)
         {
-            string again = call.State is null ? "run custody delete --owner-key FILE" : "run the command again";
+            string again = call.State is null
+                ? "custody delete --owner-key FILE"
+                : $"custody delete{call.State.Options} again on this device";
             call.Reporter.Warn(
                 $"not reached: {remaining}",
-                $"too few to give the key back; when they answer, {again} to delete their parts"
+                $"their parts are too few to give the key back, but they store no new key until you run {again}, or their operators "
+                    + "remove these parts"
             );
         }
 
@@ -93,11 +98,11 @@ internal static class DeleteCommand
             deletion.SheetsLeft is [_, ..] sheets ? $"{SheetReport.Names(sheets)} may still give the key back"
             : deletion.OtherCopies.Count == 0 ? "the key cannot be recovered any more"
             : "this copy of the key cannot be recovered any more";
-        foreach (int number in deletion.OtherCopies.Where(copy => copy.Value.Record is not null).Select(copy => copy.Key).Order())
+        foreach (int number in deletion.OtherCopies.Keys.Where(n => n != inUse && deletion.OtherCopies[n].Record is not null).Order())
         {
             call.Reporter.Warn(
                 $"there was a fresh start, so your custodians still keep copy {number}",
-                $"custody status --started-over {number} shows it, and custody delete --started-over {number} deletes it with its own secret"
+                $"custody status --started-over {number} shows it, and custody delete --started-over {number} deletes it with its secret"
             );
         }
 

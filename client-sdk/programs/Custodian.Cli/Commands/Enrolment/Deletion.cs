@@ -11,6 +11,8 @@ namespace Custodian.Cli.Commands.Enrolment;
 /// <param name="isConfirmed">Whether the command line has <c>--yes</c>.</param>
 internal sealed class Deletion(KeyCommandContext call, VaultGuard vaults, bool isConfirmed) : IDisposable
 {
+    private const string OnlyCopy = "no other copy is known to hold this key, so your custodians may have it nowhere else";
+
     private readonly KnownKeys _known = new(call.State, call.Environment);
     private readonly HashSet<string> _told = [];
     private AccountDescription _held = null!;
@@ -30,12 +32,12 @@ internal sealed class Deletion(KeyCommandContext call, VaultGuard vaults, bool i
             return await WithStoredKeysAsync(mayDeleteKey: false, cancellation);
         }
 
-        await CheckAsync(recovered: null, hasSecret: true, cancellation);
+        await CheckAsync(recovered: null, isSecretToCome: true, cancellation);
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
         using RecoverResult recovered = await call.Client.RecoverAsync(secret.Span, call.Progress, cancellation);
         await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.Advice, cancellation);
         await DescribeAsync(cancellation);
-        await CheckAsync(recovered, hasSecret: true, cancellation);
+        await CheckUntilUnchangedAsync(recovered, cancellation);
 
         // If the deletion is interrupted, the secret may recover nothing any more. The next run then finishes with this owner key.
         call.State?.KeepOwnerKey(call.Reporter, recovered);
@@ -51,7 +53,7 @@ internal sealed class Deletion(KeyCommandContext call, VaultGuard vaults, bool i
     {
         using SecretBytes ownerKey = OwnerKeyFile.Read(path);
         await DescribeAsync(cancellation);
-        await CheckTwiceAsync(cancellation);
+        await CheckUntilUnchangedAsync(recovered: null, cancellation);
         return await call.Client.DeleteAsync(ownerKey, call.Progress, cancellation);
     }
 
@@ -69,24 +71,19 @@ internal sealed class Deletion(KeyCommandContext call, VaultGuard vaults, bool i
     /// </param>
     private async Task<DeleteResult> WithStoredKeysAsync(bool mayDeleteKey, CancellationToken cancellation)
     {
-        _ = Deletable();
-        await CheckTwiceAsync(cancellation);
-        DeleteResult? deleted = null;
-        foreach (RecordId record in Deletable())
-        {
-            using SecretBytes ownerKey = SavedAccount.OwnerKey(call.State!.Folder, record)!;
-            deleted = await call.Client.DeleteAsync(ownerKey, call.Progress, cancellation);
-        }
+        // The first search only refuses early. The question may take long, so the record is chosen again after it.
+        FindStoredKey(mayDeleteKey).Dispose();
+        await CheckUntilUnchangedAsync(recovered: null, cancellation);
+        using SecretBytes ownerKey = FindStoredKey(mayDeleteKey);
+        return await call.Client.DeleteAsync(ownerKey, call.Progress, cancellation);
+    }
 
-        return deleted!;
-
-        RecordId[] Deletable()
-        {
-            ImmutableArray<RecordId> records =
-                mayDeleteKey && _held.Record is { } present ? [present.Id] : new DeletionRule(call.Set, _held, recovered: null).Remains;
-            RecordId[] owned = [.. records.Where(record => call.State is { } state && SavedAccount.HasOwnerKeyOf(state.Folder, record))];
-            return owned.Length > 0 ? owned : throw (Exception?)_held.Absence ?? Failures.NoOwnerKeyHere();
-        }
+    private SecretBytes FindStoredKey(bool mayDeleteKey)
+    {
+        ImmutableArray<RecordId> remains = new DeletionRule(call.Set, _held, recovered: null).Remains;
+        IEnumerable<RecordId> records = mayDeleteKey && _held.Record is { } present ? [present.Id] : remains;
+        Exception missing = (Exception?)_held.Absence ?? Failures.NoOwnerKeyHere();
+        return records.Select(record => call.State?.OwnerKeyOf(record)).FirstOrDefault(key => key is not null) ?? throw missing;
     }
 
     private async Task DescribeAsync(CancellationToken cancellation)
@@ -97,65 +94,76 @@ internal sealed class Deletion(KeyCommandContext call, VaultGuard vaults, bool i
         (_held, OtherCopies) = (await own, await others);
     }
 
-    /// <summary>A person may leave the question open for hours, so the servers are asked again after it.</summary>
-    private async Task CheckTwiceAsync(CancellationToken cancellation)
+    /// <summary>A person may leave a question open for hours, so the servers are asked again after each one.</summary>
+    private async Task CheckUntilUnchangedAsync(RecoverResult? recovered, CancellationToken cancellation)
     {
-        await CheckAsync(recovered: null, hasSecret: false, cancellation);
-        if (!isConfirmed)
+        while (await CheckAsync(recovered, isSecretToCome: false, cancellation))
         {
             await DescribeAsync(cancellation);
-            await CheckAsync(recovered: null, hasSecret: false, cancellation);
         }
     }
 
-    /// <summary>Refuses if a vault needs the key. Otherwise it tells the person what they have not heard yet, and asks them.</summary>
-    private async Task CheckAsync(RecoverResult? recovered, bool hasSecret, CancellationToken cancellation)
+    /// <summary>Refuses if a vault needs the key. Otherwise it tells the person what they have not heard yet.</summary>
+    /// <returns>Whether the person was asked.</returns>
+    private async Task<bool> CheckAsync(RecoverResult? recovered, bool isSecretToCome, CancellationToken cancellation)
     {
         DeletionRule rule = new(call.Set, _held, recovered);
         KeyDestruction keys = rule.Keys(OtherCopies.Values, record => _known.Of(record, recovered?.PrivateKey));
-        bool isFinal = recovered is not null || !hasSecret;
-        bool isInUse = call.State?.IsKeyInUse != false;
-        RecordId? only = _held.Leftovers.IsEmpty ? _held.Record?.Id : null;
-        (string[] questions, string[] warnings) = keys is { Destroyed: [], HasUnread: false }
+        (string[] questions, string[] warnings) = keys is { Destroyed: [], HasUnknownKey: false }
             ? ([], [])
-            : await vaults.BeforeDeletionAsync(call, keys, only, isFinal, cancellation);
-
-        // The person goes on using the key if they delete a former copy, or if their vault opens with a copy that stays.
-        bool servesVault = call.Keyrings is { } vault && keys.Staying.Any(vault.OpensWith);
-        bool isLastInUse = call.Set.Id.FreshStartOf is null ? OtherCopies.Count == 0 : call.State?.IsKeyInUse == true;
-        _sheets ??= await SheetsAtDeletion.FindAsync(call, hasSecret && isLastInUse && !servesVault, cancellation);
-
-        (bool Holds, string Text)[] doubts =
-        [
-            (!rule.SilentNodes.IsEmpty, $"these custodians do not answer, so their parts stay: {NodeReport.Join(rule.SilentNodes)}"),
-            (rule.HasOtherRecord, "an interrupted change has left another version, which may hold another key: it is deleted too"),
-            (
-                isFinal && !isInUse && keys.MayLoseKey,
-                "no other copy is known to hold this key, so your custodians may have it nowhere else"
-            ),
-        ];
-        const string OtherSecret = "your vault then depends on another copy of the key: make sure that you know the secret of that copy";
-        await ConfirmAsync(
-            servesVault && isInUse ? [.. questions, OtherSecret] : questions,
-            [.. doubts.Where(doubt => doubt.Holds).Select(doubt => doubt.Text), .. warnings, .. _sheets.Plan],
-            cancellation
-        );
-    }
-
-    /// <param name="ofVault">The doubts of the vault's guard, which <c>--yes</c> does not answer for a person.</param>
-    private async Task ConfirmAsync(string[] ofVault, string[] others, CancellationToken cancellation)
-    {
-        string what = $"this removes your key from all {Wording.Count(call.Set.Nodes.Length, "custodian")} of {call.Set.Id}, for good";
-        string[] all = [what, .. ofVault, .. others];
-        string[] untold = [.. all.Where(_told.Add)];
-        bool mustAsk = isConfirmed ? call.Caller.CanBeAsked && untold.Intersect(ofVault).Any() : untold.Length > 0;
-        if (mustAsk)
+            : await vaults.BeforeDeletionAsync(call, keys, isSecretToCome, cancellation);
+        bool isInUse = call.State?.IsKeyInUse != false;
+        bool doesVaultUseOtherCopy = call.Keyrings is { } vault && keys.Staying.Any(vault.OpensWith);
+        if (isInUse && doesVaultUseOtherCopy)
         {
-            call.Progress.Pause();
-            await TypedConfirmation.RequireAsync(call.Environment, string.Join('\n', untold), "delete", cancellation);
-            return;
+            questions = [.. questions, "your vault then depends on another copy of the key: make sure that you know that copy's secret"];
         }
 
-        Array.ForEach([.. untold.Except([what])], doubt => call.Reporter.Warn(doubt));
+        // The sheets stay if the person goes on using the key: they delete a former copy, or their vault opens with a copy that stays.
+        bool isLastInUse = call.CopyNumber == 0 ? OtherCopies.Count == 0 : call.State?.IsKeyInUse == true;
+        _sheets ??= await SheetsAtDeletion.FindAsync(call, cancellation);
+        _sheets.AreDeleted = (isSecretToCome || recovered is not null) && isLastInUse && !doesVaultUseOtherCopy;
+
+        // If the vault cannot be asked, a person must not miss that the copies differ.
+        bool mayBeOnlyCopy = !isSecretToCome && !isInUse && keys.MayLoseKey;
+        questions = mayBeOnlyCopy && questions is not [] ? [.. questions, OnlyCopy] : questions;
+        return await ConfirmAsync(questions, [.. Doubts(rule, mayBeOnlyCopy), .. warnings, .. _sheets.Plan], cancellation);
+    }
+
+    private static IEnumerable<string> Doubts(DeletionRule rule, bool mayBeOnlyCopy)
+    {
+        if (!rule.SilentNodes.IsEmpty)
+        {
+            yield return $"these custodians do not answer, so their parts stay: {NodeReport.Join(rule.SilentNodes)}";
+        }
+
+        if (rule.HasOtherRecord)
+        {
+            yield return "an interrupted change has left another version, which may hold another key: it is deleted too";
+        }
+
+        if (mayBeOnlyCopy)
+        {
+            yield return OnlyCopy;
+        }
+    }
+
+    /// <summary>With <c>--yes</c>, this prints warnings instead of asking, unless the vault's guard has a question for a person.</summary>
+    private async Task<bool> ConfirmAsync(string[] questions, string[] warnings, CancellationToken cancellation)
+    {
+        string key = OtherCopies.Count == 0 ? "your key" : $"copy {call.CopyNumber} of your key";
+        SetId set = call.Set.Id.FreshStartOf ?? call.Set.Id;
+        string what = $"this removes {key} from all {Wording.Count(call.Set.Nodes.Length, "custodian")} of {set}, for good";
+        string[] untold = [.. questions.Prepend(what).Concat(warnings).Where(_told.Add)];
+        bool mustAsk = isConfirmed ? call.Caller.CanBeAsked && untold.Intersect(questions).Any() : untold.Length > 0;
+        if (!mustAsk)
+        {
+            Array.ForEach([.. untold.Except([what])], doubt => call.Reporter.Warn(doubt));
+            return false;
+        }
+
+        call.Progress.Pause();
+        await TypedConfirmation.RequireAsync(call.Environment, string.Join('\n', untold), "delete", cancellation);
+        return true;
     }
 }

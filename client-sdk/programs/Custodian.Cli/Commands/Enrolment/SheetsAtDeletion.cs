@@ -11,10 +11,10 @@ internal sealed class SheetsAtDeletion
 {
     private readonly KeyCommandContext _call;
 
-    private SheetsAtDeletion(KeyCommandContext call, int[] numbers, bool deletes) => (_call, Left, AreDeleted) = (call, numbers, deletes);
+    private SheetsAtDeletion(KeyCommandContext call, int[] numbers) => (_call, Left) = (call, numbers);
 
     /// <summary>Whether the command also deletes the recovery sheets that hold the key.</summary>
-    private bool AreDeleted { get; }
+    internal bool AreDeleted { get; set; }
 
     /// <summary>The numbers of the sheets that may still give the key back.</summary>
     internal int[] Left { get; private set; }
@@ -28,11 +28,10 @@ internal sealed class SheetsAtDeletion
             $"your {SheetReport.Names(Left)} can still give the key back afterwards; custody sheet delete NUMBER ends that, while you have the key",
         ];
 
-    /// <param name="deletes">Whether the command gets the key, and the person does not go on using it.</param>
-    internal static async Task<SheetsAtDeletion> FindAsync(KeyCommandContext call, bool deletes, CancellationToken cancellation)
+    internal static async Task<SheetsAtDeletion> FindAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         int[] numbers = [.. SheetReport.Live(await BackgroundSheetQuery.AskAsync(call, cancellation)).Select(sheet => sheet.Number)];
-        return new SheetsAtDeletion(call, numbers, numbers.Length > 0 && deletes);
+        return new SheetsAtDeletion(call, numbers);
     }
 
     /// <summary>
@@ -41,7 +40,7 @@ internal sealed class SheetsAtDeletion
     /// </summary>
     internal async Task DeleteAsync(SecretBytes key, CancellationToken cancellation)
     {
-        if (!AreDeleted)
+        if (!AreDeleted || Left is [])
         {
             return;
         }

@@ -9,7 +9,7 @@ internal static class StartOverCommand
         nine times. If you have a vault, first try custody change-secret --forgotten --key FILE: the vault may keep the owner key.
 
         Name your present key, which is the new one if you have replaced it. If your vault does not open with the file, custody stops a
-        person and warns a script.
+        person and warns a script. If the vault cannot be asked, both are only warned.
 
         From then on, all commands on this device use the new copy. On another device, begin with
         custody recover FILE --started-over 1, or the number that is shown.
@@ -60,8 +60,8 @@ internal static class StartOverCommand
     }
 
     /// <summary>
-    /// Finds the lowest unused number under which the key can be enrolled again, and tells the person what is about to happen. It also returns
-    /// the copy that this device uses.
+    /// Finds the lowest unused number under which the key can be enrolled again, and tells the person what is about to happen. It also
+    /// returns the copy that this device uses.
     /// </summary>
     private static async Task<(int, AccountDescription)> FindFreeNumberAsync(KeyCommandContext call, CancellationToken cancellation)
     {

@@ -6,7 +6,7 @@ namespace Custodian.Cli.Commands.Enrolment;
 
 /// <summary>
 /// Stops a command that would leave the custodians without a key to the person's vault. The SDK's rules decide, from the saved vault's
-/// answer. This device's files may be outdated, so they can only add a refusal or a warning, for a vault that the answer does not describe.
+/// answer. This device's files may be outdated, so they are used only for a vault that cannot be asked, or shows no account.
 /// <see cref="NewRoot"/> guards the vault's own commands.
 /// </summary>
 internal sealed class VaultGuard
@@ -51,102 +51,111 @@ internal sealed class VaultGuard
 
         // After a reset, the person begins again with a new key, which need not open the vault that was set aside.
         KeyStanding standing = FreshStartRule.Judge(key, answer is { HasAccount: true } ? answer : null, isInRecord);
-        if (standing == KeyStanding.NotOfVault)
+        if (standing is KeyStanding.DoesNotOpenVault or KeyStanding.OpensFormerVault)
         {
             string hint = $"if you replaced your key on another device, name the new key's file; for a new key, {ChangeRootFirst}";
             call.Caller.Object(Code, $"your vault {saved!.Id} does not open with this key", hint);
         }
 
-        const string KeepFormer = "keep the former copy, unless you are sure that it holds the same key";
+        const string KeepFormer = "do not delete the former copy, unless you are sure that it holds the same key";
         if (beside is not null && saved is not null && answer is null)
         {
-            call.Reporter.Warn($"custody cannot check whether this key opens your vault {saved.Id}, because it did not answer", KeepFormer);
+            call.Reporter.Warn($"custody cannot check whether this key opens your vault {saved.Id}, because it cannot ask it", KeepFormer);
         }
         else if (beside?.Record is not null && standing == KeyStanding.Unconfirmed)
         {
             call.Reporter.Warn("this device cannot check whether this is the key that your custodians keep", KeepFormer);
         }
 
-        IEnumerable<string> doubts = Undescribed(call)
+        const string OtherKey = "the copy that this device uses at your custodians holds another key";
+        IEnumerable<string> ofVaults = KnownOnlyFromFiles(call)
             .Where(other => !other.HasOwnRoot && other.OpensWith(key) == Tristate.No)
             .Select(other => $"this is not the key with which this device opens your vault {other.Id}");
-        string[] ofRecord =
-            standing == KeyStanding.NotOfRecord ? ["the copy that this device uses at your custodians holds another key"] : [];
-        await call.ConfirmAsync([.. ofRecord, .. doubts], cancellation);
+        await call.ConfirmAsync(standing == KeyStanding.NotInRecord ? [OtherKey, .. ofVaults] : [.. ofVaults], cancellation);
     }
 
     /// <summary>Checks that no vault needs a key that a change destroys. A change that destroys no key does not ask the vault.</summary>
-    /// <param name="only">The record that is replaced, if no other record is destroyed with it; otherwise null.</param>
-    /// <param name="isAnotherKey">Whether the change certainly destroys a key. This device's files then stop scripts too.</param>
+    /// <param name="isSame">Whether the custodians already keep <paramref name="next"/>.</param>
+    /// <param name="former">The other keys that they keep now; empty if there are none, or if this device does not know them.</param>
+    /// <param name="leftovers">The records of interrupted changes whose keys are unknown.</param>
     /// <exception cref="CommandFailedException">A vault may need a destroyed key, or the saved vault does not answer.</exception>
     internal async Task BeforeChangeAsync(
         KeyCommandContext call,
-        KeyDestruction change,
-        RecordId? only,
-        bool isAnotherKey,
+        SecretBytes next,
+        Tristate isSame,
+        SecretBytes[] former,
+        LeftoverRecord[] leftovers,
         CancellationToken cancellation
     )
     {
+        KeyDestruction change = new([.. former], HasUnknownKey: (isSame != Tristate.Yes && former is []) || leftovers is not [], [next]);
         if (!change.MayLoseKey)
         {
             return;
         }
 
         string[] questions = await AskVaultAsync(call, cancellation);
-        if (NeedOfSaved(call, change, only) is var need and not VaultNeed.None)
+        if (NeedOfSaved(call, change) is var need and not VaultNeed.None)
         {
             throw Refusal(call, need, "the present key", "the new key does not", ChangeRootFirst);
         }
 
-        foreach (KnownVault vault in Undescribed(call).Where(vault => NeedInFiles(call, vault, change, only) != VaultNeed.None))
+        foreach (KnownVault vault in KnownOnlyFromFiles(call))
         {
-            string verb = vault.OpensWith(change.Staying[0]) == Tristate.Unknown ? "may not" : "does not";
-            string hint = $"{RootReport.ChangedElsewhere}; otherwise, {ChangeRootFirst}";
-            call.Caller.Object(Code, $"your vault {vault.Id} {verb} open with the new key", hint, stopsScripts: isAnotherKey);
+            need = change.NeedOf(key => vault.OpensWith(key).OrNull());
+            bool hasOtherRoot = vault.HasOwnRoot || (leftovers is [] && IsApart(call, vault));
+            if (need == VaultNeed.Certain || (need == VaultNeed.Possible && !hasOtherRoot))
+            {
+                string verb = vault.OpensWith(next) == Tristate.Unknown ? "may not" : "does not";
+                string hint = $"{RootReport.ChangedElsewhere}; otherwise, {ChangeRootFirst}";
+                bool stopsScripts = isSame == Tristate.No || (leftovers is not [] && call.Roots.Comparisons.HasKeptARoot);
+                call.Caller.Object(Code, $"your vault {vault.Id} {verb} open with the new key", hint, stopsScripts);
+            }
         }
 
         await call.ConfirmAsync(questions, cancellation);
     }
 
     /// <summary>Checks that no vault needs a key that is about to be deleted.</summary>
-    /// <param name="only">See <see cref="BeforeChangeAsync"/>.</param>
-    /// <param name="isFinal">False before the secret is typed. A key that is still unread is then no reason to refuse.</param>
-    /// <returns>The doubts that a person must confirm even with <c>--yes</c>, and those that it answers.</returns>
+    /// <param name="isSecretToCome">Whether the secret may still reveal an unknown key, which is then no reason to refuse yet.</param>
+    /// <returns>The questions that a person is asked even with <c>--yes</c>, and the warnings.</returns>
     /// <inheritdoc cref="BeforeChangeAsync" path="/exception"/>
     internal async Task<(string[] Questions, string[] Warnings)> BeforeDeletionAsync(
         KeyCommandContext call,
         KeyDestruction deletion,
-        RecordId? only,
-        bool isFinal,
+        bool isSecretToCome,
         CancellationToken cancellation
     )
     {
+        bool isInUse = call.State?.IsKeyInUse != false;
         string[] questions = await AskVaultAsync(call, cancellation);
-        VaultNeed need = NeedOfSaved(call, deletion, only);
-        if (need == VaultNeed.Certain || (need == VaultNeed.Possible && isFinal))
+        VaultNeed need = NeedOfSaved(call, deletion);
+        if (need == VaultNeed.Certain || (need == VaultNeed.Possible && !isSecretToCome))
         {
-            throw Refusal(call, need, "this key", "your custodians may have its only copy", CopyFirst);
+            throw Refusal(call, need, "this key", "your custodians may have its only copy", isInUse ? CopyFirst : HintForUnusedCopy());
         }
 
         List<string> warnings = [];
-        foreach (KnownVault vault in Undescribed(call))
+        foreach (KnownVault vault in KnownOnlyFromFiles(call))
         {
-            need = NeedInFiles(call, vault, deletion, only);
-            bool wasKept = call.Roots.Comparisons.Of(vault.Id)?.State == RootMatch.Kept;
-            bool isNeeded = need == VaultNeed.Certain || (need == VaultNeed.Possible && isFinal && wasKept);
-            if (isNeeded && call.State is not null)
+            if (isInUse && WasKept(call, vault))
             {
-                string message = $"your custodians' key opened your vault {vault.Id} on this device, and they may have its only copy";
+                string message = $"as far as this device knows, this key opens your vault {vault.Id}, and your custodians keep it for that";
                 call.Caller.Object(Code, message, CopyFirst, stopsScripts: true);
             }
 
-            if (need != VaultNeed.None && vault.Id != SetUp(call)?.Id)
+            if (deletion.MayLoseKey && vault.Id != SetUp(call)?.Id && !vault.HasOwnRoot && !IsApart(call, vault))
             {
                 warnings.Add($"if this key opens your vault {vault.Id}, {Copy}: else you may lose the vault");
             }
         }
 
         return (questions, [.. warnings]);
+
+        string HintForUnusedCopy() =>
+            deletion.Staying.IsEmpty
+                ? $"if the copy that you use opens your vault, run custody recover FILE, and this command again; otherwise, {CopyFirst}"
+                : $"your other copy holds another key, so get this one with custody recover FILE{call.State!.Options}; {WayOut}";
     }
 
     /// <summary>Asks the saved vault. Without a token for it, returns that as a doubt.</summary>
@@ -155,11 +164,9 @@ internal sealed class VaultGuard
         await using VaultForKeyCommand? vault = SetUp(call) is null ? null : VaultForKeyCommand.Find(call, new VaultAccess());
         try
         {
-            return vault is not null && await vault.KeyringsAsync(needsToken: false, cancellation) is null
-                ?
-                [
-                    $"this device has no token for your vault {vault.Options.Vault}, so it cannot check whether you lose the vault with the key",
-                ]
+            bool lacksToken = vault is not null && await vault.KeyringsAsync(needsToken: false, cancellation) is null;
+            return lacksToken
+                ? [$"this device has no token for your vault {vault!.Options.Vault}, which may need the key; log in to have it asked"]
                 : [];
         }
         catch (VaultException silent)
@@ -174,8 +181,8 @@ internal sealed class VaultGuard
         }
     }
 
-    /// <summary>An unread key is not needed if the person keeps the root themselves, and the vault confirms that root.</summary>
-    private VaultNeed NeedOfSaved(KeyCommandContext call, KeyDestruction keys, RecordId? only)
+    /// <summary>An unknown key is not needed if the person keeps another root themselves, and that root still opens the vault.</summary>
+    private VaultNeed NeedOfSaved(KeyCommandContext call, KeyDestruction keys)
     {
         if (call.Keyrings is not { } answer || SetUp(call) is not { } vault)
         {
@@ -183,20 +190,15 @@ internal sealed class VaultGuard
         }
 
         VaultNeed need = keys.NeedOf(answer);
-        bool mayUseOwnRoot = need == VaultNeed.Possible && HasOwnRoot(call, vault, only);
-        using SecretBytes? root = mayUseOwnRoot ? SecretFile.TryRead(vault.Saved!.RootPath) : null;
+        using SecretBytes? root = need == VaultNeed.Possible && !WasKept(call, vault) ? vault.ReadOwnRoot() : null;
         return root is null ? need : (keys with { Staying = [.. keys.Staying, root] }).NeedOf(answer);
     }
 
-    private static VaultNeed NeedInFiles(KeyCommandContext call, KnownVault vault, KeyDestruction keys, RecordId? only)
-    {
-        VaultNeed need = keys.NeedOf(key => vault.OpensWith(key).OrNull());
-        return need == VaultNeed.Possible && HasOwnRoot(call, vault, only) ? VaultNeed.None : need;
-    }
+    private static bool WasKept(KeyCommandContext call, KnownVault vault) => call.Roots.Comparisons.Of(vault.Id)?.State == RootMatch.Kept;
 
-    /// <summary>Whether the person has said that they keep the root, or this very record's key was found not to be the root.</summary>
-    private static bool HasOwnRoot(KeyCommandContext call, KnownVault vault, RecordId? only) =>
-        vault.HasOwnRoot || call.Roots.Comparisons.Of(vault.Id) == new RootComparison($"{only}", RootMatch.Apart);
+    /// <summary>Whether the command is about the key in use, and this device has never seen that key open the vault.</summary>
+    private static bool IsApart(KeyCommandContext call, KnownVault vault) =>
+        call.State?.IsKeyInUse == true && call.Roots.Comparisons.Of(vault.Id)?.State == RootMatch.Apart;
 
     private CommandFailedException Refusal(KeyCommandContext call, VaultNeed need, string key, string consequence, string hint)
     {
@@ -211,8 +213,8 @@ internal sealed class VaultGuard
     private KnownVault? SetUp(KeyCommandContext call) =>
         call.State is null || IsWaived(call.Parsed) ? null : KnownVault.SetUp(call.Environment);
 
-    /// <summary>The vaults of which this device's files may know more than the saved vault's answer.</summary>
-    private IEnumerable<KnownVault> Undescribed(KeyCommandContext call) =>
+    /// <summary>The vaults that have not answered, or whose answer may be about another account than this device's files.</summary>
+    private IEnumerable<KnownVault> KnownOnlyFromFiles(KeyCommandContext call) =>
         from vault in IsWaived(call.Parsed) ? [] : KnownVault.All(call.Environment)
         let isOnlySetUp = vault.Stores.IsEmpty && call.Keyrings is not null
         where !isOnlySetUp && !vault.IsDescribedBy(call.Keyrings)

@@ -38,11 +38,11 @@ internal static class LeftoverRemoval
             return null;
         }
 
-        KeyDestruction removal = new([], HasUnread: true, [recovered.PrivateKey]);
-        bool isSafe =
-            call.State is null
-            || KnownVault.SetUp(call.Environment) is null or { HasOwnRoot: true }
-            || (await VaultForKeyCommand.TryKeyringsAsync(call, cancellation) is { } vault && removal.NeedOf(vault) == VaultNeed.None);
+        KnownVault? saved = call.State is null ? null : KnownVault.SetUp(call.Environment);
+        using SecretBytes? ownRoot = saved?.ReadOwnRoot();
+        KeyDestruction removal = new([], HasUnknownKey: true, ownRoot is null ? [recovered.PrivateKey] : [recovered.PrivateKey, ownRoot]);
+        VaultKeyrings? answer = saved is null ? null : await VaultForKeyCommand.TryKeyringsAsync(call, cancellation);
+        bool isSafe = saved is null || (answer is not null && removal.NeedOf(answer) == VaultNeed.None);
         return isSafe ? recovered.OwnerKey.WithBytes(key => new SecretBytes(key)) : null;
     }
 

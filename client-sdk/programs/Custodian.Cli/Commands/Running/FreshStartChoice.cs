@@ -11,19 +11,21 @@ internal sealed class FreshStartChoice : IDisposable
 {
     private readonly CustodianClient _first;
     private readonly CustodianClient? _later;
-    private readonly int _number;
     private readonly bool _isRemembered;
     private readonly CommandEnvironment _environment;
 
     /// <param name="given">The number of <c>--started-over</c>, 0 for the first key; null for the key that this device remembers.</param>
     internal FreshStartChoice(ClientInput input, CustodianClientOptions options, CommandEnvironment environment, int? given)
     {
-        _number = given ?? input.State?.FreshStart ?? 0;
+        Number = given ?? input.State?.FreshStart ?? 0;
         (_isRemembered, _environment) = (given is null, environment);
         _first = new CustodianClient(input.Set, options);
-        _later = _number > 0 ? _first.ForRestart(_number) : null;
-        State = _later is null ? input.State : input.State?.ForRestart(_number, _later.Custodians.Id);
+        _later = Number > 0 ? _first.ForRestart(Number) : null;
+        State = _later is null ? input.State : input.State?.ForRestart(Number, _later.Custodians.Id);
     }
+
+    /// <summary>The number of the copy of the key; 0 for the first one.</summary>
+    internal int Number { get; }
 
     /// <summary>The client of the key's record.</summary>
     internal CustodianClient Client => _later ?? _first;
@@ -40,7 +42,7 @@ internal sealed class FreshStartChoice : IDisposable
             all[0] = await _first.DescribeAsync(progress: null, cancellation);
         }
 
-        return all.Where(copy => copy.Key != _number && copy.Value.Absence is not RecordNotFoundException).ToDictionary();
+        return all.Where(copy => copy.Key != Number && copy.Value.Absence is not RecordNotFoundException).ToDictionary();
     }
 
     /// <summary>The failure of a command, with a hint if another key may be meant.</summary>

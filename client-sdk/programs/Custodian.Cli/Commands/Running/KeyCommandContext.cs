@@ -61,6 +61,9 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     /// <summary>The client of the set.</summary>
     internal CustodianClient Client => _key.Client;
 
+    /// <inheritdoc cref="FreshStartChoice.Number"/>
+    internal int CopyNumber => _key.Number;
+
     /// <summary>The set.</summary>
     internal CustodianSet Set => Client.Custodians;
 

@@ -53,7 +53,7 @@ internal static class StoredOwnerKey
         CommandState state = RequireAllowed(call);
         AccountDescription held = await call.Client.DescribeAsync(call.Progress, cancellation);
         RecordSummary present = held.Record ?? throw held.Absence!;
-        return (SavedAccount.OwnerKey(state.Folder, present.Id), held);
+        return (state.OwnerKeyOf(present.Id), held);
     }
 
     /// <exception cref="CommandFailedException">No person is at the terminal, or the command has <c>--set</c>.</exception>

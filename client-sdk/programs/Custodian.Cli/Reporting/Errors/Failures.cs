@@ -118,8 +118,8 @@ internal static class Failures
             : (
                 $"the key was deleted, or custodians have lost it: only a part that nobody can use is still at {NodeReport.Join(remains)}",
                 "unless you deleted it yourself, keep your own copy of the key, because it may be the only one. To enrol it again, first "
-                    + "remove that part with custody delete --owner-key FILE; if you have no owner key, ask the operators to run custodian "
-                    + "account destroy"
+                    + "remove that part: run custody delete on the device that has deleted or enrolled the key, or custody delete "
+                    + "--owner-key FILE; if that fails, ask the operators to run custodian account destroy"
             );
         return new CommandFailedException(ExitCode.NoRecord, "no_record", message, hint) { Nodes = nodes };
     }

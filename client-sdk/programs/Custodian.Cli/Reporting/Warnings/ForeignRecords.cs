@@ -32,7 +32,7 @@ internal static class ForeignRecords
             ExitCode.TooFewNodes,
             "too_few_nodes",
             $"nothing was changed: {Describe(blocked)}",
-            partial + Hint
+            $"{partial}run custody delete again if you have deleted your key, on the same device. Otherwise, {Hint}"
         )
         {
             Nodes = NodeReport.Lines(refused.Nodes),

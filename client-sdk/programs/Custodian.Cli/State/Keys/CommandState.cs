@@ -33,6 +33,9 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
     internal bool HasOwnerKeyOf(ImmutableArray<RecordAttempts> attempts) =>
         attempts is [var inUse, ..] && SavedAccount.HasOwnerKeyOf(Folder, inUse.Record.Id);
 
+    /// <inheritdoc cref="SavedAccount.OwnerKey"/>
+    internal SecretBytes? OwnerKeyOf(RecordId record) => SavedAccount.OwnerKey(Folder, record);
+
     /// <inheritdoc cref="KeptKey.Is"/>
     internal Tristate Holds(RecordId record, SecretBytes key) => key.WithBytes(new KeptKey(Folder, record).Is);
 
@@ -106,7 +109,10 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
         }
         catch (CommandFailedException failure)
         {
-            reporter.Warn($"this device does not keep the owner key: {failure.Message}", "--owner-key FILE writes it to another place");
+            reporter.Warn(
+                $"this device does not keep the owner key: {failure.Message}",
+                "--owner-key of custody recover writes it to a file"
+            );
         }
     }
 }

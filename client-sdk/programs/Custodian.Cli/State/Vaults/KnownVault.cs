@@ -14,6 +14,9 @@ internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores
     /// <summary>Whether the person has said that they keep the vault's root themselves, without custodians.</summary>
     internal bool HasOwnRoot => Saved?.IsOwnRoot == true;
 
+    /// <summary>The root that the person keeps themselves, for the caller to dispose; null if there is none that can be read.</summary>
+    internal SecretBytes? ReadOwnRoot() => HasOwnRoot ? SecretFile.TryRead(Saved!.RootPath) : null;
+
     /// <summary>All vaults that this device knows, except those that it has deleted.</summary>
     internal static ImmutableArray<KnownVault> All(CommandEnvironment environment)
     {

@@ -72,7 +72,7 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
             : await vault.Tokens.AtVaultAsync(vault.Options.Vault, () => servers.FindOwnerKeyAsync(key, cancellation), cancellation);
     }
 
-    /// <summary>Asks the saved vault for its keyrings, as an optional task. Null if there is no saved vault, or no answer in time.</summary>
+    /// <summary>Asks the saved vault for its keyrings, as an optional task. Null if there is none, or no answer in time.</summary>
     internal static async Task<VaultKeyrings?> TryKeyringsAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         await TryAsync(call, async (servers, either) => call.Keyrings = await servers.KeyringsAsync(either), cancellation);

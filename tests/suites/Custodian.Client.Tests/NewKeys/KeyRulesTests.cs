@@ -1,0 +1,83 @@
+using System.Collections.Immutable;
+using Custodian.Vault;
+using Custodian.Vault.Accounts;
+
+namespace Custodian.Client.Tests.NewKeys;
+
+/// <summary>
+/// The rules for destroying a key and for a fresh start. The vault opens with the key "present", and an account that a reset has replaced
+/// opens with "former".
+/// </summary>
+public sealed class KeyRulesTests : IAsyncLifetime
+{
+    private readonly Dictionary<string, SecretBytes> _keys = [];
+    private VaultKeyrings _vault = null!;
+    private VaultKeyrings _empty = null!;
+
+    public async Task InitializeAsync()
+    {
+        await using TestVault vault = await TestVault.StartAsync();
+        List<ShownKeyrings> shown = [];
+        foreach (string name in (string[])["present", "former", "other"])
+        {
+            _keys[name] = VaultRoots.Make(RootHolder.Custodians);
+            using VaultClient? begun = name == "other" ? null : await VaultClient.OpenAsync(_keys[name].Memory, vault.OptionsFor(name));
+            shown.Add(await ShownKeyrings.AskAsync(vault.OptionsFor(name), CancellationToken.None));
+        }
+
+        _keys["crlf"] = new(Encoding.ASCII.GetBytes(Encoding.ASCII.GetString(_keys["present"].Span).ReplaceLineEndings("\r\n")));
+        _vault = new(shown[0] with { Older = shown[1].Present });
+        _empty = new(shown[2]);
+    }
+
+    public Task DisposeAsync()
+    {
+        _keys.Values.ToList().ForEach(key => key.Dispose());
+        return Task.CompletedTask;
+    }
+
+    [Theory]
+    [InlineData("present", false, "", VaultNeed.Certain)]
+    [InlineData("present", false, "other former", VaultNeed.Certain)]
+    [InlineData("present", false, "crlf", VaultNeed.None)]
+    [InlineData("former", false, "present", VaultNeed.Certain)]
+    [InlineData("other", false, "", VaultNeed.None)]
+    [InlineData("other", true, "", VaultNeed.Possible)]
+    [InlineData("", true, "present", VaultNeed.Possible)]
+    [InlineData("", true, "present former", VaultNeed.None)]
+    public void NeedOf_AVaultWithAnOlderAccount_JudgesEachAccountByItself(string destroyed, bool hasUnknown, string staying, VaultNeed need)
+    {
+        KeyDestruction destruction = new(Keys(destroyed), hasUnknown, Keys(staying));
+
+        Assert.Equal(need, destruction.NeedOf(_vault));
+        Assert.Equal(VaultNeed.None, destruction.NeedOf(_empty));
+    }
+
+    [Theory]
+    [InlineData("present", "present other", false)]
+    [InlineData("present", "crlf", true)]
+    [InlineData("", "", false)]
+    public void MayLoseKey_OfKnownKeys_IsFalseOnlyIfEachStaysExactly(string destroyed, string staying, bool mayLose) =>
+        Assert.Equal(mayLose, new KeyDestruction(Keys(destroyed), HasUnknownKey: false, Keys(staying)).MayLoseKey);
+
+    [Theory]
+    [InlineData("present", false, KeyStanding.Confirmed)]
+    [InlineData("crlf", null, KeyStanding.OtherSpelling)]
+    [InlineData("former", null, KeyStanding.OpensFormerVault)]
+    [InlineData("other", true, KeyStanding.DoesNotOpenVault)]
+    public void Judge_WithAVault_GoesByTheVaultAndNotByTheRecord(string key, bool? isInRecord, KeyStanding standing) =>
+        Assert.Equal(standing, FreshStartRule.Judge(_keys[key], _vault, isInRecord));
+
+    [Theory]
+    [InlineData(true, KeyStanding.Confirmed)]
+    [InlineData(false, KeyStanding.NotInRecord)]
+    [InlineData(null, KeyStanding.Unconfirmed)]
+    public void Judge_WithoutAnAccountAtAVault_GoesByTheRecord(bool? isInRecord, KeyStanding standing)
+    {
+        Assert.Equal(standing, FreshStartRule.Judge(_keys["other"], vault: null, isInRecord));
+        Assert.Equal(standing, FreshStartRule.Judge(_keys["other"], _empty, isInRecord));
+    }
+
+    private ImmutableArray<SecretBytes> Keys(string names) =>
+        [.. names.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(name => _keys[name])];
+}
