@@ -8,6 +8,8 @@ import { safariFile } from "../../sdk/test/harness/safari.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { namesIn, opened, textOf } from "../../sdk/test/vault/opened.js";
 import { friends, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
+import type { TransferList } from "../src/bridge/topics.js";
+import { Transfers } from "../src/engine/items/transfers.js";
 import { Export } from "../src/engine/protection/export.js";
 import { Requests } from "../src/engine/sharing/requests.js";
 import { Shares } from "../src/engine/sharing/shares.js";
@@ -18,9 +20,9 @@ const LARGE = "0123456789".repeat(120_000);
 beforeEach(() => void vi.stubGlobal("navigator", { onLine: true }));
 afterEach(() => void vi.unstubAllGlobals());
 
-function sessionOf(vault: VaultClient): never {
+function sessionOf(vault: VaultClient, publish?: unknown): never {
   const run = (work: (vault: VaultClient) => unknown) => work(vault);
-  return { vault, change: run, account: { busy: run } } as never;
+  return { vault, change: run, account: { busy: run, publish } } as never;
 }
 
 test("Export_IntoAFileOfSafari_IsASoundZip", async () => {
@@ -60,4 +62,27 @@ test("OpenReceived_LargeFile_ComesOnlyOnRequestIntoAFileAndCanBeCancelled", asyn
   const rest = await shares.download(item, { createWritable: async () => file.stream } as never, () => undefined);
 
   expect([rest.size, String(file.bytes()) === LARGE]).toEqual([0, true]);
+});
+
+test("Transfers_AfterTwentyTriesInATunnel_GoOnByThemselvesWithinAMinute", async () => {
+  const { vault, line } = await opened();
+  const pauses: number[] = [];
+  let onStored = () => {};
+  const stored = new Promise<void>((resolve) => (onStored = resolve));
+  const publish = (_: string, list: TransferList) => list.stored > 0 && onStored();
+  const transfers = new Transfers(sessionOf(vault, publish));
+  const { setTimeout: usual } = globalThis;
+  vi.stubGlobal("setTimeout", (goOn: () => void, ms: number) => {
+    const isHeld = String(goOn).includes("#goOn");
+    if (isHeld && pauses.push(ms) === 20) {
+      line.repair();
+    }
+    return usual(goOn, isHeld ? 0 : ms);
+  });
+  line.cut([VAULT]);
+
+  await transfers.add([{ file: new File(["Dear"], "letter.txt"), folders: [] }], "");
+  await stored;
+
+  expect([namesIn(vault), pauses.length, Math.max(...pauses)]).toEqual([["letter.txt"], 20, 60_000]);
 });

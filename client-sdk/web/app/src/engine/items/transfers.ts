@@ -17,10 +17,17 @@ export interface NewFile {
 }
 
 /** These would stop the next file too, and they pass. */
-const HOLDING: readonly ProblemKind[] = ["offline", "vault.unavailable", "vault.contended", "login.ended", "login.unavailable"];
+const HOLDING: readonly ProblemKind[] = [
+  "offline",
+  "vault.unavailable",
+  "vault.contended",
+  "login.ended",
+  "login.unavailable",
+  "notLoaded",
+];
 
-/** The tries must end, because the app does not lock itself while it is busy. */
-const PAUSES_MS = [5000, 15_000, 30_000, 60_000, 120_000];
+/** The app does not lock itself while it is busy, so a pause must be long enough for the timer of a hidden tab, too. */
+const LONGEST_PAUSE_MS = 60_000;
 
 /** Each write sends the whole index. So new items are filed this often, and after the last one. */
 const FILING_MS = 10_000;
@@ -183,8 +190,7 @@ export class Transfers {
       }
     } catch (thrown) {
       this.#jobs.hold = problemOf(thrown);
-      const pause = PAUSES_MS[this.#pauses++];
-      this.#pause = pause ? setTimeout(() => this.#goOn(), pause) : undefined;
+      this.#pause = setTimeout(() => this.#goOn(), Math.min(5000 * 2 ** this.#pauses++, LONGEST_PAUSE_MS));
     } finally {
       this.#isSending = false;
       this.#jobs.publish();
