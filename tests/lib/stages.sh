@@ -70,6 +70,7 @@ tagged web web-entrance "every way into a vault: secret, passkey and key file"
 tagged web web-sheets "recovery sheets, for their owners and their holders"
 tagged web web-demo "the demo, and the shorter stories over several years"
 tagged web web-runtimes "the SDK under Metro, esbuild, webpack and pnpm, and in Bun, Deno, and Node 24 and 26" web_runtimes
+tagged web web-lines "the app when answers are lost, files hang, or a portal answers"
 tagged web web-rest "the other stories in Chromium, and the SDK"
 
 seeded quickstarts "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts

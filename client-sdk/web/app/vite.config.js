@@ -1,4 +1,5 @@
 import { defineConfig } from "vite";
+import { cachedImports } from "./cached-imports.js";
 import { licences } from "./licences.js";
 
 const { ofPages, ofWorkers } = licences();
@@ -21,7 +22,11 @@ export default defineConfig({
   // The app works under any path.
   base: "./",
   // Vite leaves the page's comments in, and Unlock would load them.
-  plugins: [{ name: "drop-comments", apply: "build", transformIndexHtml: (html) => html.replace(/\s*<!--.*?-->/gs, "") }, ofPages],
+  plugins: [
+    { name: "drop-comments", apply: "build", transformIndexHtml: (html) => html.replace(/\s*<!--.*?-->/gs, "") },
+    cachedImports,
+    ofPages,
+  ],
   build: {
     // The Content-Security-Policy takes no data: addresses.
     assetsInlineLimit: 0,
@@ -38,7 +43,7 @@ export default defineConfig({
   // Vite leaves the hints for bundlers in a worker's code, and Unlock would load them.
   worker: {
     format: "es",
-    plugins: () => [licenceOfSecrets, ofWorkers],
-    rolldownOptions: { output: { comments: { legal: true, annotation: false, jsdoc: false } } },
+    plugins: () => [licenceOfSecrets, cachedImports, ofWorkers],
+    rolldownOptions: { checks: { pluginTimings: false }, output: { comments: { legal: true, annotation: false, jsdoc: false } } },
   },
 });

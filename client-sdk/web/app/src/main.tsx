@@ -1,12 +1,15 @@
 import type { ReactNode } from "react";
 import { createRoot } from "react-dom/client";
 import { carryProblems } from "./bridge/carry-problems.js";
+import { cacheFiles, fetchPatiently } from "./bridge/loading.js";
 import { type Problem, problemOf } from "./bridge/problem.js";
 import { accentsOf } from "./page/accent.js";
 import { missingParts } from "./page/browser.js";
 import { keepClicksOnTarget } from "./page/clicks.js";
-import { prepareEngine, startEngine, stopEngine, unsavedNow } from "./page/engine.js";
+import { prepareWorker } from "./page/engine-worker.js";
+import { startEngine, stopEngine, unsavedNow } from "./page/engine.js";
 import { startLanguage } from "./page/language.js";
+import { untilLoaded } from "./page/loading.js";
 import { isForOtherTab, Login } from "./page/login.js";
 import { followSheetRoute, takeSheetLinks } from "./page/sheet-route.js";
 import { SiteContext } from "./page/site.js";
@@ -14,17 +17,20 @@ import { inheritTabRecord } from "./page/tab-record.js";
 import { carryOverReloads, dropped, NOTHING } from "./page/unsaved.js";
 import { App } from "./screens/app.js";
 import { AppStopped, ErrorBoundary } from "./screens/app-stopped.js";
+import { NotLoaded } from "./screens/not-loaded.js";
 import { parseSettings, type Settings } from "./settings/settings.js";
 import "./ui/base.css";
 import "./ui/controls.css";
 import "./ui/layout.css";
 
+Object.assign(globalThis, { beforeImport: (files: string[]) => untilLoaded(() => cacheFiles(files)) });
 takeSheetLinks();
 keepClicksOnTarget();
 
 const root = createRoot(document.getElementById("app") ?? document.body);
+show(null);
 
-// Nothing is drawn before the catalogue is there, not even a failure. So no screen changes its language under the person's eyes.
+// No screen is drawn before the catalogue is there, not even a failure. So none changes its language under the person's eyes.
 const catalogue = startLanguage(stop);
 void Promise.allSettled([catalogue, start()]).then(([language, screen]) => {
   if (language.status === "rejected") {
@@ -32,13 +38,22 @@ void Promise.allSettled([catalogue, start()]).then(([language, screen]) => {
   } else if (screen.status === "rejected") {
     stop(screen.reason);
   } else {
-    root.render(screen.value);
+    show(screen.value);
   }
 });
 
+function show(screen: ReactNode): void {
+  root.render(
+    <>
+      <NotLoaded />
+      {screen}
+    </>,
+  );
+}
+
 function stop(thrown: unknown): void {
   stopEngine();
-  root.render(<AppStopped thrown={thrown} />);
+  show(<AppStopped thrown={thrown} />);
 }
 
 /** Returns the first screen. */
@@ -49,7 +64,7 @@ async function start(): Promise<ReactNode> {
     return <UnfitBrowser missing={missing} />;
   }
   carryOverReloads(unsavedNow);
-  prepareEngine();
+  prepareWorker();
   const [settings] = await Promise.all([loadSettings(), inheritTabRecord()]);
   if (settings.packaged) {
     await prepareExtension();
@@ -85,11 +100,11 @@ async function prepareExtension(): Promise<void> {
     throw new Error("the app does not run inside another page");
   }
   const [{ untilSitesAreAllowed }] = await Promise.all([import("./screens/allow-sites.js"), catalogue]);
-  await untilSitesAreAllowed((screen) => root.render(screen));
+  await untilSitesAreAllowed(show);
 }
 
 async function loadSettings(): Promise<Settings> {
-  const response = await fetch("settings.json");
+  const response = await untilLoaded(() => fetchPatiently("settings.json", () => true));
   if (!response.ok) {
     throw new Error(`settings.json: the web server answered with status ${response.status}`);
   }

@@ -39,11 +39,11 @@ test("Language_ChosenInTheOpenVault_KeepsItOpen", async () => {
 
 test("Catalogue_CannotBeLoadedAtTheStart_SaysSoInEnglish", async () => {
   const tab = await app.newDevice({ locale: "de-DE" });
-  await tab.page.route(GERMAN, (route) => route.abort(), { times: 1 });
+  await tab.page.route(GERMAN, (route) => route.abort());
   await tab.visit();
-  await tab.seesHeading("The app has stopped");
+  await tab.sees("A part of the app has not loaded");
 
-  await tab.press("Reload");
+  await tab.page.unrouteAll();
   await tab.control("Anmelden").waitFor();
 });
 
@@ -54,7 +54,7 @@ test("Catalogue_GoneWithANewVersion_AsksForAReload", async () => {
 
   await tab.page.route(/\/assets\//, (route) => route.fulfill({ status: 404 }));
   await choose(tab, "Deutsch");
-  await tab.seesHeading("There is a new version of this app");
+  await tab.sees("There is a new version of this app");
 
   await tab.page.unrouteAll();
   await tab.press("Reload");

@@ -13,7 +13,7 @@ const ORDERS: Record<string, string> = {
   "parts/": "items sharing secret key-file levels logins passkeys email sheets safety tasks",
   "screens/":
     "rescue entrance key-only items shared contacts request activity new-key protection sheet-holder frame " +
-    "allow-sites.tsx not-saved.tsx unfit-browser.tsx app-stopped.tsx lazy.ts app.tsx",
+    "allow-sites.tsx not-loaded.tsx not-saved.tsx unfit-browser.tsx app-stopped.tsx lazy.ts app.tsx",
 };
 
 /** These put the screens together. */
@@ -48,10 +48,10 @@ test("Screens_OfDifferentFolders_TakeNoPartsFromOneAnother", () => {
   expect(new Set(across.map(({ to }) => to))).toEqual(new Set(DOORS));
 });
 
-test("Page_FromTheEngine_ImportsOnlyTypes", () => {
+test("Page_FromTheEngine_ImportsOnlyTypesAndTheWorkersAddress", () => {
   const fromOutside = IMPORTS.filter(({ from, to }) => to.startsWith("engine/") && !from.startsWith("engine/"));
   expect(fromOutside.length).toBeGreaterThan(0);
-  expect(fromOutside.filter(({ isType }) => !isType)).toEqual([]);
+  expect(fromOutside.filter(({ isType, to }) => !isType && !to.endsWith("?worker&url"))).toEqual([]);
 });
 
 test("Screens_BeforeTheVaultIsOpen_NeedNoTextThatLoadsWithIt", async () => {

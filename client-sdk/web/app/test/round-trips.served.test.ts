@@ -45,7 +45,15 @@ test("RoundTrips_ToSignUpOpenUnlockReadAndStore_Are14And4And3And1And3", async ()
   await network.untilSeen({
     ...WHILE_TYPING,
     ...{ ...warmUps(5, "Prepare Deposit Activate"), ...warmUps(6, "GetNotices SetAddresses"), ...warmUps(1, "PutSlot") },
-    ...each(1, ["features.js", "unlocked-account.js", "hybrid-jwe.js", "first-address.js", "vault-screens.js", "en-inside.js"]),
+    ...each(1, [
+      "features.js",
+      "unlocked-account.js",
+      "hybrid-jwe.js",
+      "first-address.js",
+      "vault-screens.js",
+      "vault-not-open.js",
+      "en-inside.js",
+    ]),
   });
   async function signUp(): Promise<void> {
     await tab.press("Create my vault");

@@ -126,10 +126,11 @@ test("Unlock_TheSiteHasANewVersion_SaysSoAndCostsNoAttempt", async () => {
 
   app.built = await mkdtemp(join(realm.folder, "new-version-"));
   await tab.trySecret(SECRET);
-  await tab.sees("There is a new version of this app");
+  const form = tab.page.getByRole("main");
+  await form.getByText("There is a new version of this app").waitFor();
 
   app.built = BUILT;
-  await tab.press("Reload");
+  await form.getByRole("button", { name: "Reload" }).click();
   await tab.sees("You have 10 attempts");
 });
 

@@ -226,4 +226,6 @@ test("OpenVault_IdleWhileAnUploadHangs_LocksAtTheFirstInputAndSaysWhatWasNotStor
 
   await tab.unlock();
   await tab.sees("One file may not have been stored");
+  await tab.sees("letter.txt");
+  expect(await tab.page.evaluate(() => (dispatchEvent(new Event("pagehide")), sessionStorage.unsaved))).toMatch(/"files":1,"names":\[\]/);
 });

@@ -20,7 +20,16 @@ let browser: Browser;
 
 beforeAll(async () => {
   copy = await mkdtemp(join(realm.folder, "sources-"));
-  for (const name of ["src", "public", "index.html", "package.json", "tsconfig.json", "vite.config.js", "licences.js"]) {
+  for (const name of [
+    "src",
+    "public",
+    "index.html",
+    "package.json",
+    "tsconfig.json",
+    "vite.config.js",
+    "licences.js",
+    "cached-imports.js",
+  ]) {
     await cp(join(WEB, "app", name), join(copy, "app", name), { recursive: true });
   }
   for (const path of ["sdk", "node_modules", "tsconfig.base.json"]) {

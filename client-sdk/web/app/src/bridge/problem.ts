@@ -19,6 +19,8 @@ export type ProblemKind =
   | "abandonedKeyFile"
   | "fileUnreadable"
   | "newVersion"
+  | "notLoaded"
+  | "portal"
   | "vault.lacksChanges"
   | "vault.missing"
   | `login.${LoginFailure}`
@@ -141,7 +143,7 @@ export function throwIfOffline(outcomes: Iterable<NodeOutcome>): void {
 
 function kindOf(error: Error): ProblemKind {
   const kind = kindByName(error);
-  const isUnreached = kind === "custody.tooFew" || kind === "vault.unavailable" || kind === "login.unavailable";
+  const isUnreached = kind === "custody.tooFew" || kind === "vault.unavailable" || kind === "login.unavailable" || kind === "notLoaded";
   return isUnreached && !navigator.onLine ? "offline" : kind;
 }
 
@@ -155,6 +157,8 @@ function kindByName(error: Error): ProblemKind {
       return `login.${(error as Error & { failure: LoginFailure }).failure}`;
     case "NewKeyError":
       return OBSTACLES[(error as Error & { obstacle: NewKeyObstacle }).obstacle];
+    case "NotLoadedError":
+      return "notLoaded";
     case "PasskeyError":
       return `passkey.${(error as Error & { failure: PasskeyFailure }).failure}`;
     case "TooFewNodesError":

@@ -2,11 +2,12 @@
 import type { OpenIdUser } from "@custodian/client/login";
 import { type Remote, transfer, wrap } from "comlink";
 import { useSyncExternalStore } from "react";
-import { ProblemError, problemOf } from "../bridge/problem.js";
+import { problemOf } from "../bridge/problem.js";
 import { INITIAL_TOPICS, type Topics } from "../bridge/topics.js";
 import type { Engine } from "../engine/engine.js";
 import type { Settings } from "../settings/settings.js";
 import { hasDraft } from "./drafts.js";
+import { takeWorker } from "./engine-worker.js";
 import { Store } from "./store.js";
 import { hasMissedLock, notedLastInput, noteLockOfAllTabs, tabRecord, takeTabRecord } from "./tab-record.js";
 import { noteDropped, type Unsaved } from "./unsaved.js";
@@ -18,7 +19,6 @@ export const IDLE_MS = 15 * 60_000;
 
 const locking = new BroadcastChannel("lock");
 export const topics = new Store(INITIAL_TOPICS);
-let spare: Worker | undefined;
 let running: { readonly remote: RemoteEngine; stop(): Promise<void> | undefined; restart(): void } | undefined;
 /** If the tab stayed unlocked, this settles when the vault has deleted its half, or after a few seconds. */
 export let stopping: Promise<void> | undefined;
@@ -31,45 +31,38 @@ export function engine(): RemoteEngine {
   return running.remote;
 }
 
-/**
- * Fetches the worker's first file, which a browser must validate at every visit, while the settings load. The worker loads the engine only
- * once it is started. If this fails, {@link startEngine} tries again and shows the failure.
- */
-export function prepareEngine(): void {
-  spare = Object.assign(newWorker(), { onerror: () => (spare = undefined) });
-}
-
-function newWorker(): Worker {
-  return new Worker(new URL("../engine/engine.worker.ts", import.meta.url), { type: "module" });
-}
-
 /** @param user Undefined for the holder of a recovery sheet who is not signed in. */
 export function startEngine(settings: Settings, user: OpenIdUser | undefined): void {
   void running?.stop();
-  const worker = spare ?? newWorker();
-  spare = undefined;
   const { port1: calling, port2: served } = new MessageChannel();
-  worker.postMessage(served, [served]);
   const remote = wrap(calling) as unknown as RemoteEngine;
   const { port1: listening, port2: telling } = new MessageChannel();
   listening.onmessage = ({ data: [name, value] }: MessageEvent<[keyof Topics, unknown]>) => topics.set({ ...topics.get(), [name]: value });
   const fail = (thrown: unknown): void => topics.set({ ...INITIAL_TOPICS, stage: { name: "unknown", problem: problemOf(thrown) } });
-  worker.onerror = () => {
-    stopEngine();
-    fail(navigator.onLine ? new Error("the app's worker has failed") : ProblemError.of("offline"));
-  };
+  function endWith(thrown: unknown): void {
+    if (running?.remote === remote) {
+      stopEngine();
+      fail(thrown);
+    }
+  }
+  const loading = takeWorker().then((worker) => {
+    worker.onerror = () => endWith(new Error("the app's worker has failed"));
+    worker.onmessage = ({ data }) => endWith(data);
+    worker.postMessage(served, [served]);
+    return worker;
+  }, endWith);
   running = {
     remote,
     restart: () => startEngine(settings, user),
     stop() {
       listening.close();
-      worker.onerror = null;
       // A worker's memory is not wiped when it ends. So it zeroes its keys first, unless it hangs.
       const record = takeTabRecord();
-      const ended = new Promise((end) => {
+      const ended = new Promise<void>((end) => {
         remote.life.forget(record).then(end, end);
         setTimeout(end, record ? 5000 : 2000);
-      }).then(() => worker.terminate());
+      });
+      void ended.then(async () => (await loading)?.terminate());
       return record ? ended : undefined;
     },
   };
@@ -107,7 +100,8 @@ export function onLockInOtherTab(listener: () => void, signal: AbortSignal): voi
 
 /** What a lock or a reload would drop. */
 export function unsavedNow(): Unsaved {
-  return { files: countUnkept(topics.get().transfers), hasDraft: hasDraft() };
+  const names = unkeptFiles(topics.get().transfers);
+  return { files: names.length, names, hasDraft: hasDraft() };
 }
 
 /** Ends the worker for good. Do this before a reload: a person can refuse that. */
@@ -116,9 +110,9 @@ export function stopEngine(): void {
   topics.set(INITIAL_TOPICS);
 }
 
-/** The files to store that only the worker knows of. */
-export function countUnkept(transfers: Topics["transfers"]): number {
-  return transfers?.open.filter(({ isUpload, isKept }) => isUpload && !isKept).length ?? 0;
+/** The names of the files to store that only the worker knows of. */
+export function unkeptFiles(transfers: Topics["transfers"]): string[] {
+  return transfers?.open.filter(({ isUpload, isKept }) => isUpload && !isKept).map(({ name }) => name) ?? [];
 }
 
 export function useTopic<Name extends keyof Topics>(name: Name): Topics[Name] {

@@ -1,7 +1,7 @@
 /** What the app does by itself while a person is signed in. */
 import { useEffect, useEffectEvent } from "react";
 import { hasDraft } from "./drafts.js";
-import { countUnkept, IDLE_MS, lock, onLockInOtherTab, useTopic } from "./engine.js";
+import { IDLE_MS, lock, onLockInOtherTab, unkeptFiles, useTopic } from "./engine.js";
 import { useSite } from "./site.js";
 import { notedLastInput, noteLastInput, tabRecord } from "./tab-record.js";
 
@@ -69,7 +69,7 @@ export function useAutomaticLock(hasKey: boolean): void {
 export function useLeaveWarning(): void {
   const [busy, stage, transfers] = [useTopic("busy"), useTopic("stage"), useTopic("transfers")];
   const warn = useEffectEvent((event: Event) => {
-    if (busy > 0 || countUnkept(transfers) > 0 || hasDraft() || stage.name === "endangered") {
+    if (busy > 0 || unkeptFiles(transfers).length > 0 || hasDraft() || stage.name === "endangered") {
       event.preventDefault();
     }
   });

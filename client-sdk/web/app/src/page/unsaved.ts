@@ -3,10 +3,12 @@ import { Store } from "./store.js";
 
 export interface Unsaved {
   readonly files: number;
+  /** They never go into the browser's storage, so a reload leaves only the number of files. */
+  readonly names: readonly string[];
   readonly hasDraft: boolean;
 }
 
-export const NOTHING: Unsaved = { files: 0, hasDraft: false };
+export const NOTHING: Unsaved = { files: 0, names: [], hasDraft: false };
 
 const KEY = "unsaved";
 
@@ -22,11 +24,11 @@ export function noteDropped(unsaved: Unsaved): void {
  */
 export function carryOverReloads(unsavedNow: () => Unsaved): void {
   dropped.set({ ...NOTHING, ...(JSON.parse(sessionStorage.getItem(KEY) ?? "{}") as Partial<Unsaved>) });
-  const write = (unsaved: Unsaved): void => sessionStorage.setItem(KEY, JSON.stringify(sum(dropped.get(), unsaved)));
+  const write = (unsaved: Unsaved): void => sessionStorage.setItem(KEY, JSON.stringify({ ...sum(dropped.get(), unsaved), names: [] }));
   addEventListener("pagehide", () => write(unsavedNow()));
   document.addEventListener("visibilitychange", () => write(document.hidden ? unsavedNow() : NOTHING));
 }
 
 function sum(one: Unsaved, other: Unsaved): Unsaved {
-  return { files: one.files + other.files, hasDraft: one.hasDraft || other.hasDraft };
+  return { files: one.files + other.files, names: [...one.names, ...other.names], hasDraft: one.hasDraft || other.hasDraft };
 }

@@ -1,5 +1,5 @@
 import { CircleAlert, RefreshCw } from "lucide-react";
-import { Component, type ReactNode, useEffect, useState } from "react";
+import { Component, type ReactNode, useState } from "react";
 import { problemOf } from "../bridge/problem.js";
 import { useCause } from "../page/causes.js";
 import { stopEngine } from "../page/engine.js";
@@ -14,11 +14,6 @@ export function AppStopped({ thrown }: { thrown: unknown }): ReactNode {
   const [isOffline] = useState(!navigator.onLine);
   const isExplained = useCause(problem)?.kind === "newVersion" || isOffline;
   const [title, lead] = useBuiltInTexts().problems[isOffline ? "offline" : "newVersion"];
-  useEffect(() => {
-    const reload = (): void => location.reload();
-    addEventListener("online", reload);
-    return () => removeEventListener("online", reload);
-  }, []);
   return (
     <Gate {...(isExplained ? { icon: RefreshCw, title, lead } : { icon: CircleAlert, tone: "danger", title: t.title, lead: t.lead })}>
       {!isExplained && (

@@ -13,7 +13,7 @@ import { ClosingNotice } from "../ui/closing-notice.js";
 import { GateBanners } from "../ui/gate.js";
 import { KeyEndangered } from "./entrance/key-endangered.js";
 import { ChooseStart, FirstAddress, FirstTime, loadFirstAddress, OpenWithKeyFile, OpenWithService } from "./entrance/lazy.js";
-import { LookingForKey, KeyUnknown } from "./entrance/looking-for-key.js";
+import { KeyUnknown, LoadingScreen, LookingForKey } from "./entrance/looking-for-key.js";
 import { OrPasskey } from "./entrance/or-passkey.js";
 import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
 import { Unlock } from "./entrance/unlock.js";
@@ -35,7 +35,7 @@ export function App({ isAnswered, refusal }: AppProps): ReactNode {
         {isForOtherTab() ? (
           <SignInForOtherTab isAnswered={isAnswered} refusal={refusal} />
         ) : hasSheet ? (
-          <Suspense fallback={<LookingForKey />}>
+          <Suspense fallback={<LoadingScreen />}>
             <WithSheet />
           </Suspense>
         ) : user ? (
@@ -85,7 +85,7 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
       loadFirstAddress().catch(() => undefined);
     }
   }, [isFirstUse]);
-  const screen = <Suspense fallback={<LookingForKey />}>{screenOf()}</Suspense>;
+  const screen = <Suspense fallback={<LoadingScreen />}>{screenOf()}</Suspense>;
   return (
     <GateBanners
       value={

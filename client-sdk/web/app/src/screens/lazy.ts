@@ -10,9 +10,12 @@ export const [VaultScreens, loadVaultScreens] = preloadable<object>(async () => 
   return memo(screens.VaultScreens);
 });
 
+/** This screen appears when the line has dropped, so it must be there before. */
+export const [VaultNotOpen, loadVaultNotOpen] = preloadable(async () => (await import("./rescue/vault-not-open.js")).VaultNotOpen);
+
 /** Loads the screens and the worker's code for the open vault, while the person is still unlocking it. */
 export function warmUp(): void {
-  Promise.all([loadVaultScreens(), engine().life.warmUp()]).catch(() => undefined);
+  Promise.all([loadVaultScreens(), loadVaultNotOpen(), engine().life.warmUp()]).catch(() => undefined);
 }
 
 export const WithSheet = lazy(async () => {
@@ -20,7 +23,6 @@ export const WithSheet = lazy(async () => {
   return { default: screens.WithSheet };
 });
 
-export const VaultNotOpen = lazy(async () => ({ default: (await import("./rescue/vault-not-open.js")).VaultNotOpen }));
 export const KeepKey = lazy(async () => ({ default: (await import("./key-only/keep-key.js")).KeepKey }));
 export const KeyIsBack = lazy(async () => ({ default: (await import("./key-only/key-is-back.js")).KeyIsBack }));
 export const NotSaved = lazy(async () => ({ default: (await import("./not-saved.js")).NotSaved }));

@@ -1,4 +1,4 @@
-/** The English texts of the screen that says that the app has stopped. They come with the first script, because a catalogue can fail to load. */
+/** The English texts that say why the app does not start. They come with the first script, because a catalogue can fail to load. */
 import type { Pair } from "./shapes.js";
 
 export const BUILT_IN = {
@@ -10,9 +10,15 @@ export const BUILT_IN = {
     title: "The app has stopped",
     lead: "What you stored is safe. Check your connection, and allow this site to store data. If a reload does not help, send this to support:",
     reload: "Reload",
+    retry: "Try again",
   },
   problems: {
     newVersion: ["There is a new version of this app", "Reload the page. What you stored is safe."] as Pair,
+    notLoaded: ["A part of the app has not loaded", "Check your connection, and try again. Nothing is lost."] as Pair,
+    portal: [
+      "This network blocks the app",
+      "If it is a public Wi-Fi, open any site in a new tab, and sign in there. Then try again.",
+    ] as Pair,
     offline: ["You are offline", "Connect to the internet, and try again."] as Pair,
   },
 };

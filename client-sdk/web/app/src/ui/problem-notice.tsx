@@ -13,6 +13,7 @@ import { Waiting } from "./progress.js";
 /** Only the operator can fix these. */
 const FOR_SUPPORT: readonly ProblemKind[] = [
   "unexpected",
+  "notLoaded",
   "serviceFails",
   "abandonedKeyFile",
   "login.misconfigured",

@@ -9,7 +9,7 @@ import { BUILT, serveApp, usualSettings } from "./site.js";
 import { Tab } from "./tab.js";
 
 /** Less than a test's own limit, so that a failure names the step. */
-const PATIENCE_MS = Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000;
+export const PATIENCE_MS = Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000;
 
 /** @param changes They change the usual settings for all tests of the file. */
 export function useApp(changes: object = {}) {

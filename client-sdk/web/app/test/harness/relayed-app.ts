@@ -15,6 +15,7 @@ import { launchOptions } from "../../../sdk/test/harness/browser.js";
 import { ScriptedNotices } from "../../../sdk/test/harness/scripted-notices.js";
 import { APP } from "../../../sdk/test/harness/servers.js";
 import { realm } from "../../../sdk/test/harness/user.js";
+import { PATIENCE_MS } from "./app.js";
 import { ALL_LEVELS } from "./levels.js";
 import { BUILT, serveApp, usualSettings } from "./site.js";
 import { Tab } from "./tab.js";
@@ -56,7 +57,7 @@ export async function relayedApp({ built = BUILT, settings, pass, via = async (p
   return async () => {
     await profile?.close();
     profile = await chromium.launchPersistentContext(folder, { ...launchOptions({ ...site, port }), locale: "en-GB" });
-    profile.setDefaultTimeout(200_000);
+    profile.setDefaultTimeout(PATIENCE_MS);
     return new Tab(profile.pages()[0]!);
   };
 }

@@ -7,7 +7,7 @@ import { useSite } from "../../page/site.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
-import { CustodyProgress } from "../../ui/progress.js";
+import { CustodyProgress, Progress } from "../../ui/progress.js";
 import { StolenWhileLocked } from "../rescue/lazy.js";
 import { KeyFileInstead } from "./lazy.js";
 
@@ -15,6 +15,16 @@ export function LookingForKey(): ReactNode {
   return (
     <Gate title={useTexts().looking.looking}>
       <CustodyProgress />
+    </Gate>
+  );
+}
+
+/** Stands in for a screen whose code is on its way. */
+export function LoadingScreen(): ReactNode {
+  const t = useTexts().looking;
+  return (
+    <Gate title={t.looking}>
+      <Progress label={t.loading} />
     </Gate>
   );
 }

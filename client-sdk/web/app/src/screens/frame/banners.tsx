@@ -8,6 +8,7 @@ import { useAction, useOnce, useQuery } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
+import { WhichFiles } from "../items/adding-files.js";
 import { LostChanges } from "./lost-changes.js";
 
 const REFRESH_MS = 5 * 60_000;
@@ -52,12 +53,13 @@ function Refreshing(): ReactNode {
 
 function NotStored(): ReactNode {
   const t = useTexts().banners;
-  const { files, hasDraft } = useSyncExternalStore(dropped.subscribe, dropped.get);
+  const { files, names, hasDraft } = useSyncExternalStore(dropped.subscribe, dropped.get);
   const title = [files > 0 && t.notStored(files), hasDraft && t.notSaved].filter(Boolean).join(". ");
   return (
     title && (
       <Notice tone="warning" title={title} actions={<Button onPress={() => dropped.set(NOTHING)}>{t.understood}</Button>}>
         {t.notStoredAdvice}
+        {names.length > 0 && <WhichFiles paths={names} />}
       </Notice>
     )
   );

@@ -1,6 +1,6 @@
 import { Lock } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { countUnkept, lockAllTabs, useTopic } from "../../page/engine.js";
+import { lockAllTabs, unkeptFiles, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
 import { Brand, LanguageChoice } from "../../ui/brand.js";
@@ -46,7 +46,7 @@ export function Frame({ place, children }: { place: Place; children: ReactNode }
 
 export function LockButton({ onLock }: { onLock: () => void }): ReactNode {
   const t = useTexts().frame;
-  const isBusy = useTopic("busy") + countUnkept(useTopic("transfers")) > 0;
+  const isBusy = useTopic("busy") + unkeptFiles(useTopic("transfers")).length > 0;
   const [isAsking, setIsAsking] = useState(false);
   return (
     <>

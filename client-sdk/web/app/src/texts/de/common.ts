@@ -52,6 +52,7 @@ export const broken: typeof english.broken = {
   title: "Die App wurde angehalten",
   lead: "Was Sie gespeichert haben, ist sicher. Prüfen Sie Ihre Verbindung und erlauben Sie dieser Website, Daten zu speichern. Hilft Neuladen nicht, senden Sie dies an den Support:",
   reload: "Neu laden",
+  retry: "Erneut versuchen",
 };
 
 export const closing: typeof english.closing = {

@@ -21,6 +21,11 @@ export const problems: typeof english.problems = {
     "Etwas ist schiefgegangen",
     "Versuchen Sie es erneut. Hilft das nicht, laden Sie die Seite neu oder fragen Sie den Support.",
   ],
+  notLoaded: ["Ein Teil der App wurde nicht geladen", "Prüfen Sie Ihre Verbindung und versuchen Sie es erneut. Nichts ist verloren."],
+  portal: [
+    "Dieses Netz blockiert die App",
+    "In einem öffentlichen WLAN öffnen Sie eine beliebige Website in einem neuen Tab und melden sich dort an. Versuchen Sie es dann erneut.",
+  ],
   offline: ["Sie sind offline", "Verbinden Sie sich mit dem Internet und versuchen Sie es erneut."],
   serviceFails: [
     "Der Dienst, der Ihren Schlüssel hütet, hat das nicht getan",

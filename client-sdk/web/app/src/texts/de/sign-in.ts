@@ -24,6 +24,7 @@ export const requestWaits: typeof english.requestWaits = {
 
 export const looking: typeof english.looking = {
   looking: "Einen Moment",
+  loading: "Die App wird geladen …",
   unknown: "Wir können Ihren Schlüssel gerade nicht suchen",
   retry: "Erneut versuchen",
 };

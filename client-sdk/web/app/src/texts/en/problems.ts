@@ -21,7 +21,7 @@ export const problemNotice = {
 export const problems: Record<ProblemKind, Pair> = {
   cancelled: ["It was cancelled", "You can begin again."],
   unexpected: ["Something went wrong", "Try again. If it keeps happening, reload the page, or tell support."],
-  offline: BUILT_IN.problems.offline,
+  ...BUILT_IN.problems,
   serviceFails: ["The service that keeps your key did not do that", "Nothing is lost. Try again in a few minutes, or tell support."],
   serviceLocked: ["The service cannot take a new key", "Somebody has locked your key there. Choose who keeps the new one."],
   cannotUndo: ["That cannot be undone with this key", "Nothing is lost. Go back, and press “Begin again”."],
@@ -31,7 +31,6 @@ export const problems: Record<ProblemKind, Pair> = {
       "If you finished it, your vault may have been restored from a backup, so tell support.",
   ],
   fileUnreadable: ["The file cannot be read", "It may have been moved or changed. Add it again."],
-  newVersion: BUILT_IN.problems.newVersion,
   clockWrong: ["This device's clock is wrong", "Set its date, time and time zone, and try again."],
   "login.ended": ["Your sign-in has ended", "Sign in again in a new tab, and then go on here. Nothing is lost."],
   "login.unavailable": ["The sign-in service does not answer", "Check your connection, and try again in a moment."],

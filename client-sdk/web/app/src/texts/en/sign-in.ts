@@ -22,7 +22,12 @@ export const signIn = {
 
 export const requestWaits = { waits: "A request is waiting. You will see who asks, and for what, before anything is shared." };
 
-export const looking = { looking: "One moment", unknown: "We cannot look for your key right now", retry: "Try again" };
+export const looking = {
+  looking: "One moment",
+  loading: "Loading the app…",
+  unknown: "We cannot look for your key right now",
+  retry: "Try again",
+};
 
 export const firstTime = {
   who: "Who should keep your key?",

@@ -2,6 +2,7 @@
 import library from "pdfjs-dist/legacy/build/pdf.min.mjs?raw";
 import parser from "pdfjs-dist/legacy/build/pdf.worker.min.mjs?raw";
 import * as v from "valibot";
+import { fetchPatiently } from "../../../bridge/loading.js";
 import drawing from "./in-frame.ts?worker&url";
 import { FromFrame, type ToFrame } from "./messages.js";
 import { addMissingFunctions } from "./missing-functions.js";
@@ -46,7 +47,7 @@ export class Sandbox {
   /** @throws {Error} The frame does not start, as on a site with the headers of an earlier version. */
   async open(file: Blob): Promise<Answer> {
     // For a worker's address, the server of `npm run dev` adds an import.
-    const [content, code] = await Promise.all([file.arrayBuffer(), fetchOwn(drawing.replace(/\?.*/, "")).then((got) => got.text())]);
+    const [content, code] = await Promise.all([file.arrayBuffer(), fetchPatiently(drawing.replace(/\?.*/, "")).then((got) => got.text())]);
     this.#channel.port1.onmessage = ({ data }) => this.#hear(data);
     const frame = Object.assign(this.#frame, { src: "./pdf.html", className: "unseen", inert: true, ariaHidden: "true" });
     frame.sandbox.add("allow-scripts");
@@ -114,15 +115,7 @@ export class Sandbox {
     if (address) {
       this.#sent.add(name);
     }
-    const content = address ? await (await fetchOwn(address)).arrayBuffer() : undefined;
+    const content = address ? await (await fetchPatiently(address)).arrayBuffer() : undefined;
     this.#channel.port1.postMessage({ kind: "resource", name, content } satisfies ToFrame);
   }
-}
-
-async function fetchOwn(address: string): Promise<Response> {
-  const response = await fetch(address);
-  if (!response.ok) {
-    throw new Error(`${address} answered with status ${response.status}`);
-  }
-  return response;
 }
