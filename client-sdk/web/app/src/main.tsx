@@ -8,6 +8,7 @@ import { missingParts } from "./page/browser.js";
 import { keepClicksOnTarget } from "./page/clicks.js";
 import { prepareWorker } from "./page/engine-worker.js";
 import { startEngine, stopEngine, unsavedNow } from "./page/engine.js";
+import { keepFocus } from "./page/focus.js";
 import { startLanguage } from "./page/language.js";
 import { untilLoaded } from "./page/loading.js";
 import { isForOtherTab, Login } from "./page/login.js";
@@ -26,6 +27,7 @@ import "./ui/layout.css";
 Object.assign(globalThis, { beforeImport: (files: string[]) => untilLoaded(() => cacheFiles(files)) });
 takeSheetLinks();
 keepClicksOnTarget();
+keepFocus();
 
 const root = createRoot(document.getElementById("app") ?? document.body);
 show(null);

@@ -36,11 +36,7 @@ export function useSelection<T extends Entry>(entries: readonly T[]): Selection<
   return {
     ...{ isOn: state !== undefined, chosen, isAll, has, toggle },
     begin: () => setState({ ids: new Set() }),
-    end() {
-      setState(undefined);
-      // The button that has the focus goes away.
-      requestAnimationFrame(() => document.querySelector("h1")?.focus({ preventScroll: true }));
-    },
+    end: () => setState(undefined),
     toggleAll: () => setState({ ids: new Set(isAll ? [] : entries.map(({ id }) => id)) }),
   };
 }
