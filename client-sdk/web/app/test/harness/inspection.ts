@@ -8,6 +8,8 @@ import { IS_FULL, IS_LONG, SEED } from "../../../sdk/test/harness/effort.js";
 
 export const DESKTOP = { width: 1280, height: 800 };
 export const PHONE = { width: 320, height: 640 };
+/** A screen of 1280 x 1024 at 400 % zoom. */
+export const ZOOMED = { width: 320, height: 256 };
 
 const LOOKS = [
   { size: "desktop", theme: "light", language: "en" },
@@ -60,4 +62,28 @@ export async function violations(page: Page): Promise<string[]> {
   // Otherwise axe would fetch the style sheets again.
   const { violations } = await page.evaluate<axe.AxeResults>("axe.run({ preload: false, resultTypes: ['violations'] })");
   return violations.flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) => `${id}: ${html}: ${failureSummary}`));
+}
+
+/** Why a person cannot see where the focus is, or an empty text if they can. */
+export function focusFault(page: Page): Promise<string> {
+  return page.evaluate(() => {
+    const focused = document.activeElement as HTMLElement;
+    if (focused === document.body || focused.matches(":disabled")) {
+      return "nothing has the focus";
+    }
+    const name = focused.outerHTML.slice(0, 200);
+    // A transparent field lies over its icon, which has the ring.
+    const drawn = getComputedStyle(focused).opacity === "0" ? focused.parentElement! : focused;
+    const { top, bottom, left, width } = drawn.getClientRects()[0]!;
+    // A dialog may be higher than the window, so only its beginning must show.
+    const heights = focused.role === "dialog" ? [top + 8] : [top + 2, (top + bottom) / 2, bottom - 2];
+    const hits = heights.map((y) => document.elementFromPoint(left + width / 2, y));
+    const other = hits.find((hit) => !drawn.contains(hit));
+    if (other !== undefined) {
+      return `${name} is ${other ? `behind ${other.outerHTML.slice(0, 100)}` : "outside the window"}`;
+    }
+    const { outlineStyle, outlineWidth } = getComputedStyle(drawn);
+    const hasRing = outlineStyle !== "none" && parseFloat(outlineWidth) > 0;
+    return hasRing || !focused.matches("a, button, input, select, textarea, summary, [role=menuitem]") ? "" : `${name} has no ring`;
+  });
 }
