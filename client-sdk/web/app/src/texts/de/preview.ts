@@ -13,6 +13,8 @@ export const preview: typeof english.preview = {
     "Die Anzeige für PDFs ließ sich nicht laden. Prüfen Sie Ihre Verbindung und laden Sie die Seite neu, oder laden Sie die Datei herunter.",
   noSandbox: "Die Erweiterung für Firefox kann PDFs nicht sicher anzeigen. Laden Sie die Datei herunter, um sie zu öffnen.",
   brokenPage: "Diese Seite lässt sich nicht zeigen. Laden Sie die Datei herunter, um sie zu sehen.",
+  noText: "Diese Seite hat keinen Text, der sich vorlesen lässt. Vielleicht ist sie ein Scan.",
+  unread: "Scrollen Sie zu dieser Seite, um ihren Text zu laden.",
   page: (number) => `Seite ${number}`,
   pages: (count) => (count === 1 ? "1 Seite" : `${count} Seiten`),
   firstPages: (shown, all) => `Die ersten ${shown} von ${all} Seiten`,

@@ -11,6 +11,8 @@ export const preview = {
   noViewer: "The viewer for PDFs could not be loaded. Check your connection and reload the page, or download the file.",
   noSandbox: "The extension for Firefox cannot show PDFs safely. Download the file to open it.",
   brokenPage: "This page cannot be shown. Download the file to see it.",
+  noText: "This page has no text that can be read aloud. It may be a scan.",
+  unread: "Scroll to this page to load its text.",
   page: (number: number) => `Page ${number}`,
   pages: (count: number): string => (count === 1 ? "1 page" : `${count} pages`),
   firstPages: (shown: number, all: number) => `The first ${shown} of ${all} pages`,

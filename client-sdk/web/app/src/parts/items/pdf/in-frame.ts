@@ -35,7 +35,7 @@ port.onmessage = ({ data }: MessageEvent<ToFrame>) => {
     resources.get(data.name)?.take(data.content);
     return;
   }
-  (data.kind === "open" ? open(data.file, data.parser) : draw(data.page, data.width))
+  (data.kind === "open" ? open(data.file, data.parser) : data.kind === "read" ? read(data.page) : draw(data.page, data.width))
     .then((answer) => port.postMessage(answer, answer.kind === "drawn" ? [answer.picture] : []))
     .catch((thrown: unknown) => say({ kind: "failed", needsPassword: (thrown as Error | undefined)?.name === "PasswordException" }));
 };
@@ -84,7 +84,7 @@ async function draw(number: number, wantedWidth: number): Promise<FromFrame> {
   const canvas = Object.assign(document.createElement("canvas"), { width: Math.ceil(width * scale), height: Math.ceil(height * scale) });
   try {
     await page.render({ canvas, viewport: page.getViewport({ scale }) }).promise;
-    return { kind: "drawn", text: await textOf(page), picture: await createImageBitmap(canvas), shape: height / width };
+    return { kind: "drawn", picture: await createImageBitmap(canvas), shape: height / width };
   } finally {
     canvas.width = 0;
     page.cleanup();
@@ -92,13 +92,14 @@ async function draw(number: number, wantedWidth: number): Promise<FromFrame> {
 }
 
 /** For screen readers. `getTextContent` iterates over a stream, which Safari cannot do. */
-async function textOf(page: Library.PDFPageProxy): Promise<string> {
+async function read(number: number): Promise<FromFrame> {
+  const page = await opened.getPage(number);
   const reader = (page.streamTextContent() as ReadableStream<{ items: { str?: string; hasEOL?: boolean }[] }>).getReader();
   let text = "";
   for (let next = await reader.read(); !next.done; next = await reader.read()) {
     text += next.value.items.map(({ str = "", hasEOL }) => (hasEOL ? `${str}\n` : str)).join("");
   }
-  return text.slice(0, LONGEST_TEXT);
+  return { kind: "text", text: text.slice(0, LONGEST_TEXT) };
 }
 
 class ResourcesOfApp {

@@ -3,10 +3,13 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useTexts } from "../../../page/language.js";
 import { IconButton } from "../../../ui/button.js";
-import type { Sandbox } from "./sandbox.js";
+import type { Answer, Sandbox } from "./sandbox.js";
 
 const ZOOMS = [1, 1.5, 2, 3, 4];
 const MOST_PAGES = 2000;
+
+/** A screen reader need not scroll, so these pages get their text at once. Later ones get it when they are drawn. */
+const PAGES_TO_READ = 200;
 
 /** A page is drawn again only if its width changes by about this many pixels. */
 const WIDTH_STEP = 200;
@@ -48,7 +51,7 @@ export function Pages({ name, pdf }: { name: string; pdf: OpenPdf }): ReactNode 
       <div className="pdf-tools muted small">
         <span>{pdf.pages > MOST_PAGES ? t.firstPages(MOST_PAGES, pdf.pages) : t.pages(pdf.pages)}</span>
         <IconButton icon={ZoomOut} label={t.zoomOut} aria-disabled={step === 0} onPress={() => zoomTo(step - 1)} />
-        <output>{zoom * 100}&nbsp;%</output>
+        <output aria-live={step === 0 ? "off" : undefined}>{zoom * 100}&nbsp;%</output>
         <IconButton icon={ZoomIn} label={t.zoomIn} aria-disabled={step === ZOOMS.length - 1} onPress={() => zoomTo(step + 1)} />
       </div>
       <div ref={setView} className="pdf-view" role="document" aria-label={name} tabIndex={0}>
@@ -69,7 +72,8 @@ function Page({ pdf, number, width, view }: { pdf: OpenPdf; number: number; widt
   const sheet = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const [isNear, setIsNear] = useState(false);
-  const [drawn, setDrawn] = useState<{ shape: number; text: string } | "failed">();
+  const [drawn, setDrawn] = useState<{ shape: number } | "failed">();
+  const [read, setRead] = useState<Answer>();
   useEffect(() => {
     const observer = new IntersectionObserver((entries) => setIsNear(entries.at(-1)?.isIntersecting ?? false), {
       root: view,
@@ -88,14 +92,17 @@ function Page({ pdf, number, width, view }: { pdf: OpenPdf; number: number; widt
     void pdf.sandbox.draw(number, width, wanted.signal).then((answer) => {
       if (answer.kind === "drawn") {
         paint(canvas.current, answer.picture);
-        setDrawn({ shape: answer.shape, text: answer.text });
+        setDrawn({ shape: answer.shape });
       } else if (!wanted.signal.aborted) {
         setDrawn("failed");
       }
     });
     return () => wanted.abort();
   }, [pdf, number, width, isNear]);
-  const { shape, text } = typeof drawn === "object" ? drawn : { shape: pdf.shape, text: "" };
+  const needsText = number <= PAGES_TO_READ || drawn !== undefined;
+  useEffect(() => void (needsText && pdf.sandbox.read(number).then(setRead)), [pdf, number, needsText]);
+  const { shape } = typeof drawn === "object" ? drawn : pdf;
+  const text = !read ? t.unread : (read.kind === "text" && read.text.trim()) || t.noText;
   return (
     <div ref={sheet} className="pdf-page" role="group" aria-label={t.page(number)} style={{ aspectRatio: 1 / shape }}>
       {isNear && <canvas ref={canvas} width={0} height={0} aria-hidden />}

@@ -38,6 +38,7 @@ export class Sandbox {
   readonly #channel = new MessageChannel();
   readonly #sent = new Set<string>();
   #last: Promise<unknown> = Promise.resolve();
+  #lastRead: Promise<unknown> = Promise.resolve();
   #take: ((answer: Answer) => void) | undefined;
   #isClosed = false;
 
@@ -66,9 +67,12 @@ export class Sandbox {
 
   /** Draws one page after the other, and leaves out those that are no longer wanted when their turn comes. */
   draw(page: number, width: number, signal: AbortSignal): Promise<Answer> {
-    const answer = this.#last.then(() => (signal.aborted ? FAILED : this.#ask({ kind: "draw", page, width })));
-    this.#last = answer;
-    return answer;
+    return this.#inTurn({ kind: "draw", page, width }, signal);
+  }
+
+  /** Gets a page's text. Only one such request waits for its turn at a time, so that a long file does not delay the pictures. */
+  read(page: number): Promise<Answer> {
+    return (this.#lastRead = this.#lastRead.then(() => this.#inTurn({ kind: "read", page })));
   }
 
   close(): void {
@@ -84,6 +88,10 @@ export class Sandbox {
       this.close();
     }
   };
+
+  #inTurn(message: ToFrame, signal?: AbortSignal): Promise<Answer> {
+    return (this.#last = this.#last.then(() => (signal?.aborted ? FAILED : this.#ask(message))));
+  }
 
   async #ask(message: ToFrame, transfer: Transferable[] = []): Promise<Answer> {
     this.#channel.port1.postMessage(message, transfer);
