@@ -7,6 +7,7 @@ import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import "../../parts/tasks/task.css";
 import { Brand, LanguageChoice } from "../../ui/brand.js";
 import { ClosingNotice } from "../../ui/closing-notice.js";
+import { HelpLink } from "../../ui/help-link.js";
 import { Notice } from "../../ui/notice.js";
 import { Screen, Section } from "../../ui/screen.js";
 import { Toast } from "../../ui/toast.js";
@@ -70,6 +71,7 @@ function ReadOnlyVault(): ReactNode {
         </main>
         <footer>
           <LanguageChoice />
+          <HelpLink />
         </footer>
       </div>
       <Toast />
