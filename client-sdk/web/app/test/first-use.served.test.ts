@@ -21,7 +21,9 @@ async function countOn({ page }: Tab, language: string) {
   await page.exposeFunction("countPress", () => counts.presses++);
   await page.addInitScript(`if (origin === "${APP}") addEventListener("pointerdown", () => countPress(), true)`);
   async function read(name: string): Promise<void> {
-    const text = await page.locator("body").innerText();
+    // Nobody sees the copy of the heading that is there for screen readers.
+    const spoken = await page.locator("[aria-live].unseen").innerText();
+    const text = (await page.locator("body").innerText()).replace(spoken, "");
     counts.words.push(text.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length);
     if (process.env.SCREENSHOTS) {
       await page.screenshot({ path: join(process.env.SCREENSHOTS, `first-use-${counts.words.length}-${name}.${language}.png`) });

@@ -1,11 +1,19 @@
 /** What the app does by itself while a person is signed in. */
 import { useEffect, useEffectEvent } from "react";
+import { onActivity } from "./activity.js";
 import { hasDraft } from "./drafts.js";
-import { IDLE_MS, lock, onLockInOtherTab, unkeptFiles, useTopic } from "./engine.js";
+import { IDLE_MS, lock, onLockInOtherTab, topics, unkeptFiles, useTopic } from "./engine.js";
 import { useSite } from "./site.js";
+import { Store } from "./store.js";
 import { notedLastInput, noteLastInput, tabRecord } from "./tab-record.js";
 
-const SIGNS_OF_LIFE = ["pointerdown", "keydown", "wheel", "click", "focusin"];
+const WARNING_MS = 60_000;
+
+/** During the last minute before the idle lock, this has the function that lets the person stay. */
+export const stayFromWarning = new Store<(() => void) | undefined>(undefined);
+
+/** Why this tab has locked itself, until it is open again. */
+export const lockReason = new Store<"idle" | "tab" | undefined>(undefined);
 
 let lastInput = 0;
 
@@ -20,47 +28,47 @@ export function lockTime(): number {
  * somebody else.
  */
 export function useAutomaticLock(hasKey: boolean): void {
-  const isBusy = useTopic("busy") > 0;
   const { isEndedByOther } = useSite().login;
-  const lockUnlessBusy = useEffectEvent(() => (isBusy ? undefined : lock()));
   useEffect(() => {
     if (!hasKey) {
       return undefined;
     }
     // If the tab's record has opened the vault, nobody may be there.
-    let isAttended = tabRecord() === null;
-    lastInput = isAttended ? Date.now() : notedLastInput();
+    lastInput = tabRecord() === null ? Date.now() : notedLastInput();
     noteLastInput(lastInput);
-    const isOverdue = (): boolean => Math.abs(Date.now() - lastInput) >= IDLE_MS;
-    function check(): void {
-      if (isOverdue()) {
-        lockUnlessBusy();
-      }
-    }
-    function noteInput({ type }: Event): void {
-      if (isOverdue()) {
+    lockReason.set(undefined);
+    let reason: ReturnType<typeof lockReason.get> = "idle";
+    const leftMs = (): number => IDLE_MS - Math.abs(Date.now() - lastInput);
+    function check(mayWait = true): void {
+      stayFromWarning.set(leftMs() > 0 && leftMs() <= WARNING_MS ? noteActivity : undefined);
+      if (leftMs() <= 0 && !(mayWait && topics.get().busy > 0)) {
+        lockReason.set(reason);
         lock();
       }
-      // A screen reader may only move the focus. But a screen that appears moves it, too.
-      isAttended ||= type !== "focusin";
-      if (isAttended) {
+    }
+    function noteActivity(at?: unknown): void {
+      // Inside the warning, only its button counts. Otherwise the warning would vanish in the middle of a press, or while it is read.
+      if (leftMs() > 0 && !(at instanceof Node && at.parentElement?.closest(".lock-warning"))) {
         lastInput = Date.now();
         noteLastInput(lastInput);
       }
+      check(false);
     }
-    function noteOtherLock(): void {
+    function endTime(why: typeof reason): void {
+      reason = why;
       lastInput = -Infinity;
       check();
     }
     const ended = new AbortController();
-    onLockInOtherTab(noteOtherLock, ended.signal);
-    ended.signal.onabort = isEndedByOther.subscribe(() => isEndedByOther.get() && noteOtherLock());
-    SIGNS_OF_LIFE.forEach((name) => addEventListener(name, noteInput, { capture: true, passive: true, signal: ended.signal }));
-    document.addEventListener("visibilitychange", check, { signal: ended.signal });
-    const timer = setInterval(check, 5000);
+    onLockInOtherTab(() => endTime("tab"), ended.signal);
+    ended.signal.onabort = isEndedByOther.subscribe(() => isEndedByOther.get() && endTime(undefined));
+    onActivity(noteActivity, ended.signal);
+    document.addEventListener("visibilitychange", () => check(), { signal: ended.signal });
+    const timer = setInterval(() => check(), 1000);
     return () => {
       ended.abort();
       clearInterval(timer);
+      stayFromWarning.set(undefined);
     };
   }, [hasKey, isEndedByOther]);
 }

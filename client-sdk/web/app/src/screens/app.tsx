@@ -9,6 +9,7 @@ import { isForOtherTab } from "../page/login.js";
 import { useBackgroundPolling } from "../page/polling.js";
 import { isForSheet } from "../page/sheet-route.js";
 import { useSite } from "../page/site.js";
+import { Announcements } from "../ui/announcements.js";
 import { ClosingNotice } from "../ui/closing-notice.js";
 import { GateBanners } from "../ui/gate.js";
 import { KeyEndangered } from "./entrance/key-endangered.js";
@@ -44,6 +45,7 @@ export function App({ isAnswered, refusal }: AppProps): ReactNode {
           <SignIn refusal={refusal} />
         )}
       </GateBanners>
+      <Announcements />
       <Suspense>{useSyncExternalStore(mayNotBeSaved.subscribe, mayNotBeSaved.get) && <NotSaved />}</Suspense>
     </I18nProvider>
   );

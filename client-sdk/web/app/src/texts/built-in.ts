@@ -5,7 +5,11 @@ export const BUILT_IN = {
   languageChoice: { language: "Language" },
   helpLink: { help: "Help" },
   brand: { extension: "Extension" },
-  gate: { signedInAs: "Signed in as", signOut: "Sign out" },
+  gate: {
+    signedInAs: "Signed in as",
+    signOut: "Sign out",
+    locked: { idle: "This page locked itself after 15 minutes without use.", tab: "This page was locked from another tab." },
+  },
   broken: {
     title: "The app has stopped",
     lead: "What you stored is safe. Check your connection, and allow this site to store data. If a reload does not help, send this to support:",

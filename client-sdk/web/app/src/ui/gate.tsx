@@ -1,5 +1,6 @@
 import type { LucideIcon } from "lucide-react";
-import { createContext, type ReactNode, use } from "react";
+import { createContext, type ReactNode, use, useSyncExternalStore } from "react";
+import { lockReason } from "../page/guards.js";
 import { useBuiltInTexts } from "../page/language.js";
 import { signOut, SiteContext } from "../page/site.js";
 import { Brand, LanguageChoice } from "./brand.js";
@@ -32,6 +33,7 @@ interface GateProps {
 export function Gate({ icon: Icon, tone, title, heading, lead, isWide = false, hasOnlyKey = false, children }: GateProps): ReactNode {
   const t = useBuiltInTexts().gate;
   const site = use(SiteContext);
+  const reason = useSyncExternalStore(lockReason.subscribe, lockReason.get);
   return (
     <div className="gate">
       <header>
@@ -46,7 +48,10 @@ export function Gate({ icon: Icon, tone, title, heading, lead, isWide = false, h
           </span>
         )}
         <div>
-          <Title tab={title}>{heading}</Title>
+          <Title tab={title} why={reason && t.locked[reason]}>
+            {heading}
+          </Title>
+          {reason && <p>{t.locked[reason]}</p>}
           {lead && <p className="muted">{lead}</p>}
         </div>
         {children}

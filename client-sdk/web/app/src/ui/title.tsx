@@ -1,11 +1,16 @@
 import { type ReactNode, use, useEffect, useRef } from "react";
 import { SiteContext } from "../page/site.js";
+import { Store } from "../page/store.js";
+
+/** A live region says this. The focus alone would not do: a field may take it, and Orca often ignores its move from a removed element. */
+export const spokenTitle = new Store("");
 
 /**
  * The heading of a screen. It takes the focus unless a field has it, so that a screen reader begins here.
  * @param tab The title of the browser's tab. The browser stores it in its history, so it must name nothing of the person's.
+ * @param why Why this screen has come. A screen reader says it after the heading.
  */
-export function Title({ tab, children }: { tab: string; children?: ReactNode }): ReactNode {
+export function Title({ tab, why, children }: { tab: string; why?: string; children?: ReactNode }): ReactNode {
   const name = use(SiteContext)?.settings.name;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
@@ -15,6 +20,7 @@ export function Title({ tab, children }: { tab: string; children?: ReactNode }):
       heading.current?.focus({ preventScroll: true });
     }
   }, [tab, name]);
+  useEffect(() => spokenTitle.set(`${heading.current?.textContent}. ${why ?? ""}`));
   return (
     <h1 ref={heading} tabIndex={-1}>
       {children ?? tab}

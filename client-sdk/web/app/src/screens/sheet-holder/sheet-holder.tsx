@@ -1,6 +1,6 @@
-import { type ReactNode, useState, useSyncExternalStore } from "react";
+import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
 import { useTopic } from "../../page/engine.js";
-import { useAutomaticLock, useLeaveWarning } from "../../page/guards.js";
+import { lockReason, useAutomaticLock, useLeaveWarning } from "../../page/guards.js";
 import { linkedCode } from "../../page/sheet-route.js";
 import { CodeForm } from "./code-form.js";
 import { BareKey, ChooseSecret, OpensNothing, OwnKey } from "./opened.js";
@@ -21,6 +21,7 @@ export function SheetHolder({ children }: { children: ReactNode }): ReactNode {
   }
   // A page that waits gives a passer-by nothing, and it must keep the code to notice the end of the wait.
   useAutomaticLock(sheet !== undefined && (sheet.name !== "waiting" || sheet.canOpen));
+  useEffect(() => sheet && lockReason.set(undefined), [sheet]);
   useLeaveWarning();
   switch (sheet?.name) {
     case undefined:

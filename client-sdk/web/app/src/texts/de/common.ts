@@ -6,12 +6,18 @@ export const helpLink: typeof english.helpLink = { help: "Hilfe (EN)" };
 
 export const brand: typeof english.brand = { extension: "Erweiterung" };
 
-export const gate: typeof english.gate = { signedInAs: "Angemeldet als", signOut: "Abmelden" };
+export const gate: typeof english.gate = {
+  signedInAs: "Angemeldet als",
+  signOut: "Abmelden",
+  locked: { idle: "Diese Seite wurde nach 15 Minuten ohne Nutzung gesperrt.", tab: "Ein anderer Tab hat diese Seite gesperrt." },
+};
 
 export const dialog: typeof english.dialog = {
   cancel: "Abbrechen",
   unsaved: "Ihre Eingabe ist noch nicht gespeichert. Um sie zu verwerfen, drücken Sie „Abbrechen“.",
 };
+
+export const lockWarning: typeof english.lockWarning = { title: "Diese Seite wird in einer Minute gesperrt.", stay: "Offen lassen" };
 
 export const secretField: typeof english.secretField = { show: "Geheimnis zeigen", hide: "Geheimnis verbergen" };
 

@@ -12,6 +12,8 @@ export const gate = BUILT_IN.gate;
 
 export const dialog = { cancel: "Cancel", unsaved: "What you typed is not saved yet. To drop it, press Cancel." };
 
+export const lockWarning = { title: "This page locks in a minute.", stay: "Keep it open" };
+
 export const secretField = { show: "Show the secret", hide: "Hide the secret" };
 
 export const progress: Record<Step["name"] | "loading", string> = {

@@ -1,0 +1,42 @@
+const INPUTS = ["pointerdown", "keydown", "wheel", "click"];
+const CARET_MOVES = "addRange collapse collapseToEnd collapseToStart extend modify selectAllChildren setBaseAndExtent setPosition";
+
+/**
+ * Calls the listener at each input, with the node at which the person is. A screen reader keeps the arrow keys to itself, and only moves
+ * the focus or the caret. So these moves count too, unless a script has caused them.
+ */
+export function onActivity(listener: (at: unknown) => void, signal: AbortSignal): void {
+  const [selection, options] = [getSelection() as Selection, { capture: true, passive: true, signal }];
+  // "selectionchange" comes late, and does not name its cause. So the caret is noted right after each thing that a script does to it.
+  let caret: [node?: Node | null, offset?: number] = [];
+  const noteCaret = () => (caret = [selection.focusNode, selection.focusOffset]);
+  let refocused: Element | null = null;
+
+  function checkFocus(event: Event): void {
+    noteCaret();
+    if (event.eventPhase !== Event.NONE && event.target !== refocused) {
+      listener(event.target);
+    }
+    refocused = null;
+  }
+  function checkCaret(): void {
+    const [[formerNode, formerOffset], [node, offset]] = [caret, noteCaret()];
+    if (node instanceof Text && (node !== formerNode || offset !== formerOffset) && document.hasFocus()) {
+      listener(node);
+    }
+  }
+  INPUTS.forEach((name) => addEventListener(name, ({ isTrusted, target }) => isTrusted && listener(target), options));
+  // A microtask waits until no script is running. So it finds the event still being dispatched only if no script has moved the focus.
+  addEventListener("focusin", (event) => queueMicrotask(() => checkFocus(event)), options);
+  // A window that comes to the front focuses its element again, also if nobody is there.
+  addEventListener("focus", () => (refocused = document.activeElement), { signal });
+  addEventListener("selectionchange", checkCaret, options);
+  const changes = new MutationObserver(noteCaret);
+  changes.observe(document.body, { subtree: true, childList: true, characterData: true });
+  signal.addEventListener("abort", () => changes.disconnect());
+  for (const name of CARET_MOVES.split(" ")) {
+    const move = Reflect.get(Selection.prototype, name) as (...values: unknown[]) => void;
+    Reflect.set(selection, name, (...values: unknown[]) => void [move.apply(selection, values), noteCaret()]);
+  }
+  noteCaret();
+}
