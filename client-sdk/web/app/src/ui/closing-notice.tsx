@@ -19,7 +19,7 @@ export function ClosingNotice({ download }: { download?: string | undefined }): 
   // Without a time, the date would be read as UTC, and people west of Greenwich would see the day before.
   const title = t.title(name, date(new Date(`${day}T12:00`)));
   return (
-    <Notice tone="warning" title={title} actions={download && <LinkButton href={download}>{t.download}</LinkButton>}>
+    <Notice isLive={false} tone="warning" title={title} actions={download && <LinkButton href={download}>{t.download}</LinkButton>}>
       {vault ? t.vault : t.key}
     </Notice>
   );

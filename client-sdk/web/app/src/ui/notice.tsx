@@ -10,13 +10,18 @@ interface NoticeProps {
   readonly title?: ReactNode;
   readonly children?: ReactNode;
   readonly actions?: ReactNode;
+  /**
+   * Whether a screen reader says it as soon as it appears. That is right for news, and for the answer to an action. A fixed part of a
+   * screen must not be live, because it would be read in place of the heading. Default: true, except for the tone `info`.
+   */
+  readonly isLive?: boolean;
 }
 
-/** A screen reader reads a warning or a danger as soon as it appears. */
-export function Notice({ tone = "info", title, children, actions }: NoticeProps): ReactNode {
+export function Notice({ tone = "info", title, children, actions, isLive = tone !== "info" }: NoticeProps): ReactNode {
   const Icon = ICONS[tone];
+  const role = tone === "warning" || tone === "danger" ? "alert" : "status";
   return (
-    <div className={`notice ${tone}`} role={tone === "warning" || tone === "danger" ? "alert" : "status"}>
+    <div className={`notice ${tone}`} role={isLive ? role : undefined}>
       <Icon />
       <div>
         {title && <strong>{title}</strong>}

@@ -36,7 +36,7 @@ function Outcome({ view: { sending, delayed, tooOld, failed } }: { view: TestMai
   const t = useTexts().email.test;
   const namesOf = useServerNames();
   return (
-    <Notice title={t.coming(sending.length)}>
+    <Notice isLive title={t.coming(sending.length)}>
       {sending.length > 0 && <p>{t.look(namesOf(sending))}</p>}
       {delayed.length > 0 && <p>{t.delayed(namesOf(delayed))}</p>}
       {tooOld.length > 0 && <p>{t.tooOld(namesOf(tooOld))}</p>}

@@ -21,7 +21,7 @@ export function NewKeyFile({ make, onBack }: { make: () => Promise<File>; onBack
   }
   return (
     <>
-      <Notice tone="warning" title={t.warning}>
+      <Notice isLive={false} tone="warning" title={t.warning}>
         {t.keep}
       </Notice>
       <ProblemNotice problem={problem} />

@@ -31,7 +31,7 @@ export function SignInFirst({ onSignedIn, children }: { onSignedIn: () => void; 
   useEffect(() => login.onChange(() => onLogin()), [login]);
   return (
     <>
-      <Notice tone="warning" title={t.first}>
+      <Notice isLive={false} tone="warning" title={t.first}>
         {t.provider(new URL(loginOf(settings).issuer).host)}
       </Notice>
       {children}

@@ -47,7 +47,11 @@ export function ChangeSecret({ onDone }: { onDone: () => void }): ReactNode {
         mistakeOf={(secret) => (isSameSecret(secret, present) ? t.same : undefined)}
         onChosen={(secret) => action.run(() => change(secret))}
       />
-      {action.problem && <Notice title={t.keepBoth}>{t.either}</Notice>}
+      {action.problem && (
+        <Notice isLive title={t.keepBoth}>
+          {t.either}
+        </Notice>
+      )}
     </>
   );
 }

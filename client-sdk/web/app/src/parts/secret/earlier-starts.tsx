@@ -26,7 +26,7 @@ export function EarlierStarts({ isLocked = false }: { isLocked?: boolean }): Rea
     ));
   return (
     choices.length > 0 && (
-      <Notice title={t.earlier} actions={choices}>
+      <Notice isLive title={t.earlier} actions={choices}>
         {t.advice}
       </Notice>
     )

@@ -70,7 +70,7 @@ export function NewSecret({ label, action, onChosen, mistakeOf }: NewSecretProps
       <output className="suggestion" aria-label={t.suggested}>
         {suggestion === secret && suggestion}
       </output>
-      <Notice tone="warning" title={t.warning}>
+      <Notice isLive={false} tone="warning" title={t.warning}>
         {t.keep}
       </Notice>
       <SecretField

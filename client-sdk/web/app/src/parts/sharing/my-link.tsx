@@ -47,7 +47,7 @@ export function MustAddYou({ contact, number }: { contact: VaultContact; number?
   const isKnown = useOnce(() => engine().contacts.isKnownTo(contact), JSON.stringify(contact));
   return (
     (number !== undefined || isKnown.data === false || isKnown.problem) && (
-      <Notice title={t.mustAdd(<bdi>{contact.name}</bdi>)}>
+      <Notice isLive title={t.mustAdd(<bdi>{contact.name}</bdi>)}>
         <div className="stack tight">
           <p>{number ? t.tellNumber : t.untilThen}</p>
           {number ? (

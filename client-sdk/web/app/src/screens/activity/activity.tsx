@@ -93,7 +93,7 @@ function Verification({ story: { custodians, sheets, isVaultSigned } }: { story:
   const lacksSheets = sheets?.isSigned === false;
   const isWhole = isVaultSigned && isKeySigned && !lacksSheets;
   return (
-    <Notice tone={isWhole ? "info" : "warning"} title={isWhole ? t.verified : t.partly}>
+    <Notice isLive tone={isWhole ? "info" : "warning"} title={isWhole ? t.verified : t.partly}>
       {custodians && (level === "service" ? t.signedByService : t.signed)(custodians.signed, custodians.all)}{" "}
       {isVaultSigned ? (custodians ? t.vaultSigned : t.onlyVaultSigned) : t.vaultUnsigned} {isKeySigned && lacksSheets && t.sheetsUnsigned}{" "}
       {custodians && custodians.silent.length > 0 && t.silent(list(custodians.silent))}{" "}

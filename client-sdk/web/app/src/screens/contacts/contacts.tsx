@@ -49,7 +49,7 @@ function List({ contacts, onAdded }: { contacts: readonly Contact[]; onAdded: (c
   return (
     <>
       {contacts.some(({ isConfirmed }) => !isConfirmed) && (
-        <Notice tone="warning" title={t.doubt}>
+        <Notice isLive={false} tone="warning" title={t.doubt}>
           {t.doubtWhy}
         </Notice>
       )}

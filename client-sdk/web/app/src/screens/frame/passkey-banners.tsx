@@ -29,7 +29,7 @@ function PasskeyForExtension(): ReactNode {
     </>
   );
   return (
-    <Notice title={t.newPasskey} actions={actions}>
+    <Notice isLive title={t.newPasskey} actions={actions}>
       {t.newPasskeyWhy}
     </Notice>
   );

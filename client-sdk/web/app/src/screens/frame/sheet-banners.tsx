@@ -104,12 +104,12 @@ function NeedsCare({ sheets, isShown }: { sheets: readonly Sheet[]; isShown: boo
     return null;
   }
   if (isUnwatched) {
-    return <Notice title={t.unwatched} actions={orLater(problemNotice.signIn, FOR_OTHER_TAB, "_blank")} />;
+    return <Notice isLive title={t.unwatched} actions={orLater(problemNotice.signIn, FOR_OTHER_TAB, "_blank")} />;
   }
   const open = sheets.find(({ state }) => state === "open");
   if (open) {
     return (
-      <Notice title={t.stillOpen(which(open))} actions={orLater(t.see, "#/protection/sheets")}>
+      <Notice isLive title={t.stillOpen(which(open))} actions={orLater(t.see, "#/protection/sheets")}>
         {t.stillOpenAdvice}
       </Notice>
     );

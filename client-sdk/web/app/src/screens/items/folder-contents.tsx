@@ -82,7 +82,7 @@ export function FolderContents({ listing, folders, path, filing, search, onSearc
         </SelectionBar>
       )}
       <div className="summary muted small">
-        <span role="status">{(typed ? t.found : t.count)(formats.number(found.length + trashed.length))}</span>
+        <span role={typed ? "status" : undefined}>{(typed ? t.found : t.count)(formats.number(found.length + trashed.length))}</span>
         {listing.trash.length > 0 && <a href={`${words.route}/trash`}>{ofTrash.link(formats.number(listing.trash.length))}</a>}
       </div>
       {found.length > 0 ? (

@@ -73,7 +73,7 @@ function NextStep({ advice, onCheck }: { advice: CustodyAdvice; onCheck: () => v
     case "enough":
     case "tooFew":
       return (
-        <Notice tone={advice === "enough" ? "info" : "warning"} actions={<Button onPress={onCheck}>{t.again}</Button>}>
+        <Notice isLive tone={advice === "enough" ? "info" : "warning"} actions={<Button onPress={onCheck}>{t.again}</Button>}>
           {t[advice]}
         </Notice>
       );

@@ -26,7 +26,7 @@ export function DeleteAll(): ReactNode {
   );
   return (
     <>
-      <Notice tone="danger" title={t.warning} actions={!isConfirmed && waysOut}>
+      <Notice isLive={false} tone="danger" title={t.warning} actions={!isConfirmed && waysOut}>
         {t.what}
       </Notice>
       <SheetsThatGo />
@@ -46,7 +46,7 @@ function SheetsThatGo(): ReactNode {
   }
   return (
     sheets.length > 0 && (
-      <Notice tone="warning" title={t.forGood}>
+      <Notice isLive={false} tone="warning" title={t.forGood}>
         <SheetNames sheets={sheets} />
       </Notice>
     )

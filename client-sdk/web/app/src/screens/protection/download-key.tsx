@@ -19,7 +19,7 @@ export function DownloadKey({ onDone }: { onDone: () => void }): ReactNode {
   }
   return (
     <>
-      <Notice tone="warning" title={t.warning}>
+      <Notice isLive={false} tone="warning" title={t.warning}>
         {t.keep}
       </Notice>
       <ProblemNotice problem={problem} />

@@ -84,7 +84,7 @@ export function ExportAll({ has }: { has?: string }): ReactNode {
   return (
     <>
       <p>{t.plainHas}</p>
-      <Notice tone="warning" title={t.warning}>
+      <Notice isLive={false} tone="warning" title={t.warning}>
         {t.keep}
       </Notice>
       {offer("plain")}

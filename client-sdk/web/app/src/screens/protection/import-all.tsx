@@ -122,7 +122,11 @@ function Summary({ name, file, summary }: { name: "found" | "done"; file: string
   ];
   return (
     <div className="stack imported" ref={top} tabIndex={-1}>
-      <Notice tone={name === "done" ? "good" : "info"} title={added === 0 ? t.nothingNew : t[name === "done" ? "added" : "found"](added)}>
+      <Notice
+        isLive
+        tone={name === "done" ? "good" : "info"}
+        title={added === 0 ? t.nothingNew : t[name === "done" ? "added" : "found"](added)}
+      >
         <p>
           <bdi>{file}</bdi>
         </p>

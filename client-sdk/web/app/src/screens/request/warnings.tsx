@@ -19,7 +19,7 @@ export function Warnings({ request, confirmed, isChecked, onChange }: WarningsPr
     const isConfirmed = confirmed.includes(warning);
     const isMissing = isChecked && !isConfirmed;
     return (
-      <Notice key={warning} tone="warning" title={title}>
+      <Notice isLive={false} key={warning} tone="warning" title={title}>
         <div className="stack tight" data-missing={isMissing || undefined}>
           <p>{meaning}</p>
           <Checkbox

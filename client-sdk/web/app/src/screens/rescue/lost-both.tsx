@@ -32,7 +32,9 @@ export function LostBoth({ isLoss, back }: { isLoss: boolean; back: ReactNode })
           !isInUse ? (
             <FreshStart>{(number) => button(t.begin, () => engine().rescue.choose(number))}</FreshStart>
           ) : resetTime ? (
-            <Notice title={t.due(dateAndTime(resetTime))}>{t.until}</Notice>
+            <Notice isLive title={t.due(dateAndTime(resetTime))}>
+              {t.until}
+            </Notice>
           ) : (
             <>
               <p>{t.why}</p>

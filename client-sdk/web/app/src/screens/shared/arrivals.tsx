@@ -46,13 +46,13 @@ export function Arrivals(): ReactNode {
   return (
     <>
       {sent.length > 0 && (
-        <Notice title={t.title} actions={actions("#/shared/with-me", t.show, sent)}>
+        <Notice isLive title={t.title} actions={actions("#/shared/with-me", t.show, sent)}>
           {lines}
           {sent.length > MOST_NAMED && <p>{t.more(sent.length - MOST_NAMED)}</p>}
         </Notice>
       )}
       {introductions.length > 0 && (
-        <Notice title={t.introduced} actions={actions("#/contacts/add", t.enterNumber, introductions)}>
+        <Notice isLive title={t.introduced} actions={actions("#/contacts/add", t.enterNumber, introductions)}>
           {t.introducedAdvice}
         </Notice>
       )}

@@ -34,7 +34,7 @@ export function Idle({ sheet: { kind, waitMs, created, margin, silent } }: { she
           [Eye, vault ? t.read : t.key],
         ]}
       />
-      {margin <= silent.length && <Notice tone="warning">{t.worn}</Notice>}
+      {margin <= silent.length && <Notice isLive={false} tone="warning" title={t.worn} />}
       <ActionButton label={t.start} work={() => engine().heldSheet.claim()} />
       <p className="muted small centred">{t.nothingYet}</p>
       {kind === "drawer" && <SignInFirst why={t.own} />}
@@ -51,7 +51,7 @@ export function Waiting({ sheet: { kind, until, unclaimed, silent } }: { sheet: 
   return (
     <Gate icon={Hourglass} title={t.title} lead={t.lead}>
       {until && (
-        <p className="opens" role="status">
+        <p className="opens">
           <span className="muted small">{t.opens}</span> <strong>{dateAndTime(until)}</strong>
         </p>
       )}
@@ -94,7 +94,7 @@ export function Ready({ sheet: { name, until, isOwn, margin, silent } }: { sheet
   return (
     <Gate icon={DoorOpen} tone="good" title={isOwn ? t.own : t.title} lead={isOwn ? t.ownLead : vault ? t.read : t.key}>
       {name === "open" && until && <p>{t.until(dateAndTime(until))}</p>}
-      {isOwn && margin <= silent.length && <Notice tone="warning">{t.worn}</Notice>}
+      {isOwn && margin <= silent.length && <Notice isLive={false} tone="warning" title={t.worn} />}
       <ActionButton label={t.open} work={() => engine().heldSheet.open()} />
       <p className="muted small centred">{isOwn ? t.ownTold : t.told}</p>
       {vault && <SignInFirst why={t.signIn} />}

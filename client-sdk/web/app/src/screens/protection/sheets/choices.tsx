@@ -100,7 +100,7 @@ export function NoAlertWarning({ draft, onAddress, onAnyway }: { draft: Draft; o
   const [isAdding, setIsAdding] = useState(false);
   return (
     <Task title={t.untold} lead={t.untoldWhy}>
-      <Notice tone="warning">
+      <Notice isLive={false} tone="warning">
         {t.notTelling(list(draft.notTelling))} {t.onlyHere}
       </Notice>
       {draft.lacksAddress && (

@@ -43,8 +43,8 @@ export function PrintStep({ draft, onPrinted }: { draft: Draft; onPrinted: () =>
           </Button>
         </div>
         {/* A web view ignores print(), and no browser says whether it has printed. */}
-        <p className="muted small" aria-live="polite">
-          {wasPrinted && `${t.notPrinted} `}
+        <p className="muted small">
+          <span aria-live="polite">{wasPrinted && `${t.notPrinted} `}</span>
           {t.byHand}
         </p>
       </div>
