@@ -60,6 +60,7 @@ tagged endtoend endtoend-node "the operators' other commands, and overload"
 tagged endtoend endtoend-rest "what users do, broken connections, secrets in memory, and released data"
 
 tagged web web-browsers "the main story in Firefox and WebKit, and the SDK in an app's web view"
+tagged web web-orca "what the screen reader Orca says at sign-up and unlocking, to an heir, and of a PDF" web_orca
 tagged web web-extension "the browser extension in Chromium and Firefox, also after a break-in at the app's host"
 tagged web web-release "older versions' browser profiles, databases and key replacements; the story of recovery sheets" web_release
 tagged web web-theft "the steps after a theft, interrupted at each one"
@@ -114,6 +115,11 @@ mutation() {
 fuzzing() {
   [ "$TESTS_EFFORT" = full ] || export TESTS_SEARCH_S=${TESTS_SEARCH_S:-20}
   bash "$here/fuzz.sh" --no-build
+}
+
+web_orca() {
+  install_orca
+  run_tagged web
 }
 
 web_release() {

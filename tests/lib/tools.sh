@@ -80,6 +80,14 @@ install_other_browsers() {
   need_conda_program geckodriver geckodriver "$artifacts/geckodriver" https://github.com/mozilla/geckodriver/releases
 }
 
+# Only the stage web-orca listens to a screen reader.
+install_orca() {
+  local missing
+  mapfile -t missing < <(lacking orca:orca Xvfb:xvfb xdotool:xdotool dbus-daemon:dbus-daemon pgrep:procps \
+    /usr/libexec/at-spi-bus-launcher:at-spi2-core)
+  need_packages "${missing[@]}"
+}
+
 # A Node.js that has Argon2id and runs Metro. It does not join the PATH. sdk/test/harness/runtimes.ts names its folder too.
 install_new_node() {
   local version=24.16.0

@@ -1,5 +1,5 @@
 /** Gives the tests of one file the built app and a Chromium. A test fails if a page throws, or breaks its Content-Security-Policy. */
-import { type Browser, type BrowserContext, type BrowserContextOptions, chromium } from "playwright-core";
+import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type LaunchOptions } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, onTestFinished } from "vitest";
 import { launchOptions, startBrowser } from "../../../sdk/test/harness/browser.js";
 import { APP } from "../../../sdk/test/harness/servers.js";
@@ -11,8 +11,11 @@ import { Tab } from "./tab.js";
 /** Less than a test's own limit, so that a failure names the step. */
 export const PATIENCE_MS = Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000;
 
-/** @param changes They change the usual settings for all tests of the file. */
-export function useApp(changes: object = {}) {
+/**
+ * @param changes They change the usual settings for all tests of the file.
+ * @param adapt Changes how Chromium starts.
+ */
+export function useApp(changes: object = {}, adapt = async (options: LaunchOptions) => options) {
   let site: Awaited<ReturnType<typeof serveApp>>;
   let browser: Browser;
   const complaints: string[] = [];
@@ -73,7 +76,7 @@ export function useApp(changes: object = {}) {
       () => app.built,
       (path, settings) => app.headersOf(path, settings),
     );
-    browser = await chromium.launch(launchOptions(site));
+    browser = await chromium.launch(await adapt(launchOptions(site)));
   });
 
   afterEach(async ({ task }) => {

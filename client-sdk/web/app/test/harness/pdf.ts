@@ -22,7 +22,6 @@ export const WITH_PASSWORD = `/ID [<00> <00>] /Encrypt << /Filter /Standard /V 1
  * script, a link over the whole page, and a form. All three name `address`.
  */
 export function pdfOf(pages: number, address: string, trailer = ""): Buffer {
-  const stream = (head: string, content: string) => `<< ${head} /Length ${content.length} >>\nstream\n${content}\nendstream`;
   const script = `<< /S /JavaScript /JS (app.alert("ran"); app.launchURL("${address}"); fetch("${address}")) >>`;
   const scans = SCANS.map((_, at) => `q 80 0 0 80 ${at * 100 + 10} 610 cm /S${at} Do Q`).join(" ");
   const page = `<< /Type /Page /Parent 2 0 R /Contents 3 0 R /Annots [4 0 R 5 0 R] /AA << /O ${script} >> >>`;
@@ -36,6 +35,28 @@ export function pdfOf(pages: number, address: string, trailer = ""): Buffer {
     ...SCANS.map(([filter, data]) => stream(`/Subtype /Image /Width 8 /Height 8 /ColorSpace /DeviceGray /Filter ${filter}`, atob(data))),
     ...Array<string>(pages).fill(page),
   ];
+  return fileOf(objects, trailer);
+}
+
+/** Each page has one of these texts. */
+export function pdfWithTexts(texts: string[]): Buffer {
+  const kids = texts.map((_, at) => `${2 * at + 3} 0 R`).join(" ");
+  return fileOf([
+    "<< /Type /Catalog /Pages 2 0 R >>",
+    `<< /Type /Pages /Count ${texts.length} /Kids [${kids}] /MediaBox [0 0 500 700]
+      /Resources << /Font << /F << /Subtype /Type1 /BaseFont /Times-Bold >> >> >> >>`,
+    ...texts.flatMap((text, at) => [
+      `<< /Type /Page /Parent 2 0 R /Contents ${2 * at + 4} 0 R >>`,
+      stream("", `BT /F 20 Tf 40 640 Td (${text}) Tj ET`),
+    ]),
+  ]);
+}
+
+function stream(head: string, content: string): string {
+  return `<< ${head} /Length ${content.length} >>\nstream\n${content}\nendstream`;
+}
+
+function fileOf(objects: string[], trailer = ""): Buffer {
   let text = "%PDF-1.7\n";
   let table = `xref\n0 ${objects.length + 1}\n0000000000 65535 f \n`;
   for (const [at, object] of objects.entries()) {
