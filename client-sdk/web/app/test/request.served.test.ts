@@ -209,6 +209,9 @@ test("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnce", 
   expect(answers.map(({ shares }) => shares.map(({ attribute }) => attribute))).toEqual([[name, office, ...added].map(({ id }) => id)]);
   expect((await tab.page.getByRole("region", { name: "Your code" }).innerText()).replaceAll(" ", "")).toContain(answers[0]!.code);
 
+  await tab.seesHeading("Your answer is shared");
+  await tab.page.reload();
+  await tab.trySecret(SECRET);
   await tab.press("Answer again");
   await tab.press("Agree and share");
   await tab.sees("Confirm this, or decline");

@@ -13,6 +13,7 @@ export type * from "../vault/history/results.js";
 export {
   type DownloadOptions,
   type ListProgress,
+  type PutOptions,
   type ReadAheadOptions,
   type SavedPlace,
   type SiteReply,

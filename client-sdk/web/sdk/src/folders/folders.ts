@@ -4,7 +4,7 @@ import { type GetIndexResponse, Vault } from "../generated/custodian/vault/v1/va
 import { type DeviceState, type GivenGrant, inForce } from "../vault/account/device-state.js";
 import { rootIsChanging, type Session } from "../vault/account/session.js";
 import type { VaultClient } from "../vault/client.js";
-import { isFailure, VaultError } from "../vault/errors.js";
+import { isFailure, VaultError, withDoubt } from "../vault/errors.js";
 import { newestItems } from "../vault/flows/listing.js";
 import { remove } from "../vault/flows/storing.js";
 import { type Hash, hashOf, moment } from "../vault/formats/forms.js";
@@ -185,7 +185,7 @@ export class VaultFolders {
       if (isFailure(thrown, "contended")) {
         return false;
       }
-      throw thrown;
+      withDoubt(thrown);
     }
     this.#known = { state: "ready", index, hash };
     return true;

@@ -1,3 +1,4 @@
+import { read } from "../base/json.js";
 import { type GetIndexResponse, Vault } from "../generated/custodian/vault/v1/vault_pb.js";
 import type { KeyTokens } from "../keys/key-tokens.js";
 import type { OpenedSheet } from "../keys/opened-sheet.js";
@@ -15,10 +16,10 @@ import { describe, open, undoReset } from "./flows/opening.js";
 import { type NewItem, putBatch } from "./flows/put-batch.js";
 import { drop, dropAll, listWaiting, resume } from "./flows/resuming.js";
 import { get, put, remove, type VaultData } from "./flows/storing.js";
-import { drawId } from "./formats/forms.js";
+import { drawId, Id } from "./formats/forms.js";
 import { readHistory } from "./history/reading.js";
 import type { VaultHistory } from "./history/results.js";
-import type { DownloadOptions, ReadAheadOptions, TransferOptions, VaultOptions, VersionOptions } from "./options.js";
+import type { DownloadOptions, PutOptions, ReadAheadOptions, TransferOptions, VaultOptions, VersionOptions } from "./options.js";
 import { receiptById, receiptOfSigned } from "./receipts/making.js";
 import type { VaultReceipt } from "./receipts/receipt.js";
 import type { AttributeId, PutOutcome, VaultCard, VaultDescription, VaultItem, VaultLoss, VaultQuota, WaitingUpload } from "./results.js";
@@ -230,9 +231,15 @@ export class VaultClient {
     return oldItems(this.#reading.state);
   }
 
+  /** A random id for {@link put}. */
+  newId(): AttributeId {
+    return drawId();
+  }
+
   /** Stores a new item. */
-  async put(data: VaultData, card: VaultCard, options: TransferOptions = {}): Promise<VaultItem> {
-    return put(this.#session, drawId(), data, card, options);
+  async put(data: VaultData, card: VaultCard, options: PutOptions = {}): Promise<VaultItem> {
+    const { id } = options;
+    return put(this.#session, read(Id, id ?? drawId(), "id"), data, card, id ? { ...options, seen: 0 } : options);
   }
 
   /**

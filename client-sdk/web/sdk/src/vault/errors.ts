@@ -77,7 +77,7 @@ export class VaultError extends Error {
   override readonly cause: VaultCause;
   /** How the call to the vault ended, if that is the reason. */
   readonly outcome: NodeOutcome | undefined;
-  /** The vault's answer was lost, and it may have made the change. Refresh, and look before you repeat the operation. */
+  /** The vault's answer was lost, and it may have made the change. Most calls can be repeated safely; see docs/apps/vault.md. */
   readonly mayHaveChanged: boolean;
   /** With `untrustworthy`: the vault lacks changes that this device saw. A vault that was restored from a backup does that. */
   readonly lacksChanges: boolean;
@@ -111,6 +111,13 @@ export function errorOf(outcome: NodeOutcome): VaultError {
 
 export function isFailure(thrown: unknown, failure: VaultFailure): thrown is VaultError {
   return thrown instanceof VaultError && thrown.failure === failure;
+}
+
+/** Rethrows the failure of a call that changes something. If the vault's answer was lost, it may have done the call. */
+export function withDoubt(thrown: unknown): never {
+  throw isFailure(thrown, "unavailable")
+    ? new VaultError(thrown.failure, thrown.message, { outcome: thrown.outcome, mayHaveChanged: true })
+    : thrown;
 }
 
 export function contradiction(why: string, lacksChanges = false): VaultError {

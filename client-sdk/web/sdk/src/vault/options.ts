@@ -142,10 +142,21 @@ export interface TransferOptions {
   readonly signal?: AbortSignal;
 }
 
+export interface PutOptions extends TransferOptions {
+  /**
+   * The new item's id, from `newId`. After a failure, pass the same id again, so that the item is stored only once. Default: a new one.
+   * The call then works like `putVersion` with {@link VersionOptions.seen}.
+   */
+  readonly id?: string;
+}
+
 export interface VersionOptions extends TransferOptions {
   /**
    * The newest version that this client has shown the user. If the vault has another one by now, nothing is stored, and the failure is
    * `outdated`. Default: both versions stay, and this one gets the next number.
+   *
+   * Up to 1 MiB, a version that a failed call of this client has stored does not count as another one. The repeated call returns that
+   * version, or stores the next one if the data or the card differs.
    */
   readonly seen?: number;
 }

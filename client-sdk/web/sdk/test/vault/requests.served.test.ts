@@ -86,6 +86,18 @@ test("AnswerRequest_VaultsReplyIsLost_HasTheCodeAfterwards", async () => {
   expect(await (await device()).requests.findAnswers(link)).toMatchObject([{ code: expect.stringMatching(/^[A-Z2-7]{16}$/) }]);
 });
 
+test("AnswerRequest_RepeatedAfterALostReply_ReturnsTheFirstAnswer", async () => {
+  const { vault, line, items } = await customer();
+  const request = await vault.requests.open(await linkBy(bank));
+  line.cut([VAULT], "Open");
+  await expect(vault.requests.answer(request, items)).rejects.toMatchObject({ mayHaveChanged: true });
+  line.repair();
+
+  const answer = await vault.requests.answer(request, items);
+
+  expect(await vault.requests.answers()).toEqual([answer]);
+});
+
 test("AnswerRequest_ItemsDoNotFitOrTimeIsUp_SharesNothing", async () => {
   const { vault, line, device, items } = await customer();
   const request = await vault.requests.open(await linkBy(bank));

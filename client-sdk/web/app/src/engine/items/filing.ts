@@ -126,7 +126,9 @@ export class Filing {
 /** The items to which an edit gives a folder or a name. */
 function placedBy(edit: FolderEdit, folders: VaultFolders): readonly AttributeId[] {
   if (edit.kind === "moveFolder") {
-    return folders.list().flatMap(({ id, folder }) => (`${folder}/`.startsWith(`${edit.path}/`) ? id : []));
+    // An earlier try may have moved the folder already, without giving the numbers.
+    const path = folders.listFolders().includes(edit.path) ? edit.path : edit.to;
+    return folders.list().flatMap(({ id, folder }) => (`${folder}/`.startsWith(`${path}/`) ? id : []));
   }
   return edit.kind === "rename" ? [edit.item] : edit.kind === "move" || edit.kind === "restore" ? edit.items : [];
 }

@@ -1,9 +1,10 @@
 import type { FiledItem, FolderEdit } from "@custodian/client/folders";
-import type { AttributeId, VaultItem, VaultQuota, VaultShare } from "@custodian/client/vault";
+import type { AttributeId, VaultCard, VaultItem, VaultQuota, VaultShare } from "@custodian/client/vault";
 import { ProblemError } from "../../bridge/problem.js";
 import type { OpenVault } from "../account/session.js";
 import { filingOf, type Listing } from "./filing.js";
 import { FreeNames } from "./names.js";
+import { isAmong } from "./repeats.js";
 import type { Transfers } from "./transfers.js";
 
 /** As the command `custody` stores a text. */
@@ -22,6 +23,9 @@ export interface Item {
 
 /** The person's facts and files. */
 export class Items {
+  /** The id of the fact that each form adds. */
+  readonly #newIds = new Map<string, AttributeId>();
+
   constructor(
     private readonly session: OpenVault,
     private readonly transfers?: Transfers,
@@ -64,10 +68,13 @@ export class Items {
     return (await this.session.vault.getVersion(id, version)).data;
   }
 
-  async addFact(wish: string, text: string, folder: string): Promise<void> {
-    const name = await this.#free(wish, { folder });
+  /** @param form All tries of one form store one item, also if the person corrects it in between. */
+  async addFact(wish: string, text: string, folder: string, form: string): Promise<void> {
+    const id = this.#newIds.get(form) ?? this.session.vault.newId();
+    this.#newIds.set(form, id);
+    const name = await this.#free(wish, { id, folder });
     await this.session.change(async (vault) => {
-      const { id } = await vault.put(text, { name, type: FACT });
+      await vault.put(text, { name, type: FACT }, { id });
       if (folder !== "") {
         filingOf(this.session).fileLater(id, folder);
       }
@@ -79,7 +86,7 @@ export class Items {
   /** Like each new version, it takes the one that the person saw. If there is a newer one by now, it does nothing. */
   async editFact(item: FiledItem, wish: string, text: string): Promise<void> {
     const name = wish === item.name ? wish : await this.#free(wish, item);
-    await this.session.change((vault) => vault.putVersion(item.id, text, { name, type: FACT }, { seen: item.version }));
+    await this.session.change(() => this.#putVersion(item, new Blob([text]), { name, type: FACT }, item.version));
     // If the card has got the name that it had before a renaming, the index would still replace that name.
     if (name !== item.name && name === item.card.name) {
       await this.edit([{ kind: "rename", item: item.id, name }]);
@@ -97,11 +104,11 @@ export class Items {
   }
 
   /** Stores the content of a version as the newest one, through memory. */
-  async bringBack({ id, version: seen, name }: FiledItem, { version, card }: VaultItem): Promise<void> {
+  async bringBack(item: FiledItem, { version, card }: VaultItem): Promise<void> {
     await this.session.change(async (vault) => {
       await vault.refresh();
-      const { data } = await vault.getVersion(id, version);
-      await vault.putVersion(id, data, { ...card, name: name || "?" }, { seen });
+      const { data } = await vault.getVersion(item.id, version);
+      await this.#putVersion(item, data, { ...card, name: item.name || "?" }, version);
     });
   }
 
@@ -126,11 +133,27 @@ export class Items {
     if (this.session.vault.list().some((item) => item.id === id && item.version !== seen)) {
       throw ProblemError.of("vault.outdated");
     }
-    return this.session.change((vault) => vault.remove(id));
+    await this.session.change(async (vault) => vault.list().some((item) => item.id === id) && vault.remove(id));
   }
 
+  /** An earlier try may have deleted them already. */
   async removeOldVersions(id: AttributeId, versions: readonly number[]): Promise<void> {
-    return this.session.change((vault) => vault.removeOldVersions(id, versions));
+    const held = this.session.vault.listOldVersions().filter((item) => item.id === id);
+    const left = versions.filter((version) => held.some((item) => item.version === version));
+    await this.session.change(async (vault) => left.length > 0 && vault.removeOldVersions(id, left));
+  }
+
+  /**
+   * Stores nothing if the newest version is already the wanted one, as it is after a try whose answer was lost.
+   * @param source The version from which the data comes.
+   */
+  async #putVersion({ id, version: seen }: VaultItem, data: Blob, card: VaultCard, source: number): Promise<void> {
+    const { vault } = this.session;
+    const later = vault.list().filter((item) => item.id === id && item.version > source);
+    const alike = later.filter((item) => item.size === data.size && item.card.name === card.name && item.card.type === card.type);
+    if (!(await isAmong(data, alike, vault, {}))) {
+      await vault.putVersion(id, data, card, { seen });
+    }
   }
 
   async #runningShares(): Promise<VaultShare[]> {

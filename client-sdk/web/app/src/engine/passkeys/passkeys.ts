@@ -59,7 +59,7 @@ export class Passkeys {
 
   async rename(credential: string, name: string): Promise<void> {
     return this.session.change(async (vault) => {
-      for (const { id } of await this.#slotsOf(credential)) {
+      for (const { id } of (await this.#slotsOf(credential)).filter((slot) => slot.name !== name)) {
         await withRoom(vault.slots.rename(id, name));
       }
     });

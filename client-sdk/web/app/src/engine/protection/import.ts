@@ -10,6 +10,8 @@ type Report = (share: number) => void;
 /** Imports an export: its zip, or the folder into which a browser or the person has unpacked it. */
 export class Import {
   #found: VaultImport | undefined;
+  /** The summary before the first try. A later try finds less to do, but reports the whole import. */
+  #whole: ImportSummary | undefined;
   #running: AbortController | undefined;
 
   constructor(private readonly session: OpenVault) {}
@@ -19,7 +21,7 @@ export class Import {
    * @param source A zip, or the files of a folder by their paths.
    */
   async read(source: Blob | ReadonlyMap<string, Blob>, progress: Report): Promise<ImportSummary | RefusedImport> {
-    this.#found = undefined;
+    this.#found = this.#whole = undefined;
     return this.#run((signal) =>
       this.session.account.busy(async () => {
         const { readExport } = await import("./zip-reading.js");
@@ -37,7 +39,10 @@ export class Import {
     }
     // The import edits the folders by itself, so the app reads them again. If that fails, the page's next refresh shows why.
     const readFolders = async (): Promise<void> => this.session.afterRefresh?.().catch(() => undefined);
-    return this.#run((signal) => this.session.change(() => found.store({ progress, signal }).finally(readFolders)));
+    const whole = this.#whole;
+    this.#whole ??= found.summary;
+    const result = await this.#run((signal) => this.session.change(() => found.store({ progress, signal }).finally(readFolders)));
+    return "refusal" in result ? result : (whole ?? result);
   }
 
   cancel(): void {

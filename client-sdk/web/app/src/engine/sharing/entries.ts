@@ -1,5 +1,6 @@
 /** Turns the person's shares into the entries of the screen. Pure. */
 import type { SharedItem, VaultItem, VaultShare } from "@custodian/client/vault";
+import { accountOf } from "./naming.js";
 
 export interface GivenItem {
   readonly share: string;
@@ -55,6 +56,18 @@ export function entriesOf(shares: readonly VaultShare[], newest: readonly VaultI
     entries.set(group, entry.encryption === "hybrid" ? { ...entry, encryption: encryptionOf(share) } : entry);
   }
   return [...entries.values()];
+}
+
+/** Whether the reader of some shares also has other running shares of the same items. */
+export type Overlap = Readonly<Record<"sameVersion" | "otherVersion", boolean>>;
+
+export function overlapOf(ids: readonly string[], shares: readonly VaultShare[], now: Date): Overlap {
+  const others = shares.filter((share) => !ids.includes(share.id) && endingOf(share, now).state === "running");
+  const accessOf = ({ attribute, reader }: VaultShare): string => attribute + accountOf(reader);
+  const areSameVersion = shares
+    .filter(({ id }) => ids.includes(id))
+    .flatMap((share) => others.filter((other) => accessOf(other) === accessOf(share)).map(({ version }) => version === share.version));
+  return { sameVersion: areSameVersion.includes(true), otherVersion: areSameVersion.includes(false) };
 }
 
 type SharedVersion = Pick<SharedItem, "attribute" | "version" | "isHybrid">;

@@ -14,6 +14,7 @@ export class HybridKeyChoice {
 
   async choose(isOn: boolean): Promise<void> {
     await this.session.account.device.note({ declinesHybridKey: !isOn });
-    return this.session.change(({ hybridKey }) => (isOn ? hybridKey.publish() : hybridKey.remove()));
+    const { hybridKey } = this.session.vault;
+    await this.session.change(async () => (isOn ? (await hybridKey.isPublished()) || hybridKey.publish() : hybridKey.remove()));
   }
 }

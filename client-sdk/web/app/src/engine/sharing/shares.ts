@@ -14,7 +14,7 @@ import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
 import { filingOf } from "../items/filing.js";
 import { agreedNameOf } from "./agreed-name.js";
-import { encryptionAmong, entriesOf, type Entry } from "./entries.js";
+import { encryptionAmong, entriesOf, type Entry, type Overlap, overlapOf } from "./entries.js";
 import { accountOf } from "./naming.js";
 
 /** It may come from a thief, if its sender is not confirmed. */
@@ -73,8 +73,14 @@ export class Shares {
     await this.session.send(allowsDowngrade, ({ shares }) => shares.share(item, reader, consent, until));
   }
 
-  async stop(ids: readonly string[]): Promise<void> {
-    return this.session.change(({ shares }) => shares.withdraw(...ids));
+  async overlapOf(ids: readonly string[]): Promise<Overlap> {
+    return overlapOf(ids, await this.session.vault.shares.list(), this.now());
+  }
+
+  /** Also stops the other shares of the same versions with the same reader. Returns those that still run. */
+  async stop(ids: readonly string[]): Promise<Overlap> {
+    await this.session.change(({ shares }) => shares.endAccess(...ids));
+    return this.overlapOf(ids);
   }
 
   async received(): Promise<{ items: Received[]; unreadableFrom: VaultContact[] }> {

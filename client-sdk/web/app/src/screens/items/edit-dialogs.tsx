@@ -31,6 +31,7 @@ export function AddFactDialog({ items, into, onClose }: Closable & { items: read
     const held = new Set(items.filter(isFact).map(({ name }) => usualFact(name)));
     return USUAL_FACTS.filter((fact) => !held.has(fact));
   });
+  const [form] = useState(() => crypto.randomUUID());
   const value = useRef<HTMLDivElement>(null);
   function choose(chosen: string): void {
     setName(chosen);
@@ -38,7 +39,7 @@ export function AddFactDialog({ items, into, onClose }: Closable & { items: read
     requestAnimationFrame(() => value.current?.querySelector<HTMLElement>("input, textarea")?.focus());
   }
   async function save(): Promise<void> {
-    await engine().items.addFact(name, text.trim(), into);
+    await engine().items.addFact(name, text.trim(), into, form);
     toast(t.saved);
   }
   return (

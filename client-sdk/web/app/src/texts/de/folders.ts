@@ -54,7 +54,7 @@ export const trash: typeof english.trash = {
   trashed: (count) => (count === 0 ? "Ordner gelöscht" : `${items(count)} im Papierkorb`),
   trashedOn: "Gelöscht am",
   undo: "Rückgängig",
-  notUndone: "Das hat nicht geklappt. Stellen Sie es aus dem Papierkorb wieder her.",
+  notUndone: "Sehen Sie im Papierkorb nach. Liegt es noch dort, stellen Sie es wieder her.",
   restore: "Wiederherstellen",
   restored: (count) => `${count === 0 ? "Ordner" : items(count)} wiederhergestellt`,
   found: "Im Papierkorb",

@@ -79,7 +79,7 @@ export const editDialogs: typeof english.editDialogs = {
 
 export const item: typeof english.item = {
   gone: "Das ist nicht in Ihrem Tresor",
-  goneAdvice: "Vielleicht wurde es auf einem anderen Gerät gelöscht.",
+  goneAdvice: "Vielleicht wurde es gelöscht.",
   share: "Teilen",
   download: "Herunterladen",
   more: "Mehr",

@@ -10,7 +10,7 @@ export const problemNotice: typeof english.problemNotice = {
     "Ihre Verbindung funktioniert, aber ein Server ist ausgefallen oder lässt diese App nicht zu. Nichts ist verloren. Wenn es so bleibt, sagen Sie es dem Support.",
   details: "Angaben für den Support",
   help: "Hilfe holen",
-  mayHaveChanged: "Vielleicht hat es trotzdem geklappt. Sehen Sie nach, bevor Sie es wiederholen.",
+  mayHaveChanged: "Vielleicht hat es trotzdem geklappt. Wenn Sie es noch einmal versuchen, geschieht es nicht doppelt.",
   clockAhead: (duration: string) => `Sie geht etwa ${duration} vor.`,
   clockBehind: (duration: string) => `Sie geht etwa ${duration} nach.`,
 };

@@ -80,8 +80,11 @@ export const sharedByMe: typeof english.sharedByMe = {
   stop: "Freigabe beenden",
   stopTitle: (name: ReactNode) => <>Freigabe für {name} beenden?</>,
   stopEffect: "Von jetzt an ist nicht mehr lesbar:",
+  stopEffectOfVersion: "Eine andere Version bleibt lesbar, bis Sie auch deren Freigabe beenden. Nicht mehr lesbar ist diese Version von:",
+  stopsDuplicates: "Sie haben das mehrmals mit diesem Empfänger geteilt. Auch diese Freigaben enden.",
   copiesStay: "Kopien, die der Empfänger schon gemacht hat, bleiben bei ihm. Bitten Sie ihn, wenn er sie löschen soll.",
   hasStopped: "Freigabe beendet",
+  hasStoppedVersion: "Beendet. Eine andere Version bleibt lesbar.",
 };
 
 export const sharedWithMe: typeof english.sharedWithMe = {

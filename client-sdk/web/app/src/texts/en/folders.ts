@@ -52,7 +52,7 @@ export const trash = {
   trashed: (count: number) => (count === 0 ? "Folder deleted" : `${items(count)} moved to the trash`),
   trashedOn: "Deleted on",
   undo: "Undo",
-  notUndone: "That did not work. Restore it from the trash.",
+  notUndone: "Look in the trash. If it is still there, restore it.",
   restore: "Restore",
   restored: (count: number) => (count === 0 ? "Folder restored" : `${items(count)} restored`),
   found: "In the trash",

@@ -80,7 +80,7 @@ export const editDialogs = {
 
 export const item = {
   gone: "This is not in your vault",
-  goneAdvice: "It may have been deleted on another device.",
+  goneAdvice: "It may have been deleted.",
   share: "Share",
   download: "Download",
   more: "More",

@@ -12,7 +12,7 @@ export const problemNotice = {
   serversFault: "Your connection works, but a server is down or refuses this app. Nothing is lost. If this lasts, tell support.",
   details: "Details for support",
   help: "Get help",
-  mayHaveChanged: "It may still have worked. Look before you repeat it.",
+  mayHaveChanged: "It may still have worked. If you try again, it will not happen twice.",
   clockAhead: (duration: string) => `It is about ${duration} ahead.`,
   clockBehind: (duration: string) => `It is about ${duration} behind.`,
 };

@@ -80,8 +80,12 @@ export const sharedByMe = {
   stop: "Stop sharing",
   stopTitle: (name: ReactNode) => <>Stop sharing with {name}?</>,
   stopEffect: "From now on, they can no longer read:",
+  stopEffectOfVersion:
+    "They can still read another version, until you stop that too. From now on, they can no longer read this version of:",
+  stopsDuplicates: "You have shared this with them more than once. Those shares end too.",
   copiesStay: "Copies that they have already made stay with them. To have those deleted, ask them.",
   hasStopped: "Sharing stopped",
+  hasStoppedVersion: "Stopped. They can still read another version.",
 };
 
 export const sharedWithMe = {

@@ -32,6 +32,8 @@ export class ChangeDraft {
   confirmations: string | undefined;
   forgetsKeyrings = false;
   deletesAccount = false;
+  /** The account is already as the caller wants it, so no Change is sent. */
+  isNeedless = false;
 
   readonly #objects: string[] = [];
   readonly #removals: Change["remove"] = [];

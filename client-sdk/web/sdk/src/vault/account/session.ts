@@ -225,6 +225,9 @@ export class Session {
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const draft = await ChangeDraft.begin(this.#state, this.#key, this.account, this.calls.now);
       await draw(draft);
+      if (draft.isNeedless) {
+        return;
+      }
       // If a thief is locked out while two roots open the account, the vault only pauses the grants. Any Change ends that pause, so this
       // Change must withdraw them all. But if this device has seen a backup revive grants, the pause comes from that restore, and only the
       // revived grants are withdrawn.

@@ -6,15 +6,17 @@ import { heldVersion, type HeldVersion, newestVersion } from "../account/device-
 import { notes, type PendingPut, versionWith } from "../account/pending-put.js";
 import { rootIsChanging, type Session } from "../account/session.js";
 import { openKey } from "../account/synchronisation.js";
+import { withTries } from "../account/tries.js";
 import { isFailure, VaultError } from "../errors.js";
 import { ItemKey, CardText } from "../formats/item.js";
 import { ciphertextSize, encrypt } from "../formats/content.js";
+import type { Hash } from "../formats/forms.js";
 import { withOwn } from "../formats/keyring.js";
 import type { DownloadOptions, VersionOptions } from "../options.js";
 import type { AttributeId, VaultCard, VaultItem } from "../results.js";
 import { download, type ExpectedDownload } from "./download.js";
 import { itemOf, UNKNOWN_TYPE } from "./listing.js";
-import { Spool } from "./spool.js";
+import { hashOfFile, Spool } from "./spool.js";
 import { explainWrite } from "./transfer-folder.js";
 import { upload } from "./upload.js";
 
@@ -30,7 +32,10 @@ const MaybeText = v.pipe(
 
 export const GivenCard = v.object({ name: CardText, type: v.optional(MaybeText), file: v.optional(MaybeText) });
 
-/** Encrypts once, under a new key. A tab that ends before the note is written leaves nothing; after that, an upload that waits. */
+/** Longer data is not hashed to recognise a repeated call, because its upload waits on the device, and `resume` stores that once. */
+const LONGEST_COMPARED = 1024 * 1024;
+
+/** Stores a version. With `seen`, a repeated call continues from the version that its earlier try has stored. */
 export async function put(
   session: Session,
   attribute: AttributeId,
@@ -39,7 +44,31 @@ export async function put(
   options: VersionOptions,
 ): Promise<VaultItem> {
   const data = blobOf(given);
-  const named = cardOf(givenCard, data);
+  const card = cardOf(givenCard, data);
+  if (options.seen === undefined || data.size > LONGEST_COMPARED) {
+    return store(session, attribute, data, card, options);
+  }
+  const digest = JSON.stringify([card, await hashOfFile(data)]);
+  return withTries(session, ["put", attribute, options.seen], async (tries: { content: Hash; digest: string }[]) => {
+    const newest = newestVersion(session.state, attribute);
+    const own = tries.find(({ content }) => versionWith({ attribute, content }, session.state)?.version === newest);
+    if (own?.digest === digest) {
+      return itemOf(heldVersion(session.state, attribute));
+    }
+    const seen = own ? newest : options.seen;
+    return store(session, attribute, data, card, { ...options, seen }, (content) => tries.push({ content, digest }));
+  });
+}
+
+/** Encrypts once, under a new key. A tab that ends before the note is written leaves nothing; after that, an upload that waits. */
+async function store(
+  session: Session,
+  attribute: AttributeId,
+  data: Blob,
+  named: VaultItem["card"],
+  options: VersionOptions,
+  onEncrypted?: (content: Hash) => void,
+): Promise<VaultItem> {
   const total = ciphertextSize(data.size);
   await requireFreeQuota(session, total);
 
@@ -53,6 +82,7 @@ export async function put(
       options.progress?.({ stage: "encrypting", bytes: spool.size, total });
     }
     const { ciphertext, hash } = await spool.finish();
+    onEncrypted?.(hash);
     const card = { ...named, size: data.size, changed: session.calls.now };
     const pending = { attribute, follows, dek: toBase64Url(key.bytes), card, content: hash };
     // A deleted account has no key for a note.

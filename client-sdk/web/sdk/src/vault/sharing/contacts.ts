@@ -4,6 +4,7 @@ import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import type { Calls } from "../account/calls.js";
 import { inForce } from "../account/device-state.js";
 import type { Session } from "../account/session.js";
+import { withTries } from "../account/tries.js";
 import { isFailure, VaultError } from "../errors.js";
 import { dismissals, MOST_DISMISSED } from "../formats/ask.js";
 import { CardText } from "../formats/item.js";
@@ -150,11 +151,17 @@ export class Contacts {
 
   /** Removes a contact, and ends what they may read. The user no longer sees what they share and ask. */
   async remove(contact: VaultContact): Promise<void> {
-    await this.#session.change((draft) => {
-      const known = knownContact(draft.keyring, contact);
-      draft.keyring = { ...draft.keyring, contacts: draft.keyring.contacts.filter((one) => one !== known) };
-      draft.withdraw(inForce(draft.state).filter(({ grant }) => isSameUser(grant.reader, known)));
-    });
+    await withTries(this.#session, ["remove", contact.issuer, contact.subject], (tries: Contact[]) =>
+      this.#session.change((draft) => {
+        draft.isNeedless = tries.some((removed) => !findContact(draft.keyring, removed));
+        if (!draft.isNeedless) {
+          const known = knownContact(draft.keyring, contact);
+          tries.push(known);
+          draft.keyring = { ...draft.keyring, contacts: draft.keyring.contacts.filter((one) => one !== known) };
+          draft.withdraw(inForce(draft.state).filter(({ grant }) => isSameUser(grant.reader, known)));
+        }
+      }),
+    );
     // If this fails, the contact's introduction waits for its number again, like a stranger's.
     await this.#dismissIntroductions(contact).catch((thrown: unknown) => {
       if (!(thrown instanceof VaultError)) {

@@ -2,6 +2,7 @@ import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import type { ChangeDraft } from "../account/change-draft.js";
 import type { DeviceState } from "../account/device-state.js";
 import type { Session } from "../account/session.js";
+import { withTries } from "../account/tries.js";
 import { fromVault, isFailure, VaultError } from "../errors.js";
 import { drawCode, writeAnswer } from "../formats/answer.js";
 import { isSameUser, moment } from "../formats/forms.js";
@@ -55,7 +56,7 @@ export class Requests {
 
   /**
    * Checks the request once more, and grants all items with one Change. After a crash or a lost reply, the vault has either nothing, or the
-   * grants with their code; see {@link findAnswers}.
+   * grants with their code. A repeated call returns that answer, and so does {@link findAnswers}.
    * @param items One for each question; undefined or null leaves an optional one out. Store a missing fact or file first.
    * @param confirmed The request's warnings that the user has confirmed. It must have all of them.
    */
@@ -71,18 +72,17 @@ export class Requests {
     if (open.length > 0) {
       throw new VaultError("unconfirmed", `nothing is shared: the user has not confirmed the warning ${open.join(", ")}`);
     }
-    const asker = await confirmAsker(session, signed);
-    const code = drawCode();
-    const gifts = new Map<number, VersionToShare>();
-    try {
-      for (const [index, item] of chosen) {
-        gifts.set(index, await findVersionToShare(session, item));
+    const call = ["answer", signed.id, opened.earlierAnswers.length, chosen.map(([index, { id, version }]) => [index, id, version])];
+    const answer = await withTries(session, call, async (codes: string[]) => {
+      const findOwn = async (): Promise<GivenAnswer | undefined> =>
+        (await answersTo(signed, session.state, await session.openKeyring())).find(({ code }) => codes.includes(code));
+      if (!(await findOwn())) {
+        const code = drawCode();
+        codes.push(code);
+        await this.#send(opened, signed, chosen, code);
       }
-      await session.change(async (draft) => this.#draw(draft, signed, await requireAsSeen(draft, opened, signed, asker), gifts, code));
-    } finally {
-      gifts.forEach(({ key }) => key.dispose());
-    }
-    const answer = (await answersTo(signed, session.state, await session.openKeyring())).find((given) => given.code === code);
+      return findOwn();
+    });
     if (!answer) {
       throw new VaultError("untrustworthy", "the items are shared, but the vault has lost your copy of the answer", {
         mayHaveChanged: true,
@@ -100,6 +100,20 @@ export class Requests {
   /** The {@link answers} to the request in a link. It asks no server, so the user gets the code again after the link has expired. */
   async findAnswers(link: string): Promise<GivenAnswer[]> {
     return answersTo(findRequest(link), this.#session.state, await this.#session.openKeyring());
+  }
+
+  async #send(opened: OpenedRequest, signed: SignedRequest, chosen: readonly [number, ChosenItem][], code: string): Promise<void> {
+    const session = this.#session;
+    const asker = await confirmAsker(session, signed);
+    const gifts = new Map<number, VersionToShare>();
+    try {
+      for (const [index, item] of chosen) {
+        gifts.set(index, await findVersionToShare(session, item));
+      }
+      await session.change(async (draft) => this.#draw(draft, signed, await requireAsSeen(draft, opened, signed, asker), gifts, code));
+    } finally {
+      gifts.forEach(({ key }) => key.dispose());
+    }
   }
 
   async #draw(

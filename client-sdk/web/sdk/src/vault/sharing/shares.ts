@@ -1,14 +1,15 @@
 import { FieldError } from "../../base/json.js";
 import type { ReadStart } from "../../generated/custodian/vault/v1/vault_pb.js";
 import type { ChangeDraft } from "../account/change-draft.js";
-import { inForce } from "../account/device-state.js";
+import { inForce, nameOf } from "../account/device-state.js";
 import type { Session } from "../account/session.js";
+import { withTries } from "../account/tries.js";
 import { contradiction, VaultError } from "../errors.js";
 import { download, type ExpectedDownload } from "../flows/download.js";
 import { ItemKey, type Card, manifests } from "../formats/item.js";
 import { writeConsent } from "../formats/consent.js";
 import { ciphertextSize } from "../formats/content.js";
-import { drawId, type Hash, hashOf, isSameAccount } from "../formats/forms.js";
+import { drawId, type Hash, hashOf, isSameAccount, isSameUser } from "../formats/forms.js";
 import { type Grant, readings } from "../formats/grant.js";
 import { type Contact, type Keyring, readingKeysOf } from "../formats/keyring.js";
 import type { DownloadOptions } from "../options.js";
@@ -47,7 +48,7 @@ export class Shares {
   }
 
   /**
-   * Lets a contact read one version of an item.
+   * Lets a contact read one version of an item. Each call makes a grant, unless it repeats a failed call whose grant is in force.
    * @param until Count it from the vault's `now`: the device's clock may be wrong.
    */
   async share(item: ChosenItem, reader: VaultContact, consent: VaultConsent, until: Date): Promise<VaultShare> {
@@ -58,16 +59,23 @@ export class Shares {
     }
     const seen = knownContact(await session.openKeyring(), reader);
     const gift = await findVersionToShare(session, item);
-    let hash: Hash;
-    await session
-      .change(async (draft) => {
+    let hash: Hash | undefined;
+    const call = ["share", gift.manifest, reader.issuer, reader.subject, terms, until];
+    await withTries(session, call, (tries: Hash[]) =>
+      session.change(async (draft) => {
+        hash = inForce(draft.state).find(({ item }) => tries.includes(item.grant))?.item.grant;
+        if (hash) {
+          draft.isNeedless = true;
+          return;
+        }
         const contact = await requireReader(draft, reader, seen);
         const keys = await keysOf(session.calls, contact);
         const reading = await readingKeyOf(session, contact, keys);
         keep(draft, withKeys(contact, keys));
         hash = await give(draft, gift, keys, reading, { consent: writeConsent(terms, draft.now) }, until.getTime());
-      })
-      .finally(() => gift.key.dispose());
+        tries.push(hash);
+      }),
+    ).finally(() => gift.key.dispose());
     const given = session.state.given.filter(({ item }) => item.grant === hash);
     const [opened] = await openGiven(given, await session.openKeyring());
     if (!opened) {
@@ -86,6 +94,21 @@ export class Shares {
     if (inForce(state).some(({ grant }) => meant.has(grant.id))) {
       await this.#session.change((draft) => draft.withdraw(inForce(draft.state).filter(({ grant }) => meant.has(grant.id))));
     }
+  }
+
+  /** Ends these grants, and every other grant of the same version for the same reader, also one that another device has just made. */
+  async endAccess(...grants: GrantId[]): Promise<void> {
+    await this.#session.refresh();
+    const meant = this.#session.state.given.map(({ grant }) => grant).filter(({ id }) => grants.includes(id));
+    if (meant.length < new Set(grants).size) {
+      throw new VaultError("notFound", "the account has no such grant");
+    }
+    const isMeant = (grant: Grant): boolean => meant.some((one) => nameOf(one) === nameOf(grant) && isSameUser(one.reader, grant.reader));
+    await this.#session.change((draft) => {
+      const ending = inForce(draft.state).filter(({ grant }) => grant.until > draft.now && isMeant(grant));
+      draft.isNeedless = ending.length === 0;
+      draft.withdraw(ending);
+    });
   }
 
   /** Asks the vault what contacts share with the user, in force or not. Newest first. */

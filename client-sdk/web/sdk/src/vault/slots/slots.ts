@@ -3,7 +3,8 @@ import { FieldError } from "../../base/json.js";
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import type { PasskeyTouch } from "../../passkey/ceremonies.js";
 import { rootIsChanging, type Session, type Turn } from "../account/session.js";
-import { isFailure, VaultError } from "../errors.js";
+import { withTries } from "../account/tries.js";
+import { isFailure, VaultError, withDoubt } from "../errors.js";
 import { type Account, moment } from "../formats/forms.js";
 import { SignedKind } from "../formats/jose.js";
 import { keyOfRoot } from "../formats/keyring.js";
@@ -50,7 +51,7 @@ export class Slots {
     const session = this.#session;
     const sealed = await sealRoot(root, touch, session.account);
     const key = keyOfRoot(root, session.account.vault);
-    const adding = session.inTurn((turn) => {
+    const put = (turn: Turn): Promise<VaultSlot> => {
       if (!equalBytes(key, turn.key)) {
         throw new VaultError("wrongRoot", "a slot takes only the root with which the vault is open");
       }
@@ -59,22 +60,29 @@ export class Slots {
         throw new RangeError("root should be one that no service keeps");
       }
       return this.#put(turn, () => Promise.resolve({ ...sealed, name, time: session.calls.now }));
+    };
+    const adding = withTries(session, ["slot", sealed.credential, sealed.salt, name], async (tries: string[]) => {
+      const stored = tries.length > 0 ? (await this.list()).find((slot) => tries.includes(slot.root)) : undefined;
+      tries.push(sealed.root);
+      return stored ?? session.inTurn(put);
     });
     return adding.finally(() => zero(key));
   }
 
-  /** Stores a copy with the new name, and then removes the slot. So it needs room for one more, and a crash in between leaves both. */
+  /** Stores a copy with the new name, and then removes the slot. So it needs room for one more. After a crash in between, repeat it. */
   async rename(id: string, name: string): Promise<VaultSlot> {
-    const renamed = await this.#session.inTurn((turn) =>
-      this.#put(turn, async () => {
-        const slot = (await verifiedSlots(this.#session)).slots.find((held) => held.id === id);
-        if (!slot) {
-          throw new VaultError("notFound", "the vault has no such slot");
-        }
-        // The vault never takes a removed slot again. With the next millisecond, a former name still makes a new slot.
-        return { credential: slot.credential, salt: slot.salt, root: slot.root, name, time: slot.time + 1 };
-      }),
-    );
+    const contentOf = async (): Promise<Content> => {
+      const slot = (await verifiedSlots(this.#session)).slots.find((held) => held.id === id);
+      if (!slot) {
+        throw new VaultError("notFound", "the vault has no such slot");
+      }
+      // The vault never takes a removed slot again. With the next millisecond, a former name still makes a new slot.
+      return { credential: slot.credential, salt: slot.salt, root: slot.root, name, time: slot.time + 1 };
+    };
+    const slots = await this.list();
+    const root = slots.find((slot) => slot.id === id)?.root;
+    const copy = slots.find((slot) => slot.id !== id && slot.root === root && slot.name === name);
+    const renamed = copy ?? (await this.#session.inTurn((turn) => this.#put(turn, contentOf)));
     await this.remove(id);
     return renamed;
   }
@@ -161,11 +169,4 @@ export async function verifiedSlots(session: Session, signal?: AbortSignal): Pro
 /** @internal */
 export function slotOf({ id, credential, salt, root, name, time }: HeldSlot): VaultSlot {
   return { id, credential, salt, root, name, added: moment(time) };
-}
-
-/** If the vault's answer was lost, it may have done the call. */
-function withDoubt(thrown: unknown): never {
-  throw isFailure(thrown, "unavailable")
-    ? new VaultError(thrown.failure, thrown.message, { outcome: thrown.outcome, mayHaveChanged: true })
-    : thrown;
 }

@@ -1,6 +1,6 @@
 import { makePasskey, type PasskeyInput } from "@custodian/client/passkey";
 import { Fingerprint, LifeBuoy, LockKeyholeOpen, ShieldAlert } from "lucide-react";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useRef, useState } from "react";
 import { withDomainPrefix } from "../../../bridge/passkey-domains.js";
 import { problemOf } from "../../../bridge/problem.js";
 import type { Passkey } from "../../../engine/passkeys/rules.js";
@@ -46,6 +46,7 @@ function Naming({ present }: { present: readonly Passkey[] }): ReactNode {
   const { date } = useFormats();
   const [name, setName] = useState("");
   const [made, setMade] = useState<PasskeyInput>();
+  const mayBeStored = useRef(false);
   const { run, isRunning, problem } = useAction();
 
   async function add(): Promise<void> {
@@ -58,7 +59,8 @@ function Naming({ present }: { present: readonly Passkey[] }): ReactNode {
     } catch (thrown) {
       // A browser may want a fresh press for the second prompt. The next try then makes no further passkey.
       const { kind, mayHaveChanged } = problemOf(thrown);
-      const isKept = kind === "passkey.notGiven" || mayHaveChanged;
+      mayBeStored.current ||= mayHaveChanged === true;
+      const isKept = kind === "passkey.notGiven" || mayBeStored.current;
       setMade(isKept ? input : undefined);
       if (!isKept) {
         discardPasskey(input, settings);

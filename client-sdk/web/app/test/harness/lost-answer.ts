@@ -1,0 +1,45 @@
+/** A line that breaks at the worst moment: a request reaches its server, its answer is dropped, and every later request is cut. */
+import type { Request, Route } from "playwright-core";
+import { isCall } from "./calls.js";
+import { eventually } from "./items.js";
+import type { Tab } from "./tab.js";
+
+const CALLS = /\/custodian\.[\w.]+\/\w+$/;
+
+export interface BrokenLine {
+  /** Resolves once a server has answered the call, and the answer is dropped. */
+  lost(): Promise<void>;
+  /** Brings the line back. */
+  repair(): Promise<void>;
+}
+
+export interface Loss {
+  /** So many calls of the method pass before the one whose answer is lost. */
+  readonly skip?: number;
+  /** Delivers a call in place of the real server. */
+  readonly deliver?: (call: Request) => Promise<unknown>;
+}
+
+/**
+ * Loses the answer to the next call of a method, such as `Change`. If that call goes to several servers, it reaches each of them. The app's
+ * own files still load.
+ */
+export async function loseAnswer({ page }: Tab, method: string, { skip = 0, deliver }: Loss = {}): Promise<BrokenLine> {
+  const reached = new Map<string, Promise<unknown>>();
+  async function handle(route: Route): Promise<void> {
+    const call = route.request();
+    if (isCall(call, method) && skip-- <= 0 && !reached.has(call.url())) {
+      reached.set(call.url(), deliver?.(call) ?? route.fetch());
+    }
+    await reached.get(call.url());
+    return reached.size > 0 ? route.abort() : route.fallback();
+  }
+  await page.context().route(CALLS, handle);
+  return {
+    async lost() {
+      await eventually(() => reached.size).toBeGreaterThan(0);
+      await Promise.all(reached.values());
+    },
+    repair: () => page.context().unroute(CALLS, handle),
+  };
+}
