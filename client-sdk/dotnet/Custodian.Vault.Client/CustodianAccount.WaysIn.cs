@@ -9,8 +9,8 @@ namespace Custodian.Vault;
 public sealed partial class CustodianAccount
 {
     /// <summary>
-    /// Has the custodians keep a new user's key under this secret. The vault is created only after the key has been recovered once. A crash
-    /// before the enrolment leaves nothing. After a later crash, the secret unlocks the account.
+    /// Has the custodians keep a new user's key under this secret. The vault is created only after the key has been recovered once. If the
+    /// call is interrupted, repeat it with the same secret, or unlock. Either finishes the sign-up on this device.
     /// </summary>
     /// <param name="secret">The user's new secret.</param>
     /// <param name="key">
@@ -18,7 +18,7 @@ public sealed partial class CustodianAccount
     /// generates a key. The vault can help to change a forgotten secret only for a generated key.
     /// </param>
     /// <param name="cancellation">Cancels.</param>
-    /// <exception cref="AccountException"><see cref="AccountProblem.NotNew"/> or <see cref="AccountProblem.ShortKey"/>.</exception>
+    /// <exception cref="AccountException">The user is not new, the key is too short, or an earlier try had another secret.</exception>
     /// <exception cref="SeveralKeysException">
     /// Some nodes still hold parts of a former record, and refuse a new record. To enrol beside it, pass a free number from
     /// <see cref="StartsAsync"/> to <see cref="ChooseStart"/>.
@@ -49,6 +49,11 @@ public sealed partial class CustodianAccount
     public async Task<UnlockedAccount> CreateWithServiceAsync(CancellationToken cancellation = default)
     {
         CallToken.BeginCall();
+        if (_device.OwnSignUp is not null && (await FindAsync(cancellation).ConfigureAwait(false)).Level == RootHolder.Service)
+        {
+            return await RecoverAtServiceAsync(isJustEnrolled: false, cancellation).ConfigureAwait(false);
+        }
+
         AccountState state = await RequireNewAsync(cancellation).ConfigureAwait(false);
         AccountException.ThrowIf(!state.MayUseService, AccountProblem.NotAtService);
 
@@ -56,8 +61,9 @@ public sealed partial class CustodianAccount
         // from a vault that was deleted elsewhere. After a crash, it would then never ask the service for the new record.
         _device.Notes.Change(notes => notes with { Level = RootHolder.Service });
         using SecretBytes root = VaultRoots.Make(RootHolder.Service);
-        (await _device.Service.EnrollAsync(root.Span, null, cancellation).AtServiceAsync().ConfigureAwait(false)).Dispose();
-        return await RecoverAtServiceAsync(beginsVault: true, cancellation).ConfigureAwait(false);
+        Task<EnrollResult> StoreAsync() => _device.Service.EnrollAsync(root.Span, null, cancellation).AtServiceAsync();
+        (await _device.WatchAsync(StoreAsync, _device.NoteSignUp).ConfigureAwait(false)).Dispose();
+        return await RecoverAtServiceAsync(isJustEnrolled: true, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -91,7 +97,7 @@ public sealed partial class CustodianAccount
             CallToken.BeginCall();
             try
             {
-                return await RecoverAsync(typed, beginsVault: false, cancellation).ConfigureAwait(false);
+                return await RecoverAsync(typed, isJustEnrolled: false, cancellation).ConfigureAwait(false);
             }
             catch (CustodyException refusal) when (refusal is WrongSecretException or LockedException)
             {
@@ -149,7 +155,7 @@ public sealed partial class CustodianAccount
             (await FindAsync(cancellation).ConfigureAwait(false)).Level == RootHolder.Service
             || await IsMoveBrokenOffAsync(cancellation).ConfigureAwait(false);
         AccountException.ThrowIf(!isAtService, AccountProblem.NotAtService);
-        return await RecoverAtServiceAsync(beginsVault: false, cancellation).ConfigureAwait(false);
+        return await RecoverAtServiceAsync(isJustEnrolled: false, cancellation).ConfigureAwait(false);
     }
 
     private async Task<UnlockedAccount> EnrolAsync(TypedSecret typed, SecretBytes? key, bool isFreshStart, CancellationToken cancellation)
@@ -168,18 +174,24 @@ public sealed partial class CustodianAccount
         }
 
         int start = isFreshStart ? await _device.FreeStartAsync(cancellation).ConfigureAwait(false) : _device.Start;
-        using EnrollResult enrolled = await _device
-            .Custodians(start)
-            .CheckAndEnrollAsync(
-                kept => RequireMayEnrolAsync(start, kept, root, cancellation),
-                root,
-                typed.Memory,
-                _device.Progress,
-                cancellation
-            )
-            .ConfigureAwait(false);
+        CustodianClient client = _device.Custodians(start);
+        SecretBytes? given = key is null ? null : root;
+        bool wasFinished = _device.OwnSignUp is { } own && await own.FinishAsync(client, typed, given, cancellation).ConfigureAwait(false);
+        if (!wasFinished)
+        {
+            Task CheckAsync(AccountDescription kept) => RequireMayEnrolAsync(start, kept, root, cancellation);
+            Task<EnrollResult> StoreAsync() => client.CheckAndEnrollAsync(CheckAsync, root, typed.Memory, _device.Progress, cancellation);
+            (await _device.WatchAsync(StoreAsync, Note).ConfigureAwait(false)).Dispose();
+        }
+
         _device.RememberStart(start);
-        return await RecoverAsync(typed, beginsVault: true, cancellation).ConfigureAwait(false);
+        return await RecoverAsync(typed, isJustEnrolled: true, cancellation).ConfigureAwait(false);
+
+        void Note(RecordId record)
+        {
+            _device.Unfinished = new(record, isFreshStart ? start : null);
+            _device.NoteSignUp(record);
+        }
     }
 
     /// <summary>Checks again that the user is new, because another device may have enrolled a key meanwhile.</summary>
@@ -201,7 +213,7 @@ public sealed partial class CustodianAccount
             ? state
             : throw new AccountException(AccountProblem.NotNew);
 
-    private async Task<UnlockedAccount> RecoverAsync(TypedSecret secret, bool beginsVault, CancellationToken cancellation)
+    private async Task<UnlockedAccount> RecoverAsync(TypedSecret secret, bool isJustEnrolled, CancellationToken cancellation)
     {
         int start = _device.Start;
         Recovery recovery = await Recovery
@@ -210,21 +222,26 @@ public sealed partial class CustodianAccount
         _device.RememberStart(start);
         UnlockedAccount account = new(_device, recovery.Result.PrivateKey, RootHolder.Custodians, isFromLevel: true);
         account.Keep(recovery);
-        account.RenewLater(secret, isNewRecord: beginsVault);
 
-        // The vault is created only once a quorum of nodes has the record ACTIVE. A PENDING record can be recovered too, but its enrolment
-        // can still delete it, and the vault's key would then be lost.
-        beginsVault = beginsVault && (await recovery.Result.Settlement.ConfigureAwait(false)).IsInEffect;
-        return await account.BeginAsync(beginsVault, cancellation).ConfigureAwait(false);
+        // Only the device that began a sign-up creates the missing vault. On any other device, the vault may have lost the account.
+        bool beginsVault = isJustEnrolled || recovery.Result.Record.Id == _device.OwnSignUp?.Id;
+        account.RenewLater(secret, isNewRecord: beginsVault);
+        await account.BeginAsync(beginsVault, cancellation).ConfigureAwait(false);
+        await account.SpreadSignUpAsync(secret, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return account;
     }
 
-    private async Task<UnlockedAccount> RecoverAtServiceAsync(bool beginsVault, CancellationToken cancellation)
+    private async Task<UnlockedAccount> RecoverAtServiceAsync(bool isJustEnrolled, CancellationToken cancellation)
     {
         using TypedSecret secret = new(NewSecret.Public);
         (RecoverResult recovered, _) = await Recovery
             .RunAsync(_device.Service.Client, secret, key => _device.FitsVaultAsync(key, cancellation), null, cancellation)
             .AtServiceAsync()
             .ConfigureAwait(false);
+
+        // The record of an interrupted sign-up may still be PENDING, so the vault waits until this recovery has put it into effect.
+        bool isOwnSignUp = recovered.Record.Id == _device.OwnSignUp?.Id;
+        bool beginsVault = isJustEnrolled || (isOwnSignUp && (await recovered.Settlement.ConfigureAwait(false)).IsInEffect);
         UnlockedAccount account = new(_device, recovered.PrivateKey, RootHolder.Service, isFromLevel: true)
         {
             MayBeginVault = !VaultRoots.IsBeingReplaced(recovered),

@@ -18,6 +18,17 @@ public sealed partial class UnlockedAccount
     internal void RenewLater(TypedSecret secret, bool isNewRecord = false) =>
         StepQueue.Later(TypedSecret.UseLater(secret.Span, copy => RenewIfDueAsync(copy, isNewRecord)));
 
+    /// <summary>Renews a sign-up's record if too few nodes got it, because a vault needs it in effect at a quorum.</summary>
+    internal async Task SpreadSignUpAsync(TypedSecret secret, CancellationToken cancellation)
+    {
+        AccountDescription? kept = IsSigningUp ? await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false) : null;
+        if (kept is { IsInEffect: false, MissingAt: [_, ..] })
+        {
+            await RenewAsync(secret.Span, cancellation).ConfigureAwait(false);
+            await OpenVaultAsync(cancellation).ConfigureAwait(false);
+        }
+    }
+
     private async Task<bool> RenewIfDueAsync(TypedSecret secret, bool isNewRecord)
     {
         SettlementReport settled = await Recovered.Settlement.ConfigureAwait(false);

@@ -51,7 +51,7 @@ public sealed partial class UnlockedAccount
 
     /// <summary>Changes the secret. After a crash, the former secret or the new one unlocks, and the new one finishes the change.</summary>
     /// <returns>Whether the change is known to be finished. If not, the user keeps both secrets until the new one has unlocked.</returns>
-    /// <exception cref="AccountException"><see cref="AccountProblem.NeedsSecret"/>: call <see cref="ConfirmAsync"/> first.</exception>
+    /// <exception cref="AccountException">Call <see cref="ConfirmAsync"/> first, or an earlier try had another new secret.</exception>
     /// <exception cref="SeveralKeysException">Another record may hold another key. Nothing was changed.</exception>
     public Task<bool> ChangeSecretAsync(ReadOnlySpan<char> newSecret, CancellationToken cancellation = default) =>
         WithSecretAsync(
@@ -59,10 +59,9 @@ public sealed partial class UnlockedAccount
             async typed =>
             {
                 Recovered.ThrowIfChangeMayLoseKey();
-                EnrollResult changed = await Custodians
-                    .ReplaceAsync(Recovered, Key.Span, typed.Span, null, Device.Progress, cancellation)
-                    .ConfigureAwait(false);
-                changed.Dispose();
+                Task<EnrollResult> StoreAsync() =>
+                    Custodians.ReplaceAsync(Recovered, Key.Span, typed.Span, null, Device.Progress, cancellation);
+                await StoreOrFinishAsync(typed, StoreAsync, null, cancellation).ConfigureAwait(false);
                 try
                 {
                     SettlementReport settled = await RecoverAgainAsync(typed, cancellation).ConfigureAwait(false);
@@ -115,7 +114,7 @@ public sealed partial class UnlockedAccount
     /// <summary>Sets a new secret without asking for the former one, which stops working. It also works if no attempts are left.</summary>
     /// <exception cref="AccountException">
     /// <see cref="AccountProblem.NeedsFreshStart"/>: the record's owner key is not stored. <see cref="AccountProblem.OtherKey"/>: the record
-    /// is known to hold another key.
+    /// is known to hold another key. Or <see cref="AccountProblem.EarlierSecret"/>.
     /// </exception>
     public Task ChangeForgottenSecretAsync(ReadOnlySpan<char> newSecret, CancellationToken cancellation = default) =>
         WithSecretAsync(
@@ -124,22 +123,12 @@ public sealed partial class UnlockedAccount
             {
                 AccountException.ThrowIf(!HasSecret, AccountProblem.NoSecret);
                 KeyMaterial.ThrowIfZeros(Key.Span, nameof(Key));
-                try
+                bool wasFinished = await StoreOrFinishAsync(typed, () => ChangeAsOwnerAsync(typed, cancellation), null, cancellation)
+                    .ConfigureAwait(false);
+                if (wasFinished || !Device.HasVault)
                 {
-                    if (!Device.HasVault)
-                    {
-                        await ChangeWithoutVaultAsync(typed, cancellation).ConfigureAwait(false);
-                    }
-                    else if (
-                        await Servers.ChangeForgottenSecretAsync(Key, typed.Memory, cancellation).ConfigureAwait(false) is { } recovered
-                    )
-                    {
-                        Keep(new(recovered, IsEndangered: false));
-                    }
-                }
-                catch (OwnerKeyRejectedException none)
-                {
-                    throw new AccountException(AccountProblem.NeedsFreshStart, none);
+                    // The new secret is already valid. If this recovery fails, the next one stores the new owner key.
+                    await ((Task)RecoverAgainAsync(typed, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 }
 
                 Device.RememberStart(_start);
@@ -173,7 +162,10 @@ public sealed partial class UnlockedAccount
                 bool mayBeRight = standing is KeyStanding.Confirmed or KeyStanding.Unconfirmed or KeyStanding.OpensFormerVault;
                 AccountException.ThrowIf(!mayBeRight, AccountProblem.OtherKey);
                 int start = number ?? await Device.FreeStartAsync(cancellation).ConfigureAwait(false);
-                await Device.EnrolAsync(start, Key, typed, cancellation).ConfigureAwait(false);
+                Task<EnrollResult> StoreAsync() =>
+                    Device.Custodians(start).EnrollAsync(Key.Span, typed.Span, null, Device.Progress, cancellation);
+                await StoreOrFinishAsync(typed, StoreAsync, start, cancellation).ConfigureAwait(false);
+                Device.RememberStart(start);
                 _recovered?.Dispose();
                 _start = start;
                 _recovered = null;
@@ -188,7 +180,47 @@ public sealed partial class UnlockedAccount
             cancellation
         );
 
-    private async Task ChangeWithoutVaultAsync(TypedSecret secret, CancellationToken cancellation)
+    /// <summary>
+    /// Runs <paramref name="store"/>, which keeps the key under a new secret, unless a failed call has left a record to finish. Returns
+    /// true in that case. <paramref name="freshStart"/> is the enrolment's number, if it is not the one that the account uses.
+    /// </summary>
+    private async Task<bool> StoreOrFinishAsync<T>(TypedSecret secret, Func<Task<T>> store, int? freshStart, CancellationToken cancellation)
+        where T : IDisposable?
+    {
+        CustodianClient client = Device.Custodians(freshStart ?? _start);
+        bool wasFinished = Device.Unfinished is { } own && await own.FinishAsync(client, secret, Key, cancellation).ConfigureAwait(false);
+        if (!wasFinished)
+        {
+            (await Device.WatchAsync(store, record => Device.Unfinished = new(record, freshStart)).ConfigureAwait(false))?.Dispose();
+        }
+
+        Device.Unfinished = null;
+        return wasFinished;
+    }
+
+    private async Task<EnrollResult?> ChangeAsOwnerAsync(TypedSecret secret, CancellationToken cancellation)
+    {
+        try
+        {
+            if (!Device.HasVault)
+            {
+                return await ChangeWithoutVaultAsync(secret, cancellation).ConfigureAwait(false);
+            }
+
+            if (await Servers.ChangeForgottenSecretAsync(Key, secret.Memory, cancellation).ConfigureAwait(false) is { } recovered)
+            {
+                Keep(new(recovered, IsEndangered: false));
+            }
+
+            return null;
+        }
+        catch (OwnerKeyRejectedException none)
+        {
+            throw new AccountException(AccountProblem.NeedsFreshStart, none);
+        }
+    }
+
+    private async Task<EnrollResult> ChangeWithoutVaultAsync(TypedSecret secret, CancellationToken cancellation)
     {
         using SecretBytes? ownerKey = await FindOwnerKeyAsync(cancellation).ConfigureAwait(false);
         if (ownerKey is null)
@@ -197,14 +229,7 @@ public sealed partial class UnlockedAccount
             throw new AccountException(isOtherKey ? AccountProblem.OtherKey : AccountProblem.NeedsFreshStart);
         }
 
-        EnrollResult changed = await Custodians
-            .ReplaceAsync(ownerKey, Key.Span, secret.Span, null, Device.Progress, cancellation)
-            .ConfigureAwait(false);
-        changed.Dispose();
-
-        // A failure of this recovery is ignored, because the new secret is already valid. The next recovery then gives the app the new
-        // owner key.
-        await ((Task)RecoverAgainAsync(secret, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return await Custodians.ReplaceAsync(ownerKey, Key.Span, secret.Span, null, Device.Progress, cancellation).ConfigureAwait(false);
     }
 
     private Task<SecretBytes?> FindOwnerKeyAsync(CancellationToken cancellation) =>

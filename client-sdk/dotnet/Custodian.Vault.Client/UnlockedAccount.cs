@@ -64,6 +64,9 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     public bool HasSecret =>
         Device.HasCustodians && (Level == RootHolder.Custodians || VaultRoots.MadeFor(Key.Span) == RootHolder.Custodians);
 
+    /// <summary>Whether this device's sign-up has not reached the vault yet. <see cref="OpenVaultAsync"/> then finishes it.</summary>
+    public bool IsSigningUp { get; private set; }
+
     /// <summary>Whether <see cref="BelieveVaultAsync"/> would create an empty vault if the user has no vault.</summary>
     public bool MayBeginVault { get; internal set; }
 
@@ -147,26 +150,16 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
             cancellation
         );
 
-    /// <summary>Tries again to open the vault with the account's key.</summary>
+    /// <summary>Tries again to open the vault with the account's key. It also finishes this device's own sign-up.</summary>
     public Task OpenVaultAsync(CancellationToken cancellation = default) =>
-        StepQueue.TakeAsync(() => OpenAsync(options => VaultClient.OpenAsync(Key.Memory, options, cancellation)), cancellation);
+        StepQueue.TakeAsync(() => ReopenAsync(isBelieved: false, cancellation), cancellation);
 
     /// <summary>
     /// Accepts that the user's vault is gone or shows older data, and begins an empty one if there is none. Call it only if the user
     /// expects that, such as after a restore that the operator has confirmed. Then show them <see cref="VaultClient.Lost"/>.
     /// </summary>
     public Task BelieveVaultAsync(CancellationToken cancellation = default) =>
-        StepQueue.TakeAsync(
-            async () =>
-            {
-                bool begins = await MayStillBeginVaultAsync(cancellation).ConfigureAwait(false);
-                await OpenAsync(options =>
-                        VaultClient.OpenAsync(Key.Memory, options with { DiscardStore = true, CreateAccount = begins }, cancellation)
-                    )
-                    .ConfigureAwait(false);
-            },
-            cancellation
-        );
+        StepQueue.TakeAsync(() => ReopenAsync(isBelieved: true, cancellation), cancellation);
 
     /// <summary>Ends a reset that somebody has asked for, or brings back the vault that it has set aside.</summary>
     public Task UndoResetAsync(CancellationToken cancellation = default) =>
@@ -218,6 +211,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     {
         _recovered?.Dispose();
         _recovered = recovery.Result;
+        Device.Unfinished = Device.Unfinished?.Id == _recovered.Record.Id ? null : Device.Unfinished;
         IsEndangered = recovery.IsEndangered;
         Level = RootHolder.Custodians;
         _isFromLevel = true;
@@ -235,13 +229,24 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
         if (!Device.HasVault)
         {
             StepQueue.Later(TidySheetsAsync);
+            Device.Notes.Change(notes => beginsVault ? notes with { SignUp = null } : notes);
             return;
         }
 
-        await OpenAsync(options =>
-                VaultClient.OpenAsync(Key.Memory, options with { CreateAccount = beginsVault && MayBeginVault }, cancellation)
-            )
+        // The vault is created only once a quorum of nodes has the record ACTIVE. A PENDING record can be recovered too, but its enrolment
+        // can still delete it, and the vault's key would then be lost.
+        IsSigningUp = beginsVault;
+        bool begins =
+            beginsVault && MayBeginVault && (_recovered is null || (await _recovered.Settlement.ConfigureAwait(false)).IsInEffect);
+        await OpenAsync(options => VaultClient.OpenAsync(Key.Memory, options with { CreateAccount = begins }, cancellation))
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task ReopenAsync(bool isBelieved, CancellationToken cancellation)
+    {
+        bool begins = (isBelieved || IsSigningUp) && await MayStillBeginVaultAsync(cancellation).ConfigureAwait(false);
+        VaultOptions Adjust(VaultOptions given) => given with { DiscardStore = isBelieved || given.DiscardStore, CreateAccount = begins };
+        await OpenAsync(options => VaultClient.OpenAsync(Key.Memory, Adjust(options), cancellation)).ConfigureAwait(false);
     }
 
     private async Task OpenAsync(Func<VaultOptions, Task<VaultClient>> open)
@@ -253,6 +258,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
             AccountException.ThrowIf(Key.Length < Keyring.MinRootSize, AccountProblem.ShortKey);
             _vault = await open(options).ConfigureAwait(false);
             VaultError = null;
+            IsSigningUp = false;
         }
         catch (Exception failure)
         {
@@ -263,7 +269,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
 
         // The device remembers who keeps the key: the service, custodians or the user. It does not during an unfinished key replacement,
         // which may still be undone.
-        Device.Notes.Change(notes => _vault.HasFormerKeys ? notes : notes with { Level = Level });
+        Device.Notes.Change(notes => notes with { SignUp = null, Level = _vault.HasFormerKeys ? notes.Level : Level });
         StepQueue.Later(KeepOwnerKeyAsync);
         StepQueue.Later(TidySheetsAsync);
         StepQueue.Later(DestroyAtServiceAsync);

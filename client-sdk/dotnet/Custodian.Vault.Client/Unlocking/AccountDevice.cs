@@ -13,6 +13,7 @@ internal sealed class AccountDevice : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<int, CustodianClient> _clients = [];
     private readonly SingleUser _user = new();
+    private readonly AsyncLocal<Action<RecordId>?> _onDepositing = new();
     private readonly bool _allowsWeakSecret;
 
     internal AccountDevice(UserServers servers, AccountOptions options)
@@ -35,7 +36,7 @@ internal sealed class AccountDevice : IAsyncDisposable
         Servers = new()
         {
             Custodians = servers.Custodians,
-            Service = servers.Service is null ? null : new(servers.Service.Client.With(client => client.User = new())),
+            Service = servers.Service is null ? null : new(servers.Service.Client.With(client => Bind(client, new()))),
             Vault = servers.Vault is null ? null : servers.Vault with { User = new() },
             Progress = servers.Progress,
         };
@@ -58,6 +59,11 @@ internal sealed class AccountDevice : IAsyncDisposable
     internal int? ChosenStart { get; set; }
 
     internal int Start => ChosenStart ?? Notes.Read().Start ?? 0;
+
+    /// <summary>The record of a failed call. It is not saved, so that a user who forgets its secret can choose another later.</summary>
+    internal OwnRecord? Unfinished { get; set; }
+
+    internal OwnRecord? OwnSignUp => RecordId.TryParse(Notes.Read().SignUp, out RecordId id) ? new(id) : null;
 
     internal bool HasCustodians => Servers.Custodians is not null;
 
@@ -96,6 +102,16 @@ internal sealed class AccountDevice : IAsyncDisposable
             return notes with { Start = start, SecretTyped = Now };
         });
 
+    /// <summary>If the record never arrives at the nodes, the note matches no record, and so has no effect.</summary>
+    internal void NoteSignUp(RecordId record) => Notes.Change(notes => notes with { SignUp = $"{record}" });
+
+    /// <summary>Runs a call that makes a record, and gives that record to <paramref name="note"/> before its first Deposit.</summary>
+    internal async Task<T> WatchAsync<T>(Func<Task<T>> store, Action<RecordId> note)
+    {
+        _onDepositing.Value = note;
+        return await store().ConfigureAwait(false);
+    }
+
     internal void NoteLoginsToEnd(IReadOnlyDictionary<NodeId, LoginsEnded> nodes) =>
         Notes.Change(notes =>
             notes with
@@ -118,12 +134,6 @@ internal sealed class AccountDevice : IAsyncDisposable
         }
     }
 
-    internal async Task EnrolAsync(int start, SecretBytes key, TypedSecret secret, CancellationToken cancellation)
-    {
-        (await Custodians(start).EnrollAsync(key.Span, secret.Span, null, Progress, cancellation).ConfigureAwait(false)).Dispose();
-        RememberStart(start);
-    }
-
     internal async Task<AccountStarts> StartsAsync(CancellationToken cancellation)
     {
         AccountDescription first = await Custodians(0).DescribeAsync(null, cancellation).ConfigureAwait(false);
@@ -135,10 +145,11 @@ internal sealed class AccountDevice : IAsyncDisposable
         return new(Start, Kept(taken), [.. Enumerable.Range(0, SetId.MaxFreshStarts + 1).Except(taken.Keys)]);
     }
 
+    /// <summary>The number for a fresh start: that of an unfinished one, or else the lowest that is free.</summary>
     internal async Task<int> FreeStartAsync(CancellationToken cancellation) =>
-        (await StartsAsync(cancellation).ConfigureAwait(false)).Free is [int lowest, ..]
-            ? lowest
-            : throw new AccountException(AccountProblem.NoFreeStart);
+        Unfinished is { FreshStart: int own } && await Unfinished.IsNewestAsync(Custodians(own), cancellation).ConfigureAwait(false) ? own
+        : (await StartsAsync(cancellation).ConfigureAwait(false)).Free is [int lowest, ..] ? lowest
+        : throw new AccountException(AccountProblem.NoFreeStart);
 
     /// <summary>Whether it is certain that the custodians keep no key under the enrolment number that this device uses.</summary>
     internal async Task<bool> LacksRecordAsync(CancellationToken cancellation)
@@ -212,11 +223,14 @@ internal sealed class AccountDevice : IAsyncDisposable
         await (Servers.Service?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false);
     }
 
+    private void Bind(CustodianClientOptions options, SingleUser user) =>
+        (options.User, options.OnDepositing) = (user, record => _onDepositing.Value?.Invoke(record));
+
     private void Configure(CustodianClientOptions options)
     {
         options.IsOfAccount = true;
         options.AllowWeakSecret = _allowsWeakSecret;
-        options.User = _user;
+        Bind(options, _user);
         options.OnReplacing = (record, nodes) => Notes.NoteHolders($"{record}", nodes);
         options.OnStored = (record, missed) =>
             Notes.Change(notes => notes with { Missed = missed.IsEmpty ? null : new($"{record}", [.. missed.Select(node => node.Value)]) });

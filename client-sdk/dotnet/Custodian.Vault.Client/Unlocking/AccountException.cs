@@ -43,6 +43,9 @@ public enum AccountProblem
 
     /// <summary>The key stays, because it opens a vault that a reset has set aside.</summary>
     KeyStillNeeded,
+
+    /// <summary>An earlier try has stored the key under another secret. Repeating the call with that secret finishes the try.</summary>
+    EarlierSecret,
 }
 
 /// <summary>An account refuses a step. Servers fail with <see cref="CustodyException"/> or <see cref="VaultException"/>.</summary>
@@ -84,6 +87,7 @@ public sealed class AccountException : Exception
                 "no stored owner key can change this secret; if this is the user's present key, offer FreshStartAsync",
             AccountProblem.NoFreeStart => "the custodians keep a key under every number",
             AccountProblem.NodesMissing => "a deletion needs every custodian; nothing was deleted",
+            AccountProblem.EarlierSecret => "an earlier try has stored the key under another secret; repeat the call with that secret",
             _ => "the key stays, because it opens a vault that a reset has set aside",
         };
 }

@@ -16,6 +16,7 @@ namespace Custodian.Vault.Unlocking;
 /// <param name="Missed">The nodes that failed to store the last record that this device made; null if all stored it.</param>
 /// <param name="FormerSecrets">Each record whose secret this device has changed, with the nodes that may still hold it.</param>
 /// <param name="SecretTyped">When the user last typed the right secret on this device.</param>
+/// <param name="SignUp">The record of this device's unfinished sign-up. Only under that record does it create a vault unasked.</param>
 internal sealed record DeviceNotes(
     RootHolder? Level = null,
     int? Start = null,
@@ -25,7 +26,8 @@ internal sealed record DeviceNotes(
     string[]? LoginsToEnd = null,
     MissedDeposit? Missed = null,
     FormerRecord?[]? FormerSecrets = null,
-    DateTimeOffset? SecretTyped = null
+    DateTimeOffset? SecretTyped = null,
+    string? SignUp = null
 );
 
 /// <summary>A record, and the fingerprint of the key that it holds.</summary>

@@ -17,6 +17,7 @@ public sealed class CommandScenarioTests
         // The command has no store of sealed owner keys that could break.
         "breakOwnerKeyStore",
         // These steps are about an account object that lives longer than one call.
+        "isSecondTry",
         "otherLogin",
         "unlockAndLock",
         "mostTokens",

@@ -115,6 +115,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             SheetNotClaimedException => "sheet notClaimed",
             SheetDeletedException => "sheet deleted",
             ArgumentException => "argument",
+            OwnerKeyRejectedException => "RecordChanged",
             CustodyException refusal =>
                 $"{failure.GetType().Name[..^nameof(Exception).Length]} {string.Join(' ', refusal.FreshStarts)}".Trim(),
             _ => failure.ToString(),

@@ -13,6 +13,7 @@ export type ProblemKind =
   | "clockWrong"
   | "custody.tooFewForChange"
   | "custody.costAttempt"
+  | "custody.earlierSecret"
   | "serviceFails"
   | "serviceLocked"
   | "cannotUndo"
@@ -104,6 +105,7 @@ const REFUSALS: Record<AccountProblem, ProblemKind> = {
   noFreeStart: "custody.hasKey",
   nodesMissing: "custody.tooFewForChange",
   keyStillNeeded: "key.stillNeeded",
+  earlierSecret: "custody.earlierSecret",
 };
 
 /** It goes by the errors' names, so that the page need not load the SDK for their classes. */

@@ -11,6 +11,7 @@ import type { VaultOptions } from "../vault/options.js";
 import { AccountError, rethrowForService } from "./errors.js";
 import { type AccountNotes, notesInMemory, type NoteStore } from "./notes.js";
 import type { AccountOptions } from "./options.js";
+import { isNewestRecord } from "./second-try.js";
 import { requireKnownState, type Starts } from "./state.js";
 import type * as VaultCode from "./vault-code.js";
 
@@ -40,6 +41,8 @@ export class Context {
    * recovery has worked under it.
    */
   chosenStart: number | undefined;
+  /** The record of a failed call. It is only in memory, so that a user who forgets its secret can choose another after a restart. */
+  unfinished: { readonly record: string; readonly freshStart?: number } | undefined;
 
   constructor(
     servers: UserServers,
@@ -106,6 +109,11 @@ export class Context {
     return this.notes.note(notes).catch(() => undefined);
   }
 
+  /** The record of the sign-up that this device has not finished, if there is one. */
+  async ownSignUp(): Promise<string | undefined> {
+    return (await this.notes.read().catch(() => undefined))?.signUp;
+  }
+
   /** Notes which nodes may hold a record whose secret this device has changed. Without nodes, the record is forgotten. */
   async noteHolders(record: string, nodes: readonly string[]): Promise<void> {
     const all = Object.entries({ ...(await this.notes.read()).formerSecrets, [record]: nodes });
@@ -125,7 +133,12 @@ export class Context {
     };
   }
 
+  /** The number for a fresh start: that of an unfinished one, or else the lowest that is free. */
   async freeStart(): Promise<number> {
+    const own = this.unfinished;
+    if (own?.freshStart !== undefined && (await isNewestRecord(this.custodians(own.freshStart), own.record, this.reporting))) {
+      return own.freshStart;
+    }
     const [start] = (await this.starts()).free;
     if (start === undefined) {
       throw new AccountError("noFreeStart");

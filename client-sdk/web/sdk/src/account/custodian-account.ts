@@ -2,6 +2,7 @@ import { equalBytes, zero } from "../base/bytes.js";
 import type { RecoverySession } from "../custody/client.js";
 import type { RecoverOptions } from "../custody/options.js";
 import type { AccountDescription } from "../custody/results.js";
+import { PUBLIC_SECRET } from "../custody/secrets/advice.js";
 import { madeFor, makeRoot, rootInFile } from "../keys/roots.js";
 import { isBeingReplaced } from "../new-key/replacement-tag.js";
 import type { PasskeyTouch } from "../passkey/ceremonies.js";
@@ -15,6 +16,7 @@ import { AccountError, rethrowForService } from "./errors.js";
 import { type AccountLogin, type FilesOptions, partsOf, type PublishedFiles } from "./files.js";
 import { LevelFinder } from "./level-finder.js";
 import type { AccountOptions, KeyOptions, OwnerKeyOptions } from "./options.js";
+import { finishOwnRecord } from "./second-try.js";
 import type { AccountState, Starts } from "./state.js";
 import type { UnlockedAccount } from "./unlocked-account.js";
 
@@ -127,11 +129,11 @@ export class CustodianAccount {
   }
 
   /**
-   * Has the custodians keep a new user's key under this secret. The vault is created only after a test recovery of the key has worked. A
-   * crash before the enrolment leaves nothing. After it, the secret unlocks.
+   * Has the custodians keep a new user's key under this secret. The vault is created only after a test recovery of the key has worked.
+   * After a failure or a crash, call it again with the same secret: this device then finishes its own sign-up, as {@link unlock} does too.
    * @param key The app's own key. For a vault it needs 32 random bytes, and if the user has a vault, it must open that vault. Default: the
    * SDK generates a key. Only a generated key lets the vault change a forgotten secret.
-   * @throws {AccountError} `notNew`, `shortKey`
+   * @throws {AccountError} `notNew`, `shortKey`; `earlierSecret`: an earlier try has stored the key under another secret.
    */
   async create(secret: string, key?: Uint8Array): Promise<UnlockedAccount> {
     return this.#withTokenCache(() => this.#create(secret, key));
@@ -156,6 +158,9 @@ export class CustodianAccount {
    */
   async createWithService(): Promise<UnlockedAccount> {
     return this.#withTokenCache(async () => {
+      if ((await this.#context.ownSignUp()) && (await this.#finder.find()).level === "service") {
+        return this.#recoverAtService(false);
+      }
       if (!(await this.#finder.requireNew()).mayUseService) {
         throw new AccountError("notAtService");
       }
@@ -164,8 +169,9 @@ export class CustodianAccount {
       await this.#context.notes.note({ level: "service" });
       const { service } = this.#context;
       const root = makeRoot("service");
-      await service
-        .enroll(root)
+      await service.client
+        .with({ onDepositing: (signUp) => this.#context.note({ signUp }) })
+        .enroll(root, PUBLIC_SECRET)
         .catch(rethrowForService)
         .finally(() => zero(root));
       return this.#recoverAtService(true);
@@ -302,8 +308,19 @@ export class CustodianAccount {
       }
       this.#warmUpVault(true);
       const [start, Unlocked] = await Promise.all([isFreshStart ? context.freeStart() : context.start(), unlockedCode()]);
+      if (await finishOwnRecord(context.custodians(start), await context.ownSignUp(), secret, key && root, context.reporting)) {
+        await context.rememberStart(start);
+        return await this.#recover(secret);
+      }
+      const custodians = context.custodians(start).with({
+        // The note comes first. If the record never arrives, the note matches no record, and so has no effect.
+        onDepositing: (record) => {
+          context.unfinished = { record, freshStart: isFreshStart ? start : undefined };
+          return context.note({ signUp: record });
+        },
+      });
       const options = { ...context.reporting, ...this.#optionsForVaultKey };
-      const recovered = await context.custodians(start).enrollAndRecover(root, secret, options, {
+      const recovered = await custodians.enrollAndRecover(root, secret, options, {
         check: (atCustodians) => this.#requireMayEnrol(start, atCustodians, key && root),
         onEnrolled: () => context.rememberStart(start),
       });
@@ -353,20 +370,24 @@ export class CustodianAccount {
     const context = this.#context;
     this.#warmUpVault(false);
     // Load the code before the recovery. If the download failed after the user's last attempt, the recovered key would be lost.
-    const [start, Unlocked] = await Promise.all([context.start(), unlockedCode()]);
+    const [start, signUp, Unlocked] = await Promise.all([context.start(), context.ownSignUp(), unlockedCode()]);
     const recovery = this.#prepared?.start === start ? this.#prepared.recovery : context.custodians(start);
     const recovered = await recovery
       .recover(secret, { ...context.reporting, ...this.#optionsForVaultKey })
       .catch((thrown: unknown) => this.#finder.throwWithFreshStarts(thrown, start));
     this.#prepared = undefined;
-    this.#finder.hasNoRecord = false;
-    return Unlocked.byRecovery(context, start, recovered, secret, { readAhead: this.#readAhead });
+    this.#finder.hasNoRecord = this.#isNew = false;
+    // Only the device that began a sign-up creates the missing vault. On any other device, the vault may have lost the account.
+    const beginsVault = recovered.record.id === signUp;
+    return Unlocked.byRecovery(context, start, recovered, secret, { beginsVault, readAhead: this.#readAhead });
   }
 
-  async #recoverAtService(beginsVault: boolean): Promise<UnlockedAccount> {
-    this.#warmUpVault(beginsVault);
-    const Unlocked = await unlockedCode();
+  async #recoverAtService(isJustEnrolled: boolean): Promise<UnlockedAccount> {
+    this.#warmUpVault(isJustEnrolled);
+    const [signUp, Unlocked] = await Promise.all([this.#context.ownSignUp(), unlockedCode()]);
     const recovered = await this.#context.service.recover(this.#optionsForVaultKey).catch(rethrowForService);
+    // The record of an interrupted sign-up may still be PENDING, so the vault waits until this recovery has put it into effect.
+    const beginsVault = isJustEnrolled || (recovered.record.id === signUp && (await recovered.settlement).isInEffect);
     const source = { key: recovered.privateKey, level: "service", isFromHolder: true, mayBeginVault: !isBeingReplaced(recovered) } as const;
     return Unlocked.byKey(this.#context, source, { beginsVault, readAhead: this.#readAhead, atService: recovered });
   }

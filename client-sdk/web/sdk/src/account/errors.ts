@@ -15,6 +15,7 @@ const PROBLEMS = {
   noFreeStart: "the custodians keep a key under every number",
   nodesMissing: "a deletion needs every custodian; nothing was deleted",
   keyStillNeeded: "the key stays, because it opens a vault that a reset has set aside",
+  earlierSecret: "an earlier try has stored the key under another secret; repeat the call with that secret",
 };
 
 export type AccountProblem = keyof typeof PROBLEMS;

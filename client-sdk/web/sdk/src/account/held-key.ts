@@ -54,6 +54,8 @@ export class HeldKey {
   isEndangered = false;
   /** The custodians have been asked to delete the key. */
   isBeingDeleted = false;
+  /** This device has begun the user's sign-up, and has not yet seen their vault. */
+  isSigningUp = false;
   vault: VaultClient | undefined;
   /** Why the vault is not open. */
   vaultError: Error | undefined;
@@ -128,6 +130,9 @@ export class HeldKey {
   async keep(recovered: RecoverResult): Promise<void> {
     this.recovered?.dispose();
     this.recovered = recovered;
+    if (this.context.unfinished?.record === recovered.record.id) {
+      this.context.unfinished = undefined;
+    }
     this.level = "custodians";
     this.isFromHolder = true;
     this.mayBeginVault = mayBeginVault(recovered);
@@ -186,6 +191,7 @@ export class HeldKey {
       this.vault?.dispose();
       this.vault = vault;
       this.vaultError = undefined;
+      this.isSigningUp = false;
     } catch (thrown) {
       this.vault?.dispose();
       this.vault = undefined;
@@ -198,7 +204,7 @@ export class HeldKey {
     }
     this.#storeOwnerKey(isNewRecord);
     // The device notes who keeps the key, except during an unfinished key replacement, which may still be undone.
-    await this.context.note(this.vault.hasFormerKeys ? {} : { level: this.level });
+    await this.context.note({ signUp: undefined, ...(this.vault.hasFormerKeys ? {} : { level: this.level }) });
   }
 
   /**

@@ -3,6 +3,7 @@
  */
 import { equalBytes } from "../base/bytes.js";
 import { chosenRecord } from "../custody/account/choice.js";
+import type { CustodianClient } from "../custody/client.js";
 import { RecordChangedError } from "../custody/errors.js";
 import { AccountQuery } from "../custody/flows/account-query.js";
 import { throwIfZeros } from "../custody/flows/new-record.js";
@@ -12,6 +13,7 @@ import { holdsOtherKey, loadOwnerKey } from "./app-owner-keys.js";
 import { vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
 import type { HeldKey } from "./held-key.js";
+import { finishOwnRecord } from "./second-try.js";
 
 /**
  * Checks the secret by a recovery, and keeps that recovery for later changes. It throws if the recovered key differs from the account's
@@ -36,7 +38,8 @@ export async function confirm(held: HeldKey, secret: string, how = held.context.
  * @internal
  */
 export async function changeSecret(held: HeldKey, secret: string): Promise<boolean> {
-  await held.custodians.replace(held.recoveredOrThrow, held.key, secret, held.context.reporting);
+  const recovered = held.recoveredOrThrow;
+  await storeOrFinish(held, secret, (custodians) => custodians.replace(recovered, held.key, secret, held.context.reporting));
   // The new secret is already valid. So a failed test recovery returns false: an error would look as if the secret were unchanged.
   return confirm(held, secret).then(
     async () => (await held.recoveredOrThrow.settlement).leftovers.every(({ isHeld }) => !isHeld),
@@ -81,17 +84,11 @@ export async function canChangeForgottenSecret(held: HeldKey): Promise<boolean> 
 export async function changeForgottenSecret(held: HeldKey, secret: string): Promise<void> {
   requireSecret(held);
   throwIfZeros(held.key, "key");
-  if (!held.context.servers.vault) {
-    return changeWithoutVault(held, secret);
-  }
-  const recovered = await withOwnerKey(held, async (options) =>
-    (await vaultCode()).changeForgottenSecret({ ...options, ...held.context.reporting }, secret),
-  ).catch((thrown: unknown) => {
-    throw thrown instanceof RecordChangedError ? new AccountError("needsFreshStart", thrown) : thrown;
-  });
-  await held.context.rememberStart(held.start);
-  if (recovered) {
-    await held.keep(recovered);
+  const change = held.context.servers.vault ? changeWithVault : changeWithoutVault;
+  const wasFinished = await storeOrFinish(held, secret, (custodians) => change(held, custodians, secret));
+  if (wasFinished || !held.context.servers.vault) {
+    // The new secret is already valid. If this recovery fails, the next one stores the new owner key.
+    await confirm(held, secret).catch(() => undefined);
   }
 }
 
@@ -109,7 +106,7 @@ export async function freshStart(held: HeldKey, secret: string, number: number |
     throw new AccountError("otherKey");
   }
   const start = number ?? (await context.freeStart());
-  await context.custodians(start).enroll(held.key, secret, context.reporting);
+  await storeOrFinish(held, secret, (custodians) => custodians.enroll(held.key, secret, context.reporting), start);
   await context.rememberStart(start);
   held.recovered?.dispose();
   held.start = start;
@@ -137,6 +134,26 @@ export async function isOtherKey(held: HeldKey): Promise<boolean> {
 }
 
 /**
+ * Runs `store`, which keeps the key under a new secret, unless a failed call has left a record to finish. It returns true in that case.
+ * @param freshStart The enrolment's number, if it is not the one that the account uses.
+ */
+async function storeOrFinish(
+  held: HeldKey,
+  secret: string,
+  store: (custodians: CustodianClient) => Promise<unknown>,
+  freshStart?: number,
+): Promise<boolean> {
+  const { context } = held;
+  const custodians = context.custodians(freshStart ?? held.start).patient();
+  const wasFinished = await held.withKey((key) => finishOwnRecord(custodians, context.unfinished?.record, secret, key, context.reporting));
+  if (!wasFinished) {
+    await store(custodians.with({ onDepositing: (record) => (context.unfinished = { record, freshStart }) }));
+  }
+  context.unfinished = undefined;
+  return wasFinished;
+}
+
+/**
  * Throws unless the key is meant for custodians. They cannot protect a key that the service knows, and they would weaken a key that only
  * the user has.
  */
@@ -160,16 +177,24 @@ async function withOwnerKey<T>(held: HeldKey, work: (options: ForgottenSecretOpt
   return held.withKey((root) => work({ custodians: held.custodians, vault: held.context.vault, root }));
 }
 
-async function changeWithoutVault(held: HeldKey, secret: string): Promise<void> {
+async function changeWithVault(held: HeldKey, custodians: CustodianClient, secret: string): Promise<void> {
+  const recovered = await withOwnerKey(held, async (options) =>
+    (await vaultCode()).changeForgottenSecret({ ...options, ...held.context.reporting, custodians }, secret),
+  ).catch((thrown: unknown) => {
+    throw thrown instanceof RecordChangedError ? new AccountError("needsFreshStart", thrown) : thrown;
+  });
+  await held.context.rememberStart(held.start);
+  if (recovered) {
+    await held.keep(recovered);
+  }
+}
+
+async function changeWithoutVault(held: HeldKey, custodians: CustodianClient, secret: string): Promise<void> {
   const owner = await ownerFromApp(held);
   if (!owner) {
     throw new AccountError((await isOtherKey(held)) ? "otherKey" : "needsFreshStart");
   }
-  await held
-    .withKey((key) => held.custodians.replaceAsOwner(owner, key, secret, held.context.reporting))
-    .finally(() => owner.key.dispose());
-  // The new secret is already valid. If this recovery fails, the next one gives the app the new owner key.
-  await confirm(held, secret).catch(() => undefined);
+  await held.withKey((key) => custodians.replaceAsOwner(owner, key, secret, held.context.reporting)).finally(() => owner.key.dispose());
 }
 
 /** Loads the owner key, which can replace the user's record, from the app's store. */

@@ -78,6 +78,13 @@ export class UnlockedAccount {
     account.#settlement = recovered.settlement;
     await held.keep(recovered);
     await Promise.all([context.rememberStart(start), account.#tryOpenVault(opening)]);
+    // If only a threshold of nodes got the sign-up's record, it can never be in effect at enough nodes for a vault. A renewal repairs that.
+    const settled = held.isSigningUp ? await recovered.settlement : undefined;
+    if (settled && !settled.isInEffect && settled.missingAt.length > 0) {
+      await renew(held, secret)
+        .then(() => account.openVault())
+        .catch(() => undefined);
+    }
     // For a new user, wait until the owner key, which can change a forgotten secret, is stored. They may forget the secret before they ever
     // type it again.
     await (opening.beginsVault ? Promise.all([recovered.settlement, held.ownerKeyStored]) : undefined);
@@ -150,6 +157,11 @@ export class UnlockedAccount {
     return this.#held.isFromHolder;
   }
 
+  /** Whether this device's sign-up has not reached the vault yet. {@link openVault} then finishes it. */
+  get isSigningUp(): boolean {
+    return this.#held.isSigningUp;
+  }
+
   /** Whether {@link believeVault} would create a vault if there is none. */
   get mayBeginVault(): boolean {
     return this.#held.mayBeginVault;
@@ -201,9 +213,12 @@ export class UnlockedAccount {
     return this.#withTokenCache(() => askPractice(this.#held, options));
   }
 
-  /** Tries to open the vault again after a failure. It needs no new recovery of the key. */
+  /** Tries to open the vault again after a failure. It needs no new recovery of the key, and finishes this device's own sign-up. */
   async openVault(): Promise<void> {
-    return this.#withTokenCache(() => this.#open((client, key, options) => client.open(key, options)));
+    return this.#withTokenCache(async () => {
+      const createAccount = this.#held.isSigningUp && (await this.#held.mayStillBeginVault());
+      return this.#open((client, key, options) => client.open(key, { ...options, createAccount }));
+    });
   }
 
   /**
@@ -256,7 +271,8 @@ export class UnlockedAccount {
   /**
    * Changes the secret. After a crash, the former or the new secret unlocks, and unlocking with the new secret finishes the change.
    * @returns Whether the change is known to be finished. If not, the user should keep both secrets until the new one has unlocked.
-   * @throws {AccountError} `needsSecret`: the user has not typed the present secret. Call {@link confirm} first.
+   * @throws {AccountError} `needsSecret`: the user has not typed the present secret. Call {@link confirm} first. `earlierSecret`: a
+   * failed call has stored another new secret. Repeating the call with that secret finishes the change.
    */
   async changeSecret(newSecret: string): Promise<boolean> {
     return this.#change(() => changeSecret(this.#held, newSecret));
@@ -281,7 +297,7 @@ export class UnlockedAccount {
   /**
    * Sets a new secret without asking for the former secret, which stops working. This also replaces a record that has no attempts left.
    * @throws {AccountError} `needsFreshStart`: neither the vault nor the `ownerKeyStore` has the owner key that can replace this record.
-   * `otherKey`: the record is known to hold another key.
+   * `otherKey`: the record is known to hold another key. `earlierSecret`: as for {@link changeSecret}.
    */
   async changeForgottenSecret(newSecret: string): Promise<void> {
     return this.#change(() => changeForgottenSecret(this.#held, newSecret));
@@ -364,8 +380,9 @@ export class UnlockedAccount {
   async #tryOpenVault({ beginsVault = false, readAhead }: Opening): Promise<void> {
     if (!this.#held.context.servers.vault) {
       this.#startCleanup();
-      return;
+      return beginsVault ? this.#held.context.note({ signUp: undefined }) : undefined;
     }
+    this.#held.isSigningUp = beginsVault;
     const createAccount = beginsVault && this.mayBeginVault;
     // Create a vault only once enough nodes have the record ACTIVE. A PENDING record can be recovered, but its enrolment may still delete
     // it.

@@ -12,6 +12,7 @@ export class Entrance {
   #session: Session | undefined;
   /** The secret, only while the key is endangered. */
   #secret: string | undefined;
+  #stage: Stage | undefined;
 
   /** @param onOpen It runs before the page hears that the key is back. The session is undefined if the app has no vault. */
   constructor(
@@ -55,7 +56,7 @@ export class Entrance {
 
   /** @param ownKey Without it, the SDK makes a root. If the person has a vault, it must be the key of that one. */
   async begin(secret: string, ownKey?: Uint8Array): Promise<void> {
-    return this.#withSecret(secret, (sdk) => sdk.create(secret, ownKey));
+    return this.#withSecret(secret, (sdk) => sdk.create(secret, ownKey), true);
   }
 
   async unlock(secret: string): Promise<void> {
@@ -116,8 +117,8 @@ export class Entrance {
     }
   }
 
-  /** After a failure, the page gets the attempts and the wait as they are now. */
-  async #withSecret(secret: string, way: (sdk: CustodianAccount) => Promise<UnlockedAccount>): Promise<void> {
+  /** After a failure, the page gets the present attempts and wait. But a sign-up keeps its form if a second try can finish it. */
+  async #withSecret(secret: string, way: (sdk: CustodianAccount) => Promise<UnlockedAccount>, isSignUp = false): Promise<void> {
     try {
       await withHints(
         secret,
@@ -125,7 +126,12 @@ export class Entrance {
       );
       this.#secret = this.#key?.unlocked.isEndangered ? secret : undefined;
     } catch (thrown) {
-      await (problemOf(thrown).kind === "custody.lost" ? this.look() : this.prepare());
+      const { kind } = problemOf(thrown);
+      if (!isSignUp || kind === "custody.hasKey" || kind === "custody.locked") {
+        await (kind === "custody.lost" ? this.look() : this.prepare());
+      } else if (this.#stage?.name === "new") {
+        this.#show({ ...this.#stage, isBegun: true });
+      }
       throw thrown;
     }
   }
@@ -138,14 +144,16 @@ export class Entrance {
   }
 
   #show(stage: Stage): void {
+    this.#stage = stage;
     this.account.publish("stage", stage);
   }
 }
 
 /** What it means for this key that the vault did not open. */
-function troubleOf(kind: ProblemKind, { mayBeginVault, record }: UnlockedAccount): ProblemKind {
+function troubleOf(kind: ProblemKind, { mayBeginVault, isSigningUp, record }: UnlockedAccount): ProblemKind {
   if (mayBeginVault) {
-    return kind === "vault.notFound" ? "vault.missing" : kind;
+    // A new person's vault only waits until enough custodians have confirmed the key.
+    return kind !== "vault.notFound" ? kind : isSigningUp ? "custody.tooFew" : "vault.missing";
   }
   return record && (kind === "vault.notFound" || kind === "vault.rootIsChanging") ? "custody.severalKeys" : kind;
 }

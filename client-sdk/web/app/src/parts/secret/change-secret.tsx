@@ -47,7 +47,7 @@ export function ChangeSecret({ onDone }: { onDone: () => void }): ReactNode {
         mistakeOf={(secret) => (isSameSecret(secret, present) ? t.same : undefined)}
         onChosen={(secret) => action.run(() => change(secret))}
       />
-      {action.problem && (
+      {action.problem && action.problem.kind !== "custody.earlierSecret" && (
         <Notice isLive title={t.keepBoth}>
           {t.either}
         </Notice>

@@ -107,6 +107,7 @@ export const problems: typeof english.problems = {
   ],
   "custody.noKey": ["Die Verwahrer haben keinen Schlüssel für Sie", "Prüfen Sie, ob Sie mit dem richtigen Konto angemeldet sind."],
   "custody.hasKey": ["Sie haben schon einen Schlüssel", "Entsperren Sie mit dem Geheimnis, das Sie dafür gewählt haben."],
+  "custody.earlierSecret": ["Geben Sie das Geheimnis Ihres früheren Versuchs ein", "Die Verwahrer haben es doch gespeichert."],
   "custody.notStored": ["Zu wenige Verwahrer haben den Schlüssel angenommen", "Nichts ist verloren. Versuchen Sie es in einigen Minuten."],
   "custody.severalKeys": [
     "Eine frühere Änderung wurde nicht beendet",

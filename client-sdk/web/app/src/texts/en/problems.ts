@@ -77,6 +77,7 @@ export const problems: Record<ProblemKind, Pair> = {
   ],
   "custody.noKey": ["The custodians keep no key for you", "Check that you are signed in with the right account."],
   "custody.hasKey": ["You already have a key", "Unlock with the secret that you chose for it."],
+  "custody.earlierSecret": ["Type the secret from your earlier try", "The custodians have stored it after all, so it is the one to use."],
   "custody.notStored": ["Too few custodians took the key", "Nothing is lost. Try again in a few minutes."],
   "custody.severalKeys": ["An earlier change did not finish", "Lock, and unlock with the newest secret that you chose. Then try again."],
   "custody.changed": ["Your key was changed on another device", "Lock, unlock with your present secret, and try again."],

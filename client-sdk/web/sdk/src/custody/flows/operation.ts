@@ -23,6 +23,8 @@ export interface Settings extends CustodianClientOptions {
   readonly unasked?: { readonly sawDepositFail: boolean };
   /** Called with a new record's header, once the secret has been stretched for it. */
   readonly onStretched?: (header: Header) => void;
+  /** Called with a new record's id before its first Deposit. */
+  readonly onDepositing?: (record: RecordId) => unknown;
   /** Called after an enrolment or a change, with the new record and the present nodes that have not stored it. */
   readonly onStored?: (record: RecordId, missed: NodeId[]) => Promise<void>;
   /**
