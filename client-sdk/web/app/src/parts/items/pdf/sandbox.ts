@@ -37,8 +37,8 @@ export class Sandbox {
   readonly #frame = document.createElement("iframe");
   readonly #channel = new MessageChannel();
   readonly #sent = new Set<string>();
-  #last: Promise<unknown> = Promise.resolve();
-  #lastRead: Promise<unknown> = Promise.resolve();
+  #last = Promise.resolve(FAILED);
+  #lastRead = Promise.resolve(FAILED);
   #take: ((answer: Answer) => void) | undefined;
   #isClosed = false;
 
