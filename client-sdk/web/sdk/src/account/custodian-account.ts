@@ -47,6 +47,8 @@ export class CustodianAccount {
   /** The recovery that {@link prepare} began while the user typed the secret, and the number of the enrolment that it is for. */
   #prepared: { readonly start: number; readonly recovery: RecoverySession } | undefined;
   #readAhead: ReadAhead | undefined;
+  /** How many calls are opening the vault. They download its list by themselves, so it is too late to read ahead. */
+  #openings = 0;
   /** Whether the last {@link look} has found a new user. */
   #isNew = false;
 
@@ -123,7 +125,7 @@ export class CustodianAccount {
     const isNew = this.#isNew;
     this.#warmUpVault(isNew);
     const [code] = await Promise.all([vault && vaultCode(), unlockedCode(), isNew && custodians?.warmUp("signUp")]);
-    if (vault && !isNew) {
+    if (vault && !isNew && this.#openings === 0) {
       this.#readAhead ??= code?.VaultClient.readAhead(vault, options);
     }
   }
@@ -326,7 +328,7 @@ export class CustodianAccount {
       });
       this.#prepared = undefined;
       this.#finder.hasNoRecord = this.#isNew = false;
-      return await Unlocked.byRecovery(context, start, recovered, secret, { beginsVault: true, readAhead: this.#readAhead });
+      return await this.#open((readAhead) => Unlocked.byRecovery(context, start, recovered, secret, { beginsVault: true, readAhead }));
     } finally {
       zero(root);
     }
@@ -360,7 +362,8 @@ export class CustodianAccount {
       const isOnlyWithUser = !level && vault && made === "custodians" && (await this.#finder.lacksRecord());
       level ??= isOnlyWithUser ? "own" : made;
       const source = { key: root, level, isFromHolder: level === "own" && !isCopy, mayBeginVault: false };
-      return await (await unlockedCode()).byKey(this.#context, source, { readAhead: this.#readAhead, checksKey: true });
+      const Unlocked = await unlockedCode();
+      return await this.#open((readAhead) => Unlocked.byKey(this.#context, source, { readAhead, checksKey: true }));
     } finally {
       zero(given, normalised);
     }
@@ -379,7 +382,7 @@ export class CustodianAccount {
     this.#finder.hasNoRecord = this.#isNew = false;
     // Only the device that began a sign-up creates the missing vault. On any other device, the vault may have lost the account.
     const beginsVault = recovered.record.id === signUp;
-    return Unlocked.byRecovery(context, start, recovered, secret, { beginsVault, readAhead: this.#readAhead });
+    return this.#open((readAhead) => Unlocked.byRecovery(context, start, recovered, secret, { beginsVault, readAhead }));
   }
 
   async #recoverAtService(isJustEnrolled: boolean): Promise<UnlockedAccount> {
@@ -389,6 +392,11 @@ export class CustodianAccount {
     // The record of an interrupted sign-up may still be PENDING, so the vault waits until this recovery has put it into effect.
     const beginsVault = isJustEnrolled || (recovered.record.id === signUp && (await recovered.settlement).isInEffect);
     const source = { key: recovered.privateKey, level: "service", isFromHolder: true, mayBeginVault: !isBeingReplaced(recovered) } as const;
-    return Unlocked.byKey(this.#context, source, { beginsVault, readAhead: this.#readAhead, atService: recovered });
+    return this.#open((readAhead) => Unlocked.byKey(this.#context, source, { beginsVault, readAhead, atService: recovered }));
+  }
+
+  async #open(open: (readAhead: ReadAhead | undefined) => Promise<UnlockedAccount>): Promise<UnlockedAccount> {
+    this.#openings++;
+    return open(this.#readAhead).finally(() => this.#openings--);
   }
 }

@@ -75,3 +75,23 @@ test("Unlock_AnotherDeviceFilesWhileTheUserTypes_ShowsThatFolderAndReportsProgre
     "decrypting 1/1",
   ]);
 });
+
+test("ReadAhead_UnlockingIsAlreadyDownloadingTheList_DoesNotDownloadItAgain", async () => {
+  const user = new User();
+  await deviceOf(user).account.create(SECRET);
+  const { network, account } = deviceOf(user);
+  const pass = Promise.withResolvers<void>();
+  const unlocking = network.takes(
+    [{ Open: 1, Release: 1 }],
+    () => Promise.all([account.unlock(SECRET), pass.promise.then(() => network.pass("Release"))]),
+    (name) => name !== "Open" && name !== "Release",
+  );
+  await network.untilSeen({ Open: 1 });
+
+  await account.readAhead();
+  pass.resolve();
+  const [{ vault }] = await unlocking;
+  await vault.refresh();
+
+  expect(network.seen.filter((name) => name === "Open")).toHaveLength(2);
+});
