@@ -26,7 +26,7 @@ async function diesOnTheWayToCustodians(point: string): Promise<Owner> {
   const mover = await Owner.at("service");
   const tab = await enterAs(mover, await app.newDevice(), "#/protection/move");
   await chooseLevel(tab, "Custodians keep my key");
-  await tab.page.getByLabel("New secret").waitFor();
+  await tab.page.getByLabel("New secret", { exact: true }).waitFor();
   await dieAt(tab, point);
   await tab.chooseSecret(SECRET, "Move my key");
   await tab.seesHeading("Your key is not fully replaced yet");

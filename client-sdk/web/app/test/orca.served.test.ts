@@ -30,7 +30,7 @@ async function atFirstScreen(): Promise<Tab> {
 async function inVault(person: Person): Promise<Tab> {
   const tab = await atFirstScreen();
   await tab.signIn(person);
-  await orca.says("Unlock your vault.");
+  await orca.says("Unlock your vault");
   await tab.unlock();
   await orca.says("My items");
   return tab;
@@ -83,7 +83,6 @@ test("Orca_ReadsTheCodeOfASheetForHalfAnHour_KeepsTheVaultOpen", async () => {
   await tab.openTopic("Recovery sheets");
   await tab.press("Make a recovery sheet");
   const code = await printSheet(tab, "drawer");
-  await orca.says("Print your sheet");
   await orca.tabTo(tab.control("I have printed it"));
   await orca.says("I have printed it");
   await orca.readTo(code.slice(0, 4));

@@ -77,7 +77,7 @@ test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async 
   await tab.page.goto("about:blank");
   await tab.page.goto(link);
   await tab.seesHeading("Use a recovery sheet");
-  expect(await tab.page.getByLabel("Code").inputValue()).toBe(code);
+  expect(await tab.page.getByLabel("Code", { exact: true }).inputValue()).toBe(code);
   const { entries } = await (await tab.page.context().newCDPSession(tab.page)).send("Page.getNavigationHistory");
   expect(entries.at(-1)!.url).toBe(`${APP}/#/sheet`);
   await tab.inspect("holder-link");
@@ -123,7 +123,7 @@ test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async 
   await tab.moveClock(16);
   await tab.page.keyboard.press("Shift");
   await tab.sees("This page is locked");
-  expect(await tab.page.getByLabel("Code").inputValue()).toBe("");
+  expect(await tab.page.getByLabel("Code", { exact: true }).inputValue()).toBe("");
   await tab.inspect("holder-locked");
 });
 
@@ -152,7 +152,7 @@ test("Holder_MistypesAndMeetsCustodiansThatAreDown_GetsTheNextStepEachTime", asy
   await tab.sees("Too few custodians answer");
   await tab.page.context().unrouteAll();
   await cut(tab, 0, 1);
-  await tab.page.getByLabel("Code").press("Enter");
+  await tab.page.getByLabel("Code", { exact: true }).press("Enter");
   await tab.sees("waiting time of 7 days");
   await tab.press(START);
   await tab.sees("No answer from Trust 1 and Trust 2");
@@ -191,14 +191,14 @@ test("Owner_WithAStoppedSheetFromTheDrawer_SignsInResumesItAndChoosesANewSecret"
   await tab.fill("Code", code);
   await tab.signIn(person, "Sign in first");
   await tab.seesHeading("Use a recovery sheet");
-  expect(await tab.page.getByLabel("Code").inputValue()).toBe("");
+  expect(await tab.page.getByLabel("Code", { exact: true }).inputValue()).toBe("");
 
   await giveCode(tab, code);
   await tab.press("Resume the sheet");
   await tab.seesHeading("This is your own sheet");
   await tab.inspect("holder-own");
   await tab.press("Open the sheet");
-  await tab.page.getByLabel("New secret").waitFor();
+  await tab.page.getByLabel("New secret", { exact: true }).waitFor();
   await tab.inspect("holder-new-secret");
   await tab.chooseSecret(NEW_SECRET, "Save the new secret");
 
@@ -256,7 +256,7 @@ async function getInAfterTheWait(theft?: "claims first" | "opens first" | "opens
   await giveCode(tab, code);
   await (theft === "opens first" ? thief.open() : undefined);
   await tab.press("Open the sheet");
-  await tab.page.getByLabel("New secret").waitFor();
+  await tab.page.getByLabel("New secret", { exact: true }).waitFor();
   await (theft === "opens next" ? thief.open() : undefined);
   await tab.chooseSecret(NEW_SECRET, "Save the new secret");
   await eventually(() => rowsOf(tab)).toEqual(["Address"]);

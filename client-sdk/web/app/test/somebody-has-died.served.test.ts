@@ -96,7 +96,7 @@ test("Heir_WhosePassARestoreHasLost_SavesTheKeySignsInAsTheOwnerAndGetsTheDocume
   await heir.press(named("I can't get in"));
   await heir.press(new RegExp(`^${named("I have my key as a file")}`));
   await choose(heir, named("Choose the key file"), saved);
-  await heir.page.getByLabel("New secret").waitFor();
+  await heir.page.getByLabel("New secret", { exact: true }).waitFor();
   await heir.inspect("heir-key-file");
   await heir.press(named("Open it without a new secret"));
   await eventually(() => rowsOf(heir)).toEqual(["Papers", "Bank account"]);

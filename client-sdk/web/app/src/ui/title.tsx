@@ -15,10 +15,13 @@ export function Title({ tab, why, children }: { tab: string; why?: string; child
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     document.title = name ? `${tab} · ${name}` : tab;
-    if (!document.activeElement?.matches("input, textarea, select")) {
+    const isInField = document.activeElement?.matches("input, textarea, select");
+    if (!isInField) {
       scrollTo(0, 0);
       heading.current?.focus({ preventScroll: true });
     }
+    // Just after a page load, Orca ignores live regions. But it says the name of the landmark around the field.
+    heading.current?.closest("main")?.setAttribute("aria-label", isInField ? tab : "");
   }, [tab, name]);
   useEffect(() => spokenTitle.set(`${heading.current?.textContent}. ${why ?? ""}`));
   return (
