@@ -1,13 +1,13 @@
-// Stage: web-entrance
-/** An answer is lost: the request reaches the server, its answer is dropped, and every later request is cut until the line is back. */
+// Stage: web-lines
+/** An answer is lost during a sign-up or a change of the secret, and the person tries again. */
 import { expect, test } from "vitest";
 import { keepOwnerKey, makeRoot } from "../../sdk/src/entries/new-key.js";
 import { VaultClient } from "../../sdk/src/entries/vault.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";
-import { isCall } from "./harness/calls.js";
 import { choose, downloaded } from "./harness/items.js";
 import { ALL_LEVELS, keyFile, SERVICE_LINE } from "./harness/levels.js";
+import { type BrokenLine, loseAnswer } from "./harness/lost-answer.js";
 import type { Tab } from "./harness/tab.js";
 
 const NEW_SECRET = "pebble harbour violet drum";
@@ -21,31 +21,6 @@ const SERVICE_FAILS = "The service that keeps your key did not do that";
 const EARLIER = "Type the secret from your earlier try";
 
 const app = useApp();
-
-/**
- * Loses each server's answer to its next call of this method.
- * @param after The method that must have been called before.
- */
-async function lose({ page }: Tab, method: string, after?: string): Promise<{ lost: Promise<void>; mend: () => void }> {
-  const reached = new Set<string>();
-  let resolve!: () => void;
-  const lost = new Promise<void>((given) => (resolve = given));
-  let [isDue, isMended] = [after === undefined, false];
-  await page.context().route(/\/custodian\.[\w.]+\/\w+$/, async (route) => {
-    const request = route.request();
-    if (isMended || !isCall(request)) {
-      return route.fallback();
-    }
-    if (isDue && isCall(request, method) && !reached.has(request.url())) {
-      reached.add(request.url());
-      await route.fetch();
-      resolve();
-    }
-    isDue ||= isCall(request, after);
-    return reached.size > 0 ? route.abort() : route.fallback();
-  });
-  return { lost, mend: () => void (isMended = true) };
-}
 
 async function arrive(person: Person): Promise<Tab> {
   const tab = await app.newDevice();
@@ -74,11 +49,11 @@ test.each([
 ])("SignUp_TheAnswerTo%sIsLost_IsFinishedByOneMorePress", async (method, after, words, button) => {
   const person = new Person();
   const tab = await arrive(person);
-  const { mend } = await lose(tab, method, after);
+  const line = await loseAnswer(tab, method, { after });
   await tab.chooseSecret(SECRET, CREATE);
   await tab.sees(words);
 
-  mend();
+  await line.repair();
   await tab.press(button);
 
   await tab.seesHeading("My items");
@@ -88,11 +63,11 @@ test.each([
 test.each(["Evaluate", "PutSlot"])("SignUp_TheAnswerTo%sIsLost_GoesOnByItself", async (method) => {
   const person = new Person();
   const tab = await arrive(person);
-  const { lost, mend } = await lose(tab, method);
+  const line = await loseAnswer(tab, method);
   await tab.chooseSecret(SECRET, CREATE);
-  await lost;
+  await line.lost();
 
-  mend();
+  await line.repair();
 
   await tab.seesHeading("My items");
   await expectOneResult(person, SECRET);
@@ -101,10 +76,10 @@ test.each(["Evaluate", "PutSlot"])("SignUp_TheAnswerTo%sIsLost_GoesOnByItself", 
 test("SignUp_AnotherSecretAtTheSecondTry_NamesTheEarlierOneWhichFinishesAlsoAfterTheIdleLock", async () => {
   const person = new Person();
   const tab = await arrive(person);
-  const { mend } = await lose(tab, "Deposit");
+  const line = await loseAnswer(tab, "Deposit");
   await tab.chooseSecret(SECRET, CREATE);
   await tab.sees(NOT_STORED);
-  mend();
+  await line.repair();
 
   await tab.chooseSecret(NEW_SECRET, CREATE);
   await tab.sees(EARLIER);
@@ -141,11 +116,11 @@ test.each([
   Object.assign(app.settings, ALL_LEVELS, { levels: ["service"] });
   const person = new Person();
   const tab = await arrive(person);
-  const { mend } = await lose(tab, method);
+  const line = await loseAnswer(tab, method);
   await tab.press(CREATE);
   await tab.sees(words);
 
-  mend();
+  await line.repair();
   await tab.press(button);
 
   await tab.sees(SERVICE_LINE);
@@ -157,25 +132,25 @@ test.each(["Change", "Open"])("SignUpWithAKeyFile_TheAnswerTo%sIsLost_IsFinished
   const person = new Person();
   const tab = await arrive(person);
   const { content } = await downloaded(tab, "Download my key");
-  const { mend } = await lose(tab, method, "Open");
+  const line = await loseAnswer(tab, method, { after: "Open" });
   await choose(tab, "Choose the key file", keyFile(content));
   await tab.sees(NOT_OPEN);
 
-  mend();
+  await line.repair();
   await tab.press("Try again");
 
   await tab.sees("Only you keep your key");
   await VaultClient.open(new Uint8Array(content), { ...(await person.vaultOptions()), createAccount: false });
 });
 
-async function changeSecretAndLose(person: Person, method: string, after?: string): Promise<[Tab, () => void]> {
+async function changeSecretAndLose(person: Person, method: string, after?: string): Promise<[Tab, BrokenLine]> {
   await person.settleIn();
   const tab = await (await app.newDevice()).enter(person, "#/protection/secret");
   await tab.trySecret(SECRET, "Continue");
   await tab.fill("New secret", "");
-  const { mend } = await lose(tab, method, after);
+  const line = await loseAnswer(tab, method, { after });
   await tab.chooseSecret(NEW_SECRET, "Change my secret");
-  return [tab, mend];
+  return [tab, line];
 }
 
 test.each([
@@ -183,9 +158,9 @@ test.each([
   ["Describe", "Deposit"],
 ])("ChangeSecret_TheAnswerTo%sIsLost_IsFinishedWithTheSameSecretOnly", async (method, after) => {
   const person = new Person();
-  const [tab, mend] = await changeSecretAndLose(person, method, after);
+  const [tab, line] = await changeSecretAndLose(person, method, after);
   await tab.sees(NOT_STORED);
-  mend();
+  await line.repair();
 
   await tab.chooseSecret(THIRD_SECRET, "Change my secret");
   await tab.sees(EARLIER);
@@ -197,10 +172,10 @@ test.each([
 
 test("ChangeSecret_TheAnswerToActivateIsLost_SaysThatUnlockingFinishesIt", async () => {
   const person = new Person();
-  const [tab, mend] = await changeSecretAndLose(person, "Activate");
+  const [tab, line] = await changeSecretAndLose(person, "Activate");
   await tab.sees("Unlocking with the new one finishes the change");
 
-  mend();
+  await line.repair();
   await person.recover(NEW_SECRET);
 
   await expectOneResult(person, NEW_SECRET);
@@ -220,13 +195,32 @@ test.each([
   await tab.press(/I have my key as a file/);
   await choose(tab, "Choose the key file", keyFile(root));
   await tab.sees(start ? "The former secret is not cancelled" : "The former secret stops working");
-  const { mend } = await lose(tab, "Deposit");
+  const line = await loseAnswer(tab, "Deposit");
   await tab.chooseSecret(NEW_SECRET, SAVE);
   await tab.sees(NOT_STORED);
 
-  mend();
+  await line.repair();
   await tab.press(SAVE);
 
   await tab.sees("Place of birth");
   await expectOneResult(person, NEW_SECRET, start);
+});
+
+test("ForgottenSecret_AFailedTryIsLeftAlone_LocksWhenIdle", async () => {
+  const [person, root] = [new Person(), makeRoot("custodians")];
+  await person.settleIn(root);
+  const tab = await arrive(person);
+  await tab.press("I can't get in");
+  await tab.press(/I have my key as a file/);
+  await choose(tab, "Choose the key file", keyFile(root));
+  await tab.sees("The former secret is not cancelled");
+  const line = await loseAnswer(tab, "Deposit");
+  await tab.chooseSecret(NEW_SECRET, SAVE);
+  await tab.sees(NOT_STORED);
+  await line.repair();
+
+  await tab.moveClock(16);
+
+  await tab.sees("This page locked itself");
+  await tab.seesNoMore(SAVE);
 });

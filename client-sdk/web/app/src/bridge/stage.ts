@@ -25,8 +25,6 @@ export interface NewUserStage {
   readonly name: "new";
   /** False after a fresh start, because the custodians keep an earlier key, and if the service keeps a locked one. */
   readonly mayUseService: boolean;
-  /** A try has failed, and the secret that is still in the form may already be valid. So the idle lock applies. */
-  readonly isBegun?: boolean;
 }
 
 export interface LockedStage {

@@ -1,5 +1,5 @@
 /** What the app does by itself while a person is signed in. */
-import { useEffect, useEffectEvent } from "react";
+import { useEffect, useEffectEvent, useSyncExternalStore } from "react";
 import { onActivity } from "./activity.js";
 import { hasDraft } from "./drafts.js";
 import { IDLE_MS, lock, onLockInOtherTab, topics, unkeptFiles, useTopic } from "./engine.js";
@@ -15,6 +15,9 @@ export const stayFromWarning = new Store<(() => void) | undefined>(undefined);
 /** Why this tab has locked itself, until it is open again. */
 export const lockReason = new Store<"idle" | "tab" | undefined>(undefined);
 
+/** Whether a form still has the new secret of a failed try. That secret may already be valid, so the idle lock applies. */
+export const hasTriedSecret = new Store(false);
+
 let lastInput = 0;
 
 /** When the open vault locks unless there is input, in Unix ms. */
@@ -29,8 +32,9 @@ export function lockTime(): number {
  */
 export function useAutomaticLock(hasKey: boolean): void {
   const { isEndedByOther } = useSite().login;
+  const isOn = useSyncExternalStore(hasTriedSecret.subscribe, hasTriedSecret.get) || hasKey;
   useEffect(() => {
-    if (!hasKey) {
+    if (!isOn) {
       return undefined;
     }
     // If the tab's record has opened the vault, nobody may be there.
@@ -70,7 +74,7 @@ export function useAutomaticLock(hasKey: boolean): void {
       clearInterval(timer);
       stayFromWarning.set(undefined);
     };
-  }, [hasKey, isEndedByOther]);
+  }, [isOn, isEndedByOther]);
 }
 
 /** Makes the browser ask before it leaves the page while work is running or unsaved, or while it may have the only copy of the key. */

@@ -61,7 +61,7 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   if (stage.name === "new" && !isFirstUse) {
     setIsFirstUse(true);
   }
-  useAutomaticLock(hasKey || (stage.name === "new" && stage.isBegun === true));
+  useAutomaticLock(hasKey);
   useLeaveWarning();
   useBackgroundPolling(async () => engine().sheetWatch.look());
   // The custodians show claims only to a fresh login. If this fails, unlocking looks again.

@@ -14,8 +14,8 @@ export interface BrokenLine {
 }
 
 export interface Loss {
-  /** So many calls of the method pass before the one whose answer is lost. */
-  readonly skip?: number;
+  /** The method that must have been called before. */
+  readonly after?: string;
   /** Delivers a call in place of the real server. */
   readonly deliver?: (call: Request) => Promise<unknown>;
 }
@@ -24,13 +24,15 @@ export interface Loss {
  * Loses the answer to the next call of a method, such as `Change`. If that call goes to several servers, it reaches each of them. The app's
  * own files still load.
  */
-export async function loseAnswer({ page }: Tab, method: string, { skip = 0, deliver }: Loss = {}): Promise<BrokenLine> {
+export async function loseAnswer({ page }: Tab, method: string, { after, deliver }: Loss = {}): Promise<BrokenLine> {
   const reached = new Map<string, Promise<unknown>>();
+  let isDue = after === undefined;
   async function handle(route: Route): Promise<void> {
     const call = route.request();
-    if (isCall(call, method) && skip-- <= 0 && !reached.has(call.url())) {
+    if (isDue && isCall(call, method) && !reached.has(call.url())) {
       reached.set(call.url(), deliver?.(call) ?? route.fetch());
     }
+    isDue ||= isCall(call, after);
     await reached.get(call.url());
     return reached.size > 0 ? route.abort() : route.fallback();
   }

@@ -12,7 +12,6 @@ export class Entrance {
   #session: Session | undefined;
   /** The secret, only while the key is endangered. */
   #secret: string | undefined;
-  #stage: Stage | undefined;
 
   /** @param onOpen It runs before the page hears that the key is back. The session is undefined if the app has no vault. */
   constructor(
@@ -129,8 +128,6 @@ export class Entrance {
       const { kind } = problemOf(thrown);
       if (!isSignUp || kind === "custody.hasKey" || kind === "custody.locked") {
         await (kind === "custody.lost" ? this.look() : this.prepare());
-      } else if (this.#stage?.name === "new") {
-        this.#show({ ...this.#stage, isBegun: true });
       }
       throw thrown;
     }
@@ -144,7 +141,6 @@ export class Entrance {
   }
 
   #show(stage: Stage): void {
-    this.#stage = stage;
     this.account.publish("stage", stage);
   }
 }
@@ -152,8 +148,8 @@ export class Entrance {
 /** What it means for this key that the vault did not open. */
 function troubleOf(kind: ProblemKind, { mayBeginVault, isSigningUp, record }: UnlockedAccount): ProblemKind {
   if (mayBeginVault) {
-    // A new person's vault only waits until enough custodians have confirmed the key.
-    return kind !== "vault.notFound" ? kind : isSigningUp ? "custody.tooFew" : "vault.missing";
+    // A new person's vault waits until enough custodians have confirmed the key. Unlocking asks them again.
+    return kind !== "vault.notFound" ? kind : isSigningUp ? "custody.severalKeys" : "vault.missing";
   }
   return record && (kind === "vault.notFound" || kind === "vault.rootIsChanging") ? "custody.severalKeys" : kind;
 }

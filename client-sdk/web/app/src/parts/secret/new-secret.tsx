@@ -1,6 +1,7 @@
 import { Dices } from "lucide-react";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { engine } from "../../page/engine.js";
+import { hasTriedSecret } from "../../page/guards.js";
 import { useLanguage, useTexts } from "../../page/language.js";
 import { type Action, useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
@@ -35,6 +36,10 @@ export function NewSecret({ label, action, onChosen, mistakeOf }: NewSecretProps
   const [checking, earlyCheck] = [useAction(), useAction()];
   const problem = checking.problem ?? earlyCheck.problem;
   const mistake = mistakeOf?.(secret) ?? (problem && words[problem.kind].join(". "));
+  useEffect(() => {
+    hasTriedSecret.set(action.problem !== undefined);
+    return () => hasTriedSecret.set(false);
+  }, [action.problem]);
 
   function change(typed: string): void {
     checking.clear();
