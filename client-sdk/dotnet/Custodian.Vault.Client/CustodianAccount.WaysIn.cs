@@ -18,7 +18,9 @@ public sealed partial class CustodianAccount
     /// generates a key. The vault can help to change a forgotten secret only for a generated key.
     /// </param>
     /// <param name="cancellation">Cancels.</param>
-    /// <exception cref="AccountException">The user is not new, the key is too short, or an earlier try had another secret.</exception>
+    /// <exception cref="AccountException">
+    /// <see cref="AccountProblem.NotNew"/>, <see cref="AccountProblem.ShortKey"/> or <see cref="AccountProblem.EarlierSecret"/>.
+    /// </exception>
     /// <exception cref="SeveralKeysException">
     /// Some nodes still hold parts of a former record, and refuse a new record. To enrol beside it, pass a free number from
     /// <see cref="StartsAsync"/> to <see cref="ChooseStart"/>.

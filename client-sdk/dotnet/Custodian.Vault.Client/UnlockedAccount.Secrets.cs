@@ -51,7 +51,9 @@ public sealed partial class UnlockedAccount
 
     /// <summary>Changes the secret. After a crash, the former secret or the new one unlocks, and the new one finishes the change.</summary>
     /// <returns>Whether the change is known to be finished. If not, the user keeps both secrets until the new one has unlocked.</returns>
-    /// <exception cref="AccountException">Call <see cref="ConfirmAsync"/> first, or an earlier try had another new secret.</exception>
+    /// <exception cref="AccountException">
+    /// <see cref="AccountProblem.NeedsSecret"/>: call <see cref="ConfirmAsync"/> first. Or <see cref="AccountProblem.EarlierSecret"/>.
+    /// </exception>
     /// <exception cref="SeveralKeysException">Another record may hold another key. Nothing was changed.</exception>
     public Task<bool> ChangeSecretAsync(ReadOnlySpan<char> newSecret, CancellationToken cancellation = default) =>
         WithSecretAsync(

@@ -60,7 +60,7 @@ internal sealed class AccountDevice : IAsyncDisposable
 
     internal int Start => ChosenStart ?? Notes.Read().Start ?? 0;
 
-    /// <summary>The record of a failed call. It is not saved, so that a user who forgets its secret can choose another later.</summary>
+    /// <summary>The record that a failed call of this account may have left.</summary>
     internal OwnRecord? Unfinished { get; set; }
 
     internal OwnRecord? OwnSignUp => RecordId.TryParse(Notes.Read().SignUp, out RecordId id) ? new(id) : null;

@@ -31,7 +31,7 @@ internal sealed record OwnRecord(RecordId Id, int? FreshStart = null)
             session.OnlyRecord = Id;
             using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation).ConfigureAwait(false);
 
-            // The Confirms activate the record. If they are lost too, the next try sends them again.
+            // The Confirms activate the record. If they are lost too, the next recovery sends them again.
             await recovered.Settlement.ConfigureAwait(false);
             return key is null || recovered.PrivateKey.FixedTimeEquals(key);
         }

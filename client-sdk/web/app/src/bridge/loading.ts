@@ -3,7 +3,7 @@
 /** If nothing arrives for so long, another try starts beside the former ones. After the last of these times, the load fails. */
 const PATIENCE_MS = [4000, 8000, 13_000];
 
-/** It counts the pieces of all files, because on a slow line one file waits for the other. */
+/** Counts the chunks received of all files, because on a slow line one download delays the others. */
 let arrivals = 0;
 const scripts = new Map<string, Promise<unknown>>();
 

@@ -22,7 +22,7 @@ export function keepFocus(): void {
       // The person has left the element, for example to select a text.
       last = undefined;
     } else if (usesKeyboard) {
-      // A banner or a toast may push the element out of view. But if both numbers have changed, the person has scrolled away from it.
+      // A banner or a toast may push the element out of view. But if its place changed with the scroll offset, the person scrolled.
       if (!shown || shown.top === last.getBoundingClientRect().top || shown.scrolled === scrolledAround(last)) {
         last.scrollIntoView({ block: "nearest" });
         shown = { top: last.getBoundingClientRect().top, scrolled: scrolledAround(last) };

@@ -14,9 +14,11 @@ export function NotLoaded(): ReactNode {
     kind === "newVersion" ? <Button onPress={() => location.reload()}>{t.reload}</Button> : <Button onPress={loadAgain}>{t.retry}</Button>;
   return (
     kind && (
-      <Notice tone="danger" title={title} actions={button}>
-        {nextStep}
-      </Notice>
+      <div className="not-loaded" data-react-aria-top-layer>
+        <Notice tone="danger" title={title} actions={button}>
+          {nextStep}
+        </Notice>
+      </div>
     )
   );
 }

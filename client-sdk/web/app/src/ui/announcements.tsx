@@ -7,7 +7,8 @@ import { spokenTitle } from "./title.js";
 
 /** Says each screen's title, and warns of the idle lock. The HTML attribute keeps an open dialog from disabling either. */
 export function Announcements(): ReactNode {
-  const [t, title] = [useTexts().lockWarning, useSyncExternalStore(spokenTitle.subscribe, spokenTitle.get)];
+  const t = useTexts().lockWarning;
+  const title = useSyncExternalStore(spokenTitle.subscribe, spokenTitle.get);
   const stay = useSyncExternalStore(stayFromWarning.subscribe, stayFromWarning.get);
   return (
     <div data-react-aria-top-layer>
@@ -21,7 +22,8 @@ export function Announcements(): ReactNode {
 
 /** It borrows the focus, so that one key answers it. */
 function LockWarning({ onStay }: { onStay: () => void }): ReactNode {
-  const [t, box] = [useTexts().lockWarning, useRef<HTMLDivElement>(null)];
+  const t = useTexts().lockWarning;
+  const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const [former, button] = [document.activeElement as HTMLElement | null, box.current?.querySelector("button")];
     button?.focus();

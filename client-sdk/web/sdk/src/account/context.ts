@@ -41,7 +41,7 @@ export class Context {
    * recovery has worked under it.
    */
   chosenStart: number | undefined;
-  /** The record of a failed call. It is only in memory, so that a user who forgets its secret can choose another after a restart. */
+  /** The record that a failed call of this account may have left, and its number if it is a fresh start. */
   unfinished: { readonly record: string; readonly freshStart?: number } | undefined;
 
   constructor(

@@ -37,7 +37,7 @@ export async function finishOwnRecord(
   const recovered = await custodians.recover(secret, { ...options, record, accept }).catch((thrown: unknown) => {
     throw thrown instanceof WrongSecretError ? new AccountError("earlierSecret", thrown) : thrown;
   });
-  // The Confirms activate the record. If they are lost too, the next try sends them again.
+  // The Confirms activate the record. If they are lost too, the next recovery sends them again.
   await recovered.settlement;
   recovered.dispose();
   return recovered.isAccepted;

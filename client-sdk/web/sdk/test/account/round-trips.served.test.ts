@@ -80,16 +80,18 @@ test("ReadAhead_UnlockingIsAlreadyDownloadingTheList_DoesNotDownloadItAgain", as
   const user = new User();
   await deviceOf(user).account.create(SECRET);
   const { network, account } = deviceOf(user);
-  const pass = Promise.withResolvers<void>();
+  let release!: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  // Open is held until the test makes the call "Release".
   const unlocking = network.takes(
     [{ Open: 1, Release: 1 }],
-    () => Promise.all([account.unlock(SECRET), pass.promise.then(() => network.pass("Release"))]),
+    () => Promise.all([account.unlock(SECRET), released.then(() => network.pass("Release"))]),
     (name) => name !== "Open" && name !== "Release",
   );
   await network.untilSeen({ Open: 1 });
 
   await account.readAhead();
-  pass.resolve();
+  release();
   const [{ vault }] = await unlocking;
   await vault.refresh();
 

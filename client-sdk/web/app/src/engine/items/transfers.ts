@@ -26,7 +26,7 @@ const HOLDING: readonly ProblemKind[] = [
   "notLoaded",
 ];
 
-/** The app does not lock itself while it is busy, so a pause must be long enough for the timer of a hidden tab, too. */
+/** The app locks itself only during a pause. So the longest one lasts a minute, which is how often a hidden tab's timer runs. */
 const LONGEST_PAUSE_MS = 60_000;
 
 /** Each write sends the whole index. So new items are filed this often, and after the last one. */

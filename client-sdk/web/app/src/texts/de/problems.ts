@@ -10,7 +10,7 @@ export const problemNotice: typeof english.problemNotice = {
     "Ihre Verbindung funktioniert, aber ein Server ist ausgefallen oder lässt diese App nicht zu. Nichts ist verloren. Wenn es so bleibt, sagen Sie es dem Support.",
   details: "Angaben für den Support",
   help: "Hilfe holen",
-  mayHaveChanged: "Vielleicht hat es trotzdem geklappt. Wenn Sie es noch einmal versuchen, geschieht es nicht doppelt.",
+  mayHaveChanged: "Vielleicht hat es trotzdem geklappt. Sie können es ohne Risiko noch einmal versuchen, wenn Sie nichts ändern.",
   clockAhead: (duration: string) => `Sie geht etwa ${duration} vor.`,
   clockBehind: (duration: string) => `Sie geht etwa ${duration} nach.`,
 };
@@ -107,7 +107,10 @@ export const problems: typeof english.problems = {
   ],
   "custody.noKey": ["Die Verwahrer haben keinen Schlüssel für Sie", "Prüfen Sie, ob Sie mit dem richtigen Konto angemeldet sind."],
   "custody.hasKey": ["Sie haben schon einen Schlüssel", "Entsperren Sie mit dem Geheimnis, das Sie dafür gewählt haben."],
-  "custody.earlierSecret": ["Geben Sie das Geheimnis Ihres früheren Versuchs ein", "Die Verwahrer haben es doch gespeichert."],
+  "custody.earlierSecret": [
+    "Geben Sie das Geheimnis Ihres früheren Versuchs ein",
+    "Die Verwahrer haben es doch gespeichert. Jedes andere kostet einen Versuch.",
+  ],
   "custody.notStored": ["Zu wenige Verwahrer haben den Schlüssel angenommen", "Nichts ist verloren. Versuchen Sie es in einigen Minuten."],
   "custody.severalKeys": [
     "Eine frühere Änderung wurde nicht beendet",

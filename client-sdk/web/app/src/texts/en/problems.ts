@@ -12,7 +12,7 @@ export const problemNotice = {
   serversFault: "Your connection works, but a server is down or refuses this app. Nothing is lost. If this lasts, tell support.",
   details: "Details for support",
   help: "Get help",
-  mayHaveChanged: "It may still have worked. If you try again, it will not happen twice.",
+  mayHaveChanged: "It may still have worked. You can safely try again, if you change nothing.",
   clockAhead: (duration: string) => `It is about ${duration} ahead.`,
   clockBehind: (duration: string) => `It is about ${duration} behind.`,
 };
@@ -77,7 +77,10 @@ export const problems: Record<ProblemKind, Pair> = {
   ],
   "custody.noKey": ["The custodians keep no key for you", "Check that you are signed in with the right account."],
   "custody.hasKey": ["You already have a key", "Unlock with the secret that you chose for it."],
-  "custody.earlierSecret": ["Type the secret from your earlier try", "The custodians have stored it after all, so it is the one to use."],
+  "custody.earlierSecret": [
+    "Type the secret from your earlier try",
+    "The custodians have stored it after all. Any other one costs an attempt.",
+  ],
   "custody.notStored": ["Too few custodians took the key", "Nothing is lost. Try again in a few minutes."],
   "custody.severalKeys": ["An earlier change did not finish", "Lock, and unlock with the newest secret that you chose. Then try again."],
   "custody.changed": ["Your key was changed on another device", "Lock, unlock with your present secret, and try again."],

@@ -102,7 +102,8 @@ function Page({ pdf, number, width, view }: { pdf: OpenPdf; number: number; widt
   const needsText = number <= PAGES_TO_READ || drawn !== undefined;
   useEffect(() => void (needsText && pdf.sandbox.read(number).then(setRead)), [pdf, number, needsText]);
   const { shape } = typeof drawn === "object" ? drawn : pdf;
-  const text = !read ? t.unread : (read.kind === "text" && read.text.trim()) || t.noText;
+  const textOf = (answer: Answer): string => (answer.kind === "text" ? answer.text.trim() || t.noText : t.brokenPage);
+  const text = read ? textOf(read) : !needsText && t.unread;
   return (
     <div ref={sheet} className="pdf-page" role="group" aria-label={t.page(number)} style={{ aspectRatio: 1 / shape }}>
       {isNear && <canvas ref={canvas} width={0} height={0} aria-hidden />}
