@@ -6,7 +6,7 @@ import { VaultClient } from "../../sdk/src/entries/vault.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";
 import { choose, downloaded } from "./harness/items.js";
-import { ALL_LEVELS, keyFile, SERVICE_LINE } from "./harness/levels.js";
+import { ALL_LEVELS, DEMO_CUSTODIANS, keyFile, SERVICE_LINE } from "./harness/levels.js";
 import { type BrokenLine, loseAnswer } from "./harness/lost-answer.js";
 import type { Tab } from "./harness/tab.js";
 
@@ -20,7 +20,7 @@ const NOT_OPEN = "Your vault does not open";
 const SERVICE_FAILS = "The service that keeps your key did not do that";
 const EARLIER = "Type the secret from your earlier try";
 
-const app = useApp();
+const app = useApp(DEMO_CUSTODIANS);
 
 async function arrive(person: Person): Promise<Tab> {
   const tab = await app.newDevice();
