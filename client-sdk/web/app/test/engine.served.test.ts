@@ -72,12 +72,12 @@ test("Transfers_AfterTwentyTriesInATunnel_GoOnByThemselvesWithinAMinute", async 
   const publish = (_: string, list: TransferList) => list.stored > 0 && onStored();
   const transfers = new Transfers(sessionOf(vault, publish));
   const { setTimeout: usual } = globalThis;
-  vi.stubGlobal("setTimeout", (goOn: () => void, ms: number) => {
+  vi.stubGlobal("setTimeout", (goOn: (...rest: unknown[]) => void, ms: number, ...rest: unknown[]) => {
     const isHeld = String(goOn).includes("#goOn");
     if (isHeld && pauses.push(ms) === 20) {
       line.repair();
     }
-    return usual(goOn, isHeld ? 0 : ms);
+    return usual(goOn, isHeld ? 0 : ms, ...rest);
   });
   line.cut([VAULT]);
 
