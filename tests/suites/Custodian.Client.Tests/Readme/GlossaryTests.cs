@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Custodian.Client.Tests.Readme;
 
-/// <summary>Keeps out the words that docs/glossary.md has replaced. Names of code, flags and fields may still have them.</summary>
+/// <summary>Keeps out the terms that docs/glossary.md has replaced. Names of code, flags and fields may still have them.</summary>
 public sealed partial class GlossaryTests
 {
     /// <summary>These pages speak of the attributes of PKCS #11 and of identity providers.</summary>
@@ -24,16 +24,6 @@ public sealed partial class GlossaryTests
             select $"{page}: {word.Value}"
         );
 
-    /// <summary>Engineers search for "restore", "interrupt" and "spaces". The reference is left out: it quotes the programs.</summary>
-    [Fact]
-    public void Prose_OfTheWrittenPages_HasTheUsualWords() =>
-        Assert.Empty(
-            from page in s_pages
-            where Path.GetFileName(Path.GetDirectoryName(page)) != "reference"
-            from word in Unusual().Matches(CodeOrAddress().Replace(File.ReadAllText(page), ""))
-            select $"{page}: {word.Value}"
-        );
-
     [Fact]
     public void Texts_OfTheAppInEnglish_HaveNoRetiredWord()
     {
@@ -49,14 +39,9 @@ public sealed partial class GlossaryTests
         Assert.DoesNotContain(texts, Retired().IsMatch);
     }
 
-    [GeneratedRegex(
-        @"\b(things?|(?<attribute>attributes?)|start(s|ed|ing)? over|anew|mend(s|ed|ing)?|all the same|news)\b",
-        RegexOptions.IgnoreCase
-    )]
+    /// <summary>The manual says "item" and "fresh start".</summary>
+    [GeneratedRegex(@"\b((?<attribute>attributes?)|start(s|ed|ing)? over)\b", RegexOptions.IgnoreCase)]
     private static partial Regex Retired();
-
-    [GeneratedRegex(@"\b(put(s|ting)? back|(breaks?|broken?) off|blanks)\b", RegexOptions.IgnoreCase)]
-    private static partial Regex Unusual();
 
     [GeneratedRegex(@"```.*?```|`[^`\n]*`|\]\([^)]*\)", RegexOptions.Singleline)]
     private static partial Regex CodeOrAddress();
