@@ -5,25 +5,20 @@ set -euo pipefail
 usage() {
   cat <<'TXT'
 tests/long.sh [STAGE...] [--full] [--no-build]    runs these stages; without a name, all of them
-tests/long.sh --oldest MINUTES [--full]           runs the stages whose last pass is oldest, for about so many minutes
 tests/long.sh [PART...] [--full] --filter TEXT    runs only these tests, as a stage would; see tests/run.sh --help
-tests/long.sh --list                              names the stages, with their minutes and what each one tests
+tests/long.sh --list                              names the stages, with their rough minutes and what each one tests
 
 The stages run the slow tests that the gate leaves out, and the searches at a larger size. After a stage has failed, the next one runs.
 The run ends with a table, and with the command that repeats the stages that have not passed. Exit status 0 only if every stage has passed.
 
-If all your changes are committed, each pass is written to tests/passes.txt. --oldest chooses by the commits and minutes in that file, and
-counts a stage without a pass as 20 minutes. The oldest stage runs even if it takes longer than MINUTES, which leave out the build.
-
   STAGE              a name from --list. Its first word, such as web, stands for all stages that begin with it
-  --full             runs every case, and the gate's slow tests too. Without it, the cases of the largest searches take turns
-  --no-build         does not build the solution and the web app first, and notes no pass
+  --full             runs every case, and the gate's slow tests too. Without it, the seed chooses a third of the largest searches
+  --no-build         does not build the solution and the web app first
   --help             this text
 
-  TESTS_SEED=N       the seed. Default: for a stage, one more than that of its last pass; with --filter, a random one
+  TESTS_SEED=N       repeats the cases of a run that has printed this seed. Default: a random seed
   TESTS_SEARCH_S=N   a random search ends after so many seconds, or after its highest number of rounds. Default 5; with --full, 15
                      The stage fuzzing gives each parser so many seconds. Default 20; with --full, 60
-                     A run with this variable notes no pass
 TXT
 }
 
@@ -36,9 +31,6 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
 # shellcheck source=lib/stages.sh
 . "$here/lib/stages.sh"
-# shellcheck source=lib/passes.sh
-. "$here/lib/passes.sh"
-read_passes
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TESTS_EFFORT=long
 arguments=()
@@ -46,11 +38,12 @@ for argument in "$@"; do
   if [ "$argument" = --full ]; then TESTS_EFFORT=full; else arguments+=("$argument"); fi
 done
 set -- "${arguments[@]}"
-[[ " $* " != *" --filter "* ]] || TESTS_SEED=${TESTS_SEED:-$RANDOM} exec bash "$here/run.sh" "$@"
-[[ ${TESTS_SEED:-1} =~ ^[1-9][0-9]{0,8}$ ]] || refuse "TESTS_SEED must be a number from 1 to 999999999"
+seed=${TESTS_SEED:-$((RANDOM + 1))}
+[[ $seed =~ ^[1-9][0-9]{0,8}$ ]] || refuse "TESTS_SEED must be a number from 1 to 999999999"
+[[ " $* " != *" --filter "* ]] || TESTS_SEED=$seed exec bash "$here/run.sh" "$@"
 
 list_stages() {
-  for stage in "${stages[@]}"; do printf '%-22s %3s min  %s\n' "$stage" "${minutes[$stage]:--}" "${description[$stage]}"; done
+  for stage in "${stages[@]}"; do printf '%-22s %3s min  %s\n' "$stage" "${minutes[$stage]}" "${description[$stage]}"; done
 }
 
 chosen=() builds=yes
@@ -59,11 +52,6 @@ while [ $# -gt 0 ]; do
     --help | -h) usage && exit 0 ;;
     --list) list_stages && exit 0 ;;
     --no-build) builds= ;;
-    --oldest)
-      [[ ${2:-} =~ ^[1-9][0-9]{0,5}$ ]] || refuse "--oldest needs a whole number of minutes"
-      mapfile -t -O ${#chosen[@]} chosen < <(oldest_within "$2")
-      shift
-      ;;
     -*) refuse "there is no option $1" ;;
     *)
       mapfile -t named < <(printf '%s\n' "${stages[@]}" | awk -F- -v name="${1,,}" '$0 == name || $1 == name')
@@ -87,21 +75,17 @@ work=$(mktemp -d -t custodian-long.XXXXXX)
 export TESTS_DEBIAN_BASES="$work/built/debian"
 declare -A result seconds
 
-# A pass counts only if the checkout is one commit from the build to the stage's end, and if no variable has weakened the stage.
-commit=
-[[ -z $builds || -n ${TESTS_SEARCH_S:-}${TESTS_RECORD:-} ]] || commit=$(clean_commit)
-[ -n "$commit" ] || echo "warning: no pass will be noted; commit first, and leave out --no-build, TESTS_SEARCH_S and TESTS_RECORD"
 echo "these stages will run:"
-for stage in "${chosen[@]}"; do echo "  $stage ($(minutes_of "$stage") min)"; done
+for stage in "${chosen[@]}"; do echo "  $stage (about ${minutes[$stage]} min)"; done
 
 # Runs a stage, and notes its result. A stage that cannot run here ends with the status 77, and its last line says why.
 run_stage() {
-  local stage=$1 started=$SECONDS log="$work/$1.log" status seed=-
-  [ -z "${has_seed[$stage]:-}" ] || seed=${TESTS_SEED:-$(next_seed "$stage")}
+  local stage=$1 started=$SECONDS log="$work/$1.log" status stage_seed=1
+  [ -z "${has_seed[$stage]:-}" ] || stage_seed=$seed
   echo "$stage${has_seed[$stage]:+, with the seed $seed}: ${description[$stage]}"
   # In a condition, bash would go on after a command of the stage has failed.
   set +e
-  (set -e && TESTS_SEED=${seed/-/1} ${command[$stage]}) >"$log" 2>&1 </dev/null
+  (set -e && TESTS_SEED=$stage_seed ${command[$stage]}) >"$log" 2>&1 </dev/null
   status=$?
   set -e
   seconds[$stage]=$((SECONDS - started))
@@ -111,12 +95,6 @@ run_stage() {
     *) result[$stage]=FAILED && tail -n 60 "$log" | sed 's/^/  /' ;;
   esac
   row_of "$stage"
-  [ "$status" -eq 0 ] || return 0
-  if [ -n "$commit" ] && [ "$(clean_commit)" = "$commit" ]; then
-    note_pass "$stage" "$commit" $(((seconds[$stage] + 59) / 60)) "$seed"
-  else
-    echo "  tests/passes.txt does not get this pass, because the run did not build and test a commit with the usual settings"
-  fi
 }
 
 row_of() {
@@ -137,7 +115,7 @@ end() {
   if [ ${#left[@]} -eq 0 ]; then rm -rf "$work" && exit 0; fi
   echo "the logs are in $work. To go on with the stages that have not passed:"
   [ "$TESTS_EFFORT" != full ] || left+=(--full)
-  echo "  ${TESTS_SEED:+TESTS_SEED=$TESTS_SEED }tests/long.sh ${left[*]}"
+  echo "  TESTS_SEED=$seed tests/long.sh ${left[*]}"
   exit 1
 }
 

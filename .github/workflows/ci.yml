@@ -28,8 +28,6 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-          # .ci/run counts the commits since each stage has passed.
-          fetch-depth: 0
       - name: Build the dev container
         run: docker build --tag custodian-dev .devcontainer
       # Tests trace their servers, and mount small and failing disks. That needs privileges.

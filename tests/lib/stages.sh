@@ -1,94 +1,95 @@
-# Sourced by tests/long.sh and tests/lib/selection.sh: the stages, in their order. If a stage grows past 20 minutes, split it.
+# Sourced by tests/long.sh and tests/lib/selection.sh: the stages, in their order. MINUTES is about how long a stage takes on two idle
+# processors. If a stage grows past 20 minutes, split it.
 # shellcheck shell=bash disable=SC2034,SC2154
 
 stages=()
-declare -A description command has_seed tags
+declare -A minutes description command has_seed tags
 
-# fixed NAME DESCRIPTION COMMAND: a stage that runs the same cases every time.
+# fixed NAME MINUTES DESCRIPTION COMMAND: a stage that runs the same cases every time.
 fixed() {
   stages+=("$1")
-  description[$1]=$2 command[$1]=$3
+  minutes[$1]=$2 description[$1]=$3 command[$1]=$4
 }
 
-# seeded NAME DESCRIPTION COMMAND: a stage whose cases depend on the seed.
+# seeded NAME MINUTES DESCRIPTION COMMAND: a stage whose cases depend on the seed.
 seeded() {
   fixed "$@"
   has_seed[$1]=yes
 }
 
-# tagged PART NAME DESCRIPTION [COMMAND]: a stage with the tests of a part that have its name as their tag. The last stage of a part also
-# runs the tests without a tag, because their searches grow there, and get a new seed.
+# tagged PART NAME MINUTES DESCRIPTION [COMMAND]: a stage with the tests of a part that have its name as their tag. The last stage of a part
+# also runs the tests without a tag, because their searches grow there, and get a new seed.
 tagged() {
-  seeded "$2" "$3" "${4:-run_tagged $1}"
+  seeded "$2" "$3" "$4" "${5:-run_tagged $1}"
   tags[$1]+=" $2"
 }
 
-tagged client client "the SDK and custody, with their parsers under mutated input" "run_tagged client cli"
+tagged client client 6 "the SDK and custody, with their parsers under mutated input" "run_tagged client cli"
 tags[cli]=${tags[client]}
-seeded fuzzing "our own C# parsers, fuzzed by coverage" fuzzing
-tagged node node "a node's code, over SQLite and PostgreSQL"
-tagged vault vault "the vault, also killed at each durable step"
-tagged hsm hsm-memory "the memory of a node and of its HSM's process, over 200,000 evaluations"
-tagged hsm hsm-rest "the HSM's code, with every error of every call"
+seeded fuzzing 3 "our own C# parsers, fuzzed by coverage" fuzzing
+tagged node node 5 "a node's code, over SQLite and PostgreSQL"
+tagged vault vault 5 "the vault, also killed at each durable step"
+tagged hsm hsm-memory 6 "the memory of a node and of its HSM's process, over 200,000 evaluations"
+tagged hsm hsm-rest 12 "the HSM's code, with every error of every call"
 
-tagged model model-changes "every state of two devices that change or delete a key"
-tagged model model-given "every state of a change, while a second device uses the new secret"
-tagged model model-browser "every state of the browser's client"
-tagged model model-rest "the bound on guesses, and the other states of clients, witnesses, recovery sheets and the store"
+tagged model model-changes 3 "every state of two devices that change or delete a key"
+tagged model model-given 1 "every state of a change, while a second device uses the new secret"
+tagged model model-browser 3 "every state of the browser's client"
+tagged model model-rest 9 "the bound on guesses, and the other states of clients, witnesses, recovery sheets and the store"
 
-fixed proof "z3 proves the compiled field arithmetic of P-256, and finds each dropped carry" proof
-fixed timing "times that depend on a secret; a benchmark, which fails only if it misses its control's leak" evidence
+fixed proof 2 "z3 proves the compiled field arithmetic of P-256, and finds each dropped carry" proof
+fixed timing 3 "times that depend on a secret; a benchmark, which fails only if it misses its control's leak" evidence
 
-fixed mutation-formats "small changes to Shamir, OPRF, keys, envelope and header, which tests must notice" mutation
-fixed mutation-curve "the same for a sample of the curve's lines" mutation
-fixed mutation-argon2 "the same for a sample of Argon2id's lines" mutation
-fixed mutation-node "the same for a node's rules" mutation
-fixed mutation-retirement "the same for RetirementRule" mutation
-fixed mutation-walk "the same for WalkRule" mutation
+fixed mutation-formats 16 "small changes to Shamir, OPRF, keys, envelope and header, which tests must notice" mutation
+fixed mutation-curve 7 "the same for a sample of the curve's lines" mutation
+fixed mutation-argon2 6 "the same for a sample of Argon2id's lines" mutation
+fixed mutation-node 6 "the same for a node's rules" mutation
+fixed mutation-retirement 2 "the same for RetirementRule" mutation
+fixed mutation-walk 3 "the same for WalkRule" mutation
 
-tagged endtoend endtoend-crashes "clients and nodes killed at every call"
-tagged endtoend endtoend-hostile "floods, slow connections and mutated calls"
-tagged endtoend endtoend-attacks "lying nodes, thieves and races"
-tagged endtoend endtoend-promotions "replicas, while a standby of PostgreSQL is promoted"
-tagged endtoend endtoend-failover "replicas, while they, PostgreSQL and S3 are killed, frozen and restored"
-tagged endtoend endtoend-notices "mails and webhooks, while servers and replicas are killed and the mail server is frozen"
-tagged endtoend endtoend-hsm "nodes on a TPM and on KMS; an HSM that is killed, stopped and starved under load"
-tagged endtoend endtoend-keys "a node's keys: rotated, adopted, retired and cloned"
-tagged endtoend endtoend-restores "restores, witnesses, and faults of a node's disk"
-tagged endtoend endtoend-disks "disks that lose writes, freeze, fill up or lose power; needs root"
-tagged endtoend endtoend-node "the operators' other commands, and overload"
-tagged endtoend endtoend-rest "what users do, broken connections, secrets in memory, and released data"
+tagged endtoend endtoend-crashes 4 "clients and nodes killed at every call"
+tagged endtoend endtoend-hostile 5 "floods, slow connections and mutated calls"
+tagged endtoend endtoend-attacks 4 "lying nodes, thieves and races"
+tagged endtoend endtoend-promotions 6 "replicas, while a standby of PostgreSQL is promoted"
+tagged endtoend endtoend-failover 8 "replicas, while they, PostgreSQL and S3 are killed, frozen and restored"
+tagged endtoend endtoend-notices 1 "mails and webhooks, while servers and replicas are killed and the mail server is frozen"
+tagged endtoend endtoend-hsm 4 "nodes on a TPM and on KMS; an HSM that is killed, stopped and starved under load"
+tagged endtoend endtoend-keys 2 "a node's keys: rotated, adopted, retired and cloned"
+tagged endtoend endtoend-restores 2 "restores, witnesses, and faults of a node's disk"
+tagged endtoend endtoend-disks 1 "disks that lose writes, freeze, fill up or lose power; needs root"
+tagged endtoend endtoend-node 2 "the operators' other commands, and overload"
+tagged endtoend endtoend-rest 5 "what users do, broken connections, secrets in memory, and released data"
 
-tagged web web-browsers "the main story in Firefox and WebKit, and the SDK in an app's web view"
-tagged web web-orca "what the screen reader Orca says at sign-up and unlocking, to an heir, and of a PDF" web_orca
-tagged web web-extension "the browser extension in Chromium and Firefox, also after a break-in at the app's host"
-tagged web web-release "older versions' browser profiles, databases and key replacements; the story of recovery sheets" web_release
-tagged web web-theft "the steps after a theft, interrupted at each one"
-tagged web web-moves "moves to another holder of the key, interrupted at each step"
-tagged web web-large "large and many files, and the site's reproducible build"
-tagged web years "twenty years in which custodians leave and restore backups, until the service closes; also with 1.3 and 1.5" years
-tagged web web-entrance "every way into a vault: secret, passkey and key file"
-tagged web web-sheets "recovery sheets, for their owners and their holders"
-tagged web web-demo "the demo, and the shorter stories over several years"
-tagged web web-runtimes "the SDK under Metro, esbuild, webpack and pnpm, and in Bun, Deno, and Node 24 and 26" web_runtimes
-tagged web web-lines "the app when answers are lost, files hang, or a portal answers"
-tagged web web-rest "the other stories in Chromium, and the SDK"
+tagged web web-browsers 3 "the main story in Firefox and WebKit, and the SDK in an app's web view"
+tagged web web-orca 3 "what the screen reader Orca says at sign-up and unlocking, to an heir, and of a PDF" web_orca
+tagged web web-extension 4 "the browser extension in Chromium and Firefox, also after a break-in at the app's host"
+tagged web web-release 7 "older versions' browser profiles, databases and key replacements; the story of recovery sheets" web_release
+tagged web web-theft 7 "the steps after a theft, interrupted at each one"
+tagged web web-moves 4 "moves to another holder of the key, interrupted at each step"
+tagged web web-large 4 "large and many files, and the site's reproducible build"
+tagged web years 14 "twenty years in which custodians leave and restore backups, until the service closes; also with 1.3 and 1.5" years
+tagged web web-entrance 6 "every way into a vault: secret, passkey and key file"
+tagged web web-sheets 3 "recovery sheets, for their owners and their holders"
+tagged web web-demo 10 "the demo, and the shorter stories over several years"
+tagged web web-runtimes 2 "the SDK under Metro, esbuild, webpack and pnpm, and in Bun, Deno, and Node 24 and 26" web_runtimes
+tagged web web-lines 3 "the app when answers are lost, files hang, or a portal answers"
+tagged web web-rest 8 "the other stories in Chromium, and the SDK"
 
-seeded quickstarts "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
-fixed networks "dead addresses, slow lines and name servers, and proxies, in network namespaces; needs root" networks
-fixed fresh-trials "the quick start and the demo, in a Debian that has only .NET and Node.js; needs root" fresh_machine
-fixed fresh-tests "tests/run.sh in such a Debian; needs root" fresh_machine
-fixed platforms "the SDK and custody on Windows (Wine), on arm64 (QEMU), and without TLS 1.3" platforms
-fixed github "the linters of the files for GitHub" github
-fixed upgrade "nodes of version 1.0, upgraded one at a time and rolled back" upgrade
-fixed released-custody "the custody of version 1.1, at today's vault" released_custody
-fixed released-sheets "the custody of version 1.2, at a vault that recovery sheets have opened" released_sheets
-fixed release "a release with its packages and its manual, and these files in the hands of their users" release_folder
-fixed native "custody as a native program, and a trimmed and a native app from the packages" native
-fixed debian "the Debian packages under systemd; needs root" "with_packages debian.sh"
-fixed organisation "the operators' pages, command by command, on eight systems; needs root" organisation
-fixed container "the container images, with the Kubernetes manifests; needs root" "with_packages container.sh"
-fixed machine "a node on a kernel's TPM in a virtual machine, through a power cut; needs root" "with_packages machine.sh"
+seeded quickstarts 1 "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
+fixed networks 7 "dead addresses, slow lines and name servers, and proxies, in network namespaces; needs root" networks
+fixed fresh-trials 7 "the quick start and the demo, in a Debian that has only .NET and Node.js; needs root" fresh_machine
+fixed fresh-tests 12 "tests/run.sh in such a Debian; needs root" fresh_machine
+fixed platforms 4 "the SDK and custody on Windows (Wine), on arm64 (QEMU), and without TLS 1.3" platforms
+fixed github 1 "the linters of the files for GitHub" github
+fixed upgrade 1 "nodes of version 1.0, upgraded one at a time and rolled back" upgrade
+fixed released-custody 3 "the custody of version 1.1, at today's vault" released_custody
+fixed released-sheets 1 "the custody of version 1.2, at a vault that recovery sheets have opened" released_sheets
+fixed release 18 "a release with its packages and its manual, and these files in the hands of their users" release_folder
+fixed native 10 "custody as a native program, and a trimmed and a native app from the packages" native
+fixed debian 8 "the Debian packages under systemd; needs root" "with_packages debian.sh"
+fixed organisation 8 "the operators' pages, command by command, on eight systems; needs root" organisation
+fixed container 2 "the container images, with the Kubernetes manifests; needs root" "with_packages container.sh"
+fixed machine 7 "a node on a kernel's TPM in a virtual machine, through a power cut; needs root" "with_packages machine.sh"
 
 # The commands run with the name of their stage in $stage, and with TESTS_EFFORT and TESTS_SEED.
 
@@ -151,7 +152,7 @@ released_sheets() {
   TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tests endtoend --filter SheetStoryTests
 }
 
-# The variants take turns, two in each pass.
+# The seed chooses two of the variants.
 quickstarts() {
   local variants=(quickstart.sh 'quickstart.sh --postgres' 'quickstart.sh --hsm tpm') at words
   variants+=('vault.sh --postgres' vault.sh 'quickstart.sh --hsm tpm --postgres')

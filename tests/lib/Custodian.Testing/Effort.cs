@@ -49,7 +49,7 @@ internal static class Effort
         return IsLong ? cases : [.. cases.OrderBy(_ => draws.Next(int.MaxValue)).Take(count)];
     }
 
-    /// <summary>Every third case, or all with <c>--full</c>. A stage's seed grows by one with each pass, so three passes have all.</summary>
+    /// <summary>Every third case, or all with <c>--full</c>. Three consecutive seeds cover all cases.</summary>
     internal static IEnumerable<T> Turn<T>(IEnumerable<T> cases) => cases.Where((_, index) => IsFull || index % 3 == Seed % 3);
 
     private static int? NumberIn(string variable) =>
