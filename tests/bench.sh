@@ -11,7 +11,7 @@ ratios. Writes them to bench.json beside README.md, with the machine and the ver
 from Debian packages, and SeaweedFS, moto and Node 24 from conda-forge. If a program is missing, its rows say that they were skipped. It
 takes about an hour, and 3 GB of disk while it runs. Nothing else should run at the same time.
 
-  --runs N      measure everything N times, and then print the median of the runs with their range; docs/performance.md needs 3
+  --runs N      measure everything N times, and then print the median of the runs with their range
   --only NAME   run only this benchmark; can be repeated:
                   saturated   Evaluate with 64 callers against the bare module, and whole recoveries against tang
                   evaluate    Evaluate on an idle node, against its parts
@@ -35,7 +35,7 @@ takes about an hour, and 3 GB of disk while it runs. Nothing else should run at 
                   replicas    Evaluate over PostgreSQL against SQLite: idle, with 64 callers, and with two replicas
                   s3          a vault's upload and download through S3, against the S3 client alone
                   browser     the web app in Chromium: unlocking, 10,000 items, a drop of files, and memory; Argon2id in Node 24
-                  distance    open the web app, unlock and sign up at 200 ms and 10 Mbit/s, against version 1.5
+                  distance    open the web app, unlock and sign up at 200 ms and 10 Mbit/s
   --help        this text
 
 The median decides whether a goal is met. Exit status 0 if everything was measured, even if goals were missed.
@@ -123,7 +123,6 @@ measure() {
     programs+=(--native "$folder/custody" --tool "$folder/tool/custody")
   fi
   if wants browser || wants distance; then prepare_browser >&2; fi
-  if wants distance; then BENCH_RELEASE=$("$here/release.sh" c9ee7337) && export BENCH_RELEASE; fi
   start_servers >&2
   "$here/tools/Custodian.Benchmarks/bin/Release/net10.0/Custodian.Benchmarks" compare --runs "$runs" "${only[@]}" "${programs[@]}" \
     --json "$root/bench.json"

@@ -17,11 +17,10 @@ import { APP } from "../../../sdk/test/harness/servers.js";
 import { realm } from "../../../sdk/test/harness/user.js";
 import { PATIENCE_MS } from "./app.js";
 import { ALL_LEVELS } from "./levels.js";
-import { BUILT, serveApp, usualSettings } from "./site.js";
+import { serveApp, usualSettings } from "./site.js";
 import { Tab } from "./tab.js";
 
 interface Options {
-  readonly built?: string;
   readonly settings?: object;
   /** Runs before each request is delivered. A name is such as `Open`, `preflight Open`, `warm-up Open` or `engine.worker.js`. */
   readonly pass?: (name: string) => Promise<void>;
@@ -38,18 +37,14 @@ export async function listen(server: Server): Promise<number> {
 }
 
 /** Returns a function that starts the browser, or restarts it with the same profile. */
-export async function relayedApp({ built = BUILT, settings, pass, via = async (port) => port }: Options): Promise<() => Promise<Tab>> {
+export async function relayedApp({ settings, pass, via = async (port) => port }: Options): Promise<() => Promise<Tab>> {
   const tls = { key: readFileSync(join(realm.folder, "tls.key")), cert: readFileSync(join(realm.folder, "tls.pem")) };
   let text = JSON.stringify({ ...usualSettings(), ...ALL_LEVELS, ...settings });
   for (const { address } of [...realm.set.nodes, realm.vault]) {
     const port = await via(await listen(createSecureServer(tls, relayTo(address, pass) as never)), true);
     text = text.replaceAll(`"${address}"`, `"https://127.0.0.1:${port}"`);
   }
-  const site = await serveApp(
-    () => JSON.parse(text),
-    undefined,
-    () => built,
-  );
+  const site = await serveApp(() => JSON.parse(text));
   const port = await via(await listen(createServer({ keepAliveTimeout: 0 }, relayTo(`http://127.0.0.1:${site.port}`, pass))), false);
   const folder = await mkdtemp(join(realm.folder, "profile-"));
   let profile: BrowserContext | undefined;

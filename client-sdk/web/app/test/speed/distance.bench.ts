@@ -1,26 +1,23 @@
-/** What a person on another continent waits for, with this build and with the app of the release in the folder BENCH_RELEASE. */
+/** What a person on another continent waits for. */
 import { connect, createServer, type Socket } from "node:net";
-import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { test } from "vitest";
 import { Person, SECRET } from "../../../sdk/test/harness/person.js";
 import { listen, relayedApp } from "../harness/relayed-app.js";
-import { BUILT } from "../harness/site.js";
 import type { Tab } from "../harness/tab.js";
 import { HOUR_MS } from "./measuring.js";
-import { compare } from "./rows.js";
+import { state } from "./rows.js";
 
-const RELEASE = process.env.BENCH_RELEASE;
-const ROUNDS = 3;
+const ROUNDS = 5;
 const ROUND_TRIP_MS = 200;
 const BYTES_PER_MS = 10_000 / 8;
 const TYPING_MS = 4000;
 
 const ROWS = {
-  open: { ours: "open the app, until the secret can be typed" },
-  unlock: { ours: "from Unlock to a list of 20 items", reach: 0.7 },
-  "filled in": { ours: "the same, if a password manager fills in the secret and submits it" },
-  "sign up": { ours: "sign up, with an address for alerts", reach: 0.7 },
+  open: "open the app, until the secret can be typed",
+  unlock: "from Unlock to a list of 20 items",
+  "filled in": "the same, if a password manager fills in the secret and submits it",
+  "sign up": "sign up, with an address for alerts",
 };
 type Times = Record<keyof typeof ROWS, number>;
 
@@ -91,8 +88,8 @@ async function timeVisit(tab: Tab, typingMs: number): Promise<{ open: number; un
   return { open: open!, unlock };
 }
 
-async function measure(built: string): Promise<Times> {
-  const [person, restart] = [new Person(), await relayedApp({ built, via, settings: { stretching: undefined } })];
+async function measure(): Promise<Times> {
+  const [person, restart] = [new Person(), await relayedApp({ via, settings: { stretching: undefined } })];
   const first = await restart();
   const signUp = await timeSignUp(first, person);
   await (await person.recover()).putBatch(Array.from({ length: 20 }, (_, at) => ({ data: "text", card: { name: `Item ${at}` } })));
@@ -105,15 +102,14 @@ async function measure(built: string): Promise<Times> {
   return { ...typed, "filled in": filled.unlock, "sign up": signUp };
 }
 
-test.runIf(RELEASE)("at 200 ms and 10 Mbit/s", { timeout: HOUR_MS }, async () => {
-  const rounds: [Times, Times][] = [];
+test("at 200 ms and 10 Mbit/s", { timeout: HOUR_MS }, async () => {
+  const rounds: Times[] = [];
   // The first round warms up the servers.
-  await measure(BUILT);
+  await measure();
   for (let round = 0; round < ROUNDS; round++) {
-    rounds.push([await measure(BUILT), await measure(join(RELEASE!, "app"))]);
+    rounds.push(await measure());
   }
   for (const name of Object.keys(ROWS) as (keyof Times)[]) {
-    const pairs = rounds.map(([ours, theirs]): [number, number] => [ours[name], theirs[name]]);
-    compare({ name: `distance: ${name}`, unit: "ms", against: "version 1.5", ...ROWS[name] }, ...pairs);
+    state({ name: `distance: ${name}`, unit: "s", ours: ROWS[name] }, ...rounds.map((times) => times[name] / 1000));
   }
 });

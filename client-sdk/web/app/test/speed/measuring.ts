@@ -60,8 +60,8 @@ export async function timeUnlock(tab: Tab): Promise<number> {
 }
 
 /** The app's own worker for Argon2id, with its start. */
-export async function timeArgon2id(page: Page, built = BUILT): Promise<number> {
-  const file = readdirSync(join(built, "assets")).find((name) => name.startsWith("argon2id.worker"));
+export async function timeArgon2id(page: Page): Promise<number> {
+  const file = readdirSync(join(BUILT, "assets")).find((name) => name.startsWith("argon2id.worker"));
   return page.evaluate(
     ({ file, cost }) =>
       new Promise<number>((resolve) => {
