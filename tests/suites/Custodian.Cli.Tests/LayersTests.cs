@@ -1,6 +1,6 @@
 using Custodian.Cli.Commands;
 
-namespace Custodian.Client.Tests.Cli;
+namespace Custodian.Cli.Tests;
 
 /// <summary>Checks the order of the command's folders.</summary>
 public sealed class LayersTests

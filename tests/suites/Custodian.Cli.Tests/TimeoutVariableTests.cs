@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
-using Custodian.Cli;
 using Custodian.Cli.Commands;
 using Custodian.Vault;
 
-namespace Custodian.Client.Tests.Cli;
+namespace Custodian.Cli.Tests;
 
 /// <summary>Tests <c>CUSTODY_TIMEOUT</c>.</summary>
 public sealed class TimeoutVariableTests

@@ -2,7 +2,7 @@ using System.CommandLine;
 using Custodian.Cli.Commands;
 using Custodian.Cli.Commands.Parsing;
 
-namespace Custodian.Client.Tests.Reference;
+namespace Custodian.Cli.Tests.Reference;
 
 /// <summary>Compares the help of <c>custody</c> with its page in docs/reference.</summary>
 public sealed class ReferenceTests
@@ -10,7 +10,7 @@ public sealed class ReferenceTests
     [Fact]
     public void Help_OfEveryCommand_IsAsOnItsPage()
     {
-        using Cli.Console console = new();
+        using Console console = new();
 
         new CommandPage("custody", "cli", () => CustodyCommand.Build(console.CommandEnvironment()), DetailsOf).AssertIsRecorded();
     }

@@ -1,4 +1,4 @@
-namespace Custodian.Client.Tests.Cli;
+namespace Custodian.Cli.Tests.Scenarios;
 
 /// <summary>The errors of <c>custody</c> that mean the same as a failure in account-v1.json.</summary>
 internal static class AccountFailures

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using Custodian.Client.Tests.Unlocking;
 using Custodian.Vault;
 
-namespace Custodian.Client.Tests.Cli;
+namespace Custodian.Cli.Tests.Scenarios;
 
 /// <summary>
 /// Plays the steps of account-v1.json with the commands that the manual names for them. Like an account, it goes on while a custodian is

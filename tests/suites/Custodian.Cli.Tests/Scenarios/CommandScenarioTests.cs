@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Custodian.Client.Tests.Cli;
+namespace Custodian.Cli.Tests.Scenarios;
 
 /// <summary>
 /// <c>custody</c> shares the SDK's rules, but orders an account's steps itself. So it plays the scenarios of account-v1.json too.

@@ -1,4 +1,4 @@
-namespace Custodian.Client.Tests.Cli;
+namespace Custodian.Cli.Tests.Scenarios;
 
 /// <summary>
 /// Where <c>custody</c> differs from an account on purpose, and why. The results say what the command gives at each step that differs,

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using Custodian.Cli.Commands;
 using Custodian.Vault;
 
-namespace Custodian.Client.Tests.Cli;
+namespace Custodian.Cli.Tests.Scenarios;
 
 /// <summary>One device of a scenario. It has its own state folder, and runs <c>custody</c> as a script or a person would.</summary>
 /// <param name="set">The custodians, as this device knows them.</param>
