@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
 using Custodian.Cli.Secrets;
+using ThreadState = System.Threading.ThreadState;
 
 namespace Custodian.Cli.Tests.Secrets;
 
@@ -26,10 +27,18 @@ public sealed class PromptSignalTests
         await SendAsync();
         await begun.Task;
 
-        var disposed = Task.Run(signal.Dispose);
-        Assert.NotSame(disposed, await Task.WhenAny(disposed, Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System)));
+        TaskCompletionSource disposed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        Thread disposing = new(() =>
+        {
+            signal.Dispose();
+            disposed.SetResult();
+        });
+        disposing.IsBackground = true;
+        disposing.Start();
+        await Eventually.HoldsAsync(() => disposed.Task.IsCompleted || disposing.ThreadState.HasFlag(ThreadState.WaitSleepJoin));
+        Assert.False(disposed.Task.IsCompleted);
         end.SetResult();
-        await disposed;
+        await disposed.Task;
         Assert.Equal(1, handled);
 
         await SendAsync();
