@@ -1,5 +1,5 @@
-import { throwIfAborted } from "../base/aborting.js";
 import { zero } from "../base/bytes.js";
+import { using } from "../base/disposing.js";
 import { isName, isWellFormed } from "../base/text.js";
 import { type Header, isStretchingCost, MOST_ATTEMPTS } from "../cryptography/header.js";
 import { warmUpCurve } from "../cryptography/oprf.js";
@@ -10,22 +10,21 @@ import { sendPreflights } from "../transport/preflights.js";
 import { attemptTimeoutOf } from "../transport/server.js";
 import type { AccountView } from "./account/account-view.js";
 import { recordsToTry } from "./account/choice.js";
-import { describe } from "./account/description.js";
 import { MemoryAttemptStore } from "./attempt-store.js";
-import { AccountQuery, ownAttempts } from "./flows/account-query.js";
+import { AccountQuery, descriptionOf } from "./flows/account-query.js";
 import { Enrolment } from "./flows/enrolment.js";
 import { readHistory } from "./flows/history.js";
-import { payloadFor, withFormerRecords } from "./flows/new-record.js";
+import { payloadFor, secretFor, withFormerRecords } from "./flows/new-record.js";
 import { OpenedRecord } from "./flows/opened-record.js";
 import { Operation, type Settings } from "./flows/operation.js";
-import { Recovery } from "./flows/recovery.js";
+import { Recovery, stretchEarly } from "./flows/recovery.js";
 import { deleteAll, retire } from "./flows/removal.js";
-import { requireUsualState, stateForChange, usualState } from "./flows/usual-state.js";
+import { signUp, type SignUpSteps } from "./flows/sign-up.js";
+import { stateForChange, usualState } from "./flows/usual-state.js";
 import type { AccountHistory } from "./history/results.js";
 import type { CallOptions, CustodianClientOptions, EnrollOptions, RecoverOptions, RemoveOptions, ReplaceOptions } from "./options.js";
 import type { RecoverResult } from "./recover-result.js";
 import type { AccountDescription, CheckResult, EnrollResult, RecordId, RemovalResult } from "./results.js";
-import { throwIfWeak } from "./secrets/advice.js";
 import { prepareStretching, USUAL_COST } from "./secrets/stretching.js";
 import { TypedSecret } from "./secrets/typed-secret.js";
 import type { CustodianSet } from "./set.js";
@@ -191,30 +190,12 @@ export class CustodianClient {
   }
 
   /**
-   * Enrols a key, and recovers it as a new device would. That trial has its own run of Argon2id, which overlaps with the enrolment's calls.
-   * It uses the result only if the nodes show the same header.
-   * @param steps `check` gets the user's records before anything is stored, and throws to refuse.
+   * Enrols a key, and recovers it as a new device would.
    * @internal
    */
-  async enrollAndRecover(
-    key: Uint8Array,
-    secret: string,
-    options: RecoverOptions,
-    steps: { check(account: Promise<AccountDescription>): Promise<void>; onEnrolled(): Promise<void> },
-  ): Promise<RecoverResult> {
+  async enrollAndRecover(key: Uint8Array, secret: string, options: RecoverOptions, steps: SignUpSteps): Promise<RecoverResult> {
     this.#sendPreflights(SIGN_UP_CALLS);
-    const operation = this.begin(options);
-    const query = new AccountQuery(operation);
-    await steps.check(query.decided(this.#settings.slowNodeGraceMs).then((view) => descriptionOf(view, operation)));
-    return using(this.newSecret(secret), async (forTrial) => {
-      const payload = payloadFor(key, {});
-      const view = requireUsualState(operation, await query.whole());
-      const enrolling = operation.in(operation.set.id, { onStretched: (header) => this.#stretchEarly(forTrial, header, options) });
-      operation.outcomes.forEach((outcome, node) => enrolling.note(node, outcome));
-      await using(new TypedSecret(secret), (typed) => Enrolment.run(enrolling, view, payload, typed));
-      await steps.onEnrolled();
-      return new Recovery(this.begin(options), forTrial, options).run();
-    });
+    return signUp(this.begin(options), key, secret, options, steps);
   }
 
   /**
@@ -282,10 +263,7 @@ export class CustodianClient {
    * @internal
    */
   newSecret(secret: string): TypedSecret {
-    if (!this.#settings.allowWeakSecret) {
-      throwIfWeak(secret);
-    }
-    return new TypedSecret(secret);
+    return secretFor(secret, this.#settings);
   }
 
   async #describe(options: CallOptions, recovered?: RecoverResult): Promise<{ view: AccountView; account: AccountDescription }> {
@@ -300,15 +278,10 @@ export class CustodianClient {
       const recovery = new Recovery(this.begin(options), typed, options);
       this.#sendPreflights(RECOVERY_CALLS);
       if (expected) {
-        this.#stretchEarly(typed, expected, options);
+        stretchEarly(typed, expected, this.#settings, options);
       }
       return recovery.run();
     });
-  }
-
-  /** It ignores a failure, because the recovery runs Argon2id again when it tries the record. */
-  #stretchEarly(secret: TypedSecret, header: Header, { signal }: CallOptions): void {
-    secret.stretchedFor(header, signal, this.#settings.argon2id).catch(() => undefined);
   }
 
   #sendPreflights(calls: readonly (keyof typeof Custody.method)[]): void {
@@ -353,19 +326,6 @@ export class CustodianClient {
     const typed = this.newSecret(secret);
     const copy = new Uint8Array(key);
     return using(typed, () => work(copy, typed)).finally(() => zero(copy));
-  }
-}
-
-async function descriptionOf(view: AccountView, operation: Operation, recovered?: RecoverResult): Promise<AccountDescription> {
-  throwIfAborted(operation.signal);
-  return describe(view, await ownAttempts(operation), operation.outcomes, Date.now(), recovered?.facts);
-}
-
-async function using<R extends { dispose(): void }, T>(resource: R, work: (resource: R) => Promise<T>): Promise<T> {
-  try {
-    return await work(resource);
-  } finally {
-    resource.dispose();
   }
 }
 

@@ -1,9 +1,13 @@
+import { throwIfAborted } from "../../base/aborting.js";
 import { Arrivals } from "../../base/arrivals.js";
 import { within } from "../../base/time.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import { AccountView } from "../account/account-view.js";
 import { isDecided } from "../account/choice.js";
+import { describe } from "../account/description.js";
 import { type NodeView, readDescription, troubleIn } from "../account/node-view.js";
+import type { RecoverResult } from "../recover-result.js";
+import type { AccountDescription } from "../results.js";
 import type { NodeId } from "../set.js";
 import type { Operation } from "./operation.js";
 
@@ -52,6 +56,12 @@ export async function describeAt(operation: Operation, node: NodeId, signal?: Ab
     operation.note(node, trouble);
   }
   return read;
+}
+
+/** Describes the user's records for the app. With `recovered`, it also uses what that recovery has revealed. */
+export async function descriptionOf(view: AccountView, operation: Operation, recovered?: RecoverResult): Promise<AccountDescription> {
+  throwIfAborted(operation.signal);
+  return describe(view, await ownAttempts(operation), operation.outcomes, Date.now(), recovered?.facts);
 }
 
 /** The digests of this device's attempts. If the store fails, the set is empty, and the attempts are reported as another device's. */

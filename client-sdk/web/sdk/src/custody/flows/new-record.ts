@@ -16,9 +16,11 @@ import {
 import type { AccountView } from "../account/account-view.js";
 import { KeyTooLargeError } from "../errors.js";
 import type { EnrollOptions } from "../options.js";
+import { throwIfWeak } from "../secrets/advice.js";
+import { TypedSecret } from "../secrets/typed-secret.js";
 import type { NodeId } from "../set.js";
 import type { OpenedRecord } from "./opened-record.js";
-import type { Operation } from "./operation.js";
+import type { Operation, Settings } from "./operation.js";
 
 /** The maximum length of the payload's lists `former_owners` and `same_key`. */
 const MOST_FORMER = 8;
@@ -45,6 +47,14 @@ export function payloadFor(key: Uint8Array, { contentType, label }: EnrollOption
     throwIfZeros(key, "key");
   }
   return payload;
+}
+
+/** Validates and normalises the secret for a new record. It throws for a weak secret, unless `allowWeakSecret` is set. */
+export function secretFor(secret: string, { allowWeakSecret }: Settings): TypedSecret {
+  if (!allowWeakSecret) {
+    throwIfWeak(secret);
+  }
+  return new TypedSecret(secret);
 }
 
 /** Refuses a new key of only zeros. It is a buffer that was wiped or never filled, so the user's real key would not be kept. */

@@ -1,18 +1,19 @@
 import { throwIfAborted } from "../../base/aborting.js";
 import { zero } from "../../base/bytes.js";
 import { openEnvelope } from "../../cryptography/envelope.js";
+import type { Header } from "../../cryptography/header.js";
 import type { AccountView, ShownRecord } from "../account/account-view.js";
 import { chosenRecord, hasAttemptsToSpare, recordsToTry } from "../account/choice.js";
 import { absence, foreignAttempts, leftoversOf, shortage } from "../account/description.js";
 import { type CustodyError, DamagedRecordError, LockedError, TooLittleMemoryError, WrongSecretError } from "../errors.js";
-import type { RecoverOptions } from "../options.js";
+import type { CallOptions, RecoverOptions } from "../options.js";
 import { RecoverResult } from "../recover-result.js";
 import type { SettlementReport } from "../results.js";
 import type { TypedSecret } from "../secrets/typed-secret.js";
 import { AccountQuery, ownAttempts } from "./account-query.js";
 import { Attempt } from "./attempt.js";
 import { OpenedRecord } from "./opened-record.js";
-import type { Operation } from "./operation.js";
+import type { Operation, Settings } from "./operation.js";
 import { settle } from "./settlement.js";
 
 const MOST_TRIES = 4;
@@ -24,6 +25,11 @@ type Try = { readonly record: ShownRecord } & (
   | { readonly end: "wrong"; readonly isCertain: boolean }
   | { readonly end: "notTried"; readonly error: CustodyError }
 );
+
+/** Starts Argon2id for a record that a recovery will probably try. It ignores a failure, because the recovery then runs Argon2id again. */
+export function stretchEarly(secret: TypedSecret, header: Header, { argon2id }: Settings, { signal }: CallOptions): void {
+  secret.stretchedFor(header, signal, argon2id).catch(() => undefined);
+}
 
 /** Tries a secret at the user's recoverable records, until one gives a key that the app accepts (protocol.md, section 14, "Recover"). */
 export class Recovery {
