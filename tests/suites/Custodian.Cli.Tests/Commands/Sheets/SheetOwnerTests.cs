@@ -1,3 +1,5 @@
+using Custodian.Cli.Tests.Commands.Theft;
+
 namespace Custodian.Cli.Tests.Commands.Sheets;
 
 /// <summary>Tests how the owner sees, stops and deletes sheets, and what other commands say of them.</summary>
@@ -144,7 +146,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
         await BeginAsync();
         await MakeAsync();
 
-        var stolen = await Theft.Theft.RunAsync(Device);
+        var stolen = await TheftStory.RunAsync(Device);
 
         AssertSays(ExitCode.Done, "this deletes your recovery sheet 1", stolen);
         Assert.Equal("", await StatesAsync());

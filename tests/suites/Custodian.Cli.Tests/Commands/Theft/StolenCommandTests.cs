@@ -32,7 +32,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     [Fact]
     public async Task Stolen_AtATerminal_AsksForTwoSecretsAndLeavesTheThiefNothing()
     {
-        using Theft theft = await Theft.CommitAsync(Device);
+        using TheftStory theft = await TheftStory.CommitAsync(Device);
         await using DeviceWithVault next = await theft.NewDeviceAsync();
         Assert.True(await theft.IsSharedAsync());
         int attempts = Device.Custodians.Set[0].Script.Count("Evaluate");
@@ -53,14 +53,14 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     [Trait("Stage", "client")]
     public async Task Stolen_OnADeviceWithARootFileWhileACustodianIsDown_LetsThisAndOtherDevicesGoOn()
     {
-        using Theft theft = await Theft.CommitAsync(Device);
+        using TheftStory theft = await TheftStory.CommitAsync(Device);
         await using DeviceWithVault other = await theft.NewDeviceAsync();
         await other.DoAsync("secret\n", "recover", other.Folder["private.pem"]);
         await other.DoAsync("", "vault", "list");
         await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Device.Folder["private.pem"]);
         Device.Custodians.Set[4].Script.Before = (_, _) => throw RefusedCall.Because(RefusalReason.InvalidRequest);
 
-        AssertSays(ExitCode.Done, "may be left at node-5", await Device.ScriptAsync(Theft.Secrets, "stolen", "--allow-missing"));
+        AssertSays(ExitCode.Done, "may be left at node-5", await Device.ScriptAsync(TheftStory.Secrets, "stolen", "--allow-missing"));
 
         Assert.True(File.Exists(Device.Folder["new-key.pem"]));
         Device.Custodians.Set.Heal();
@@ -73,7 +73,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     [Fact]
     public async Task Stolen_TwoCustodiansAreDown_SaysWhatIsSafeAndAsksForNoSecret()
     {
-        using Theft theft = await Theft.CommitAsync(Device);
+        using TheftStory theft = await TheftStory.CommitAsync(Device);
         await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Device.Folder["private.pem"]);
         Device.Custodians.Set[0].Script.LacksEndLogins = true;
         Device.Custodians.Set[3].Script.Before = Device.Custodians.Set[4].Script.Before = (_, _) =>
@@ -131,17 +131,17 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     [Trait("Stage", "client")]
     public async Task Stolen_GoesOnWithoutACopyOfThePersonsOwnKey_SavesThatKeyFirst()
     {
-        using Theft theft = await Theft.CommitAsync(Device, isOwnKey: true);
+        using TheftStory theft = await TheftStory.CommitAsync(Device, isOwnKey: true);
         await using DeviceWithVault lost = await theft.NewDeviceAsync();
         await theft.BreakOffAsync(lost, "Change 3");
         await using DeviceWithVault next = await Device.AnotherAsync();
         string[] command = ["stolen", "--new-key", next.Folder["new.pem"]];
 
-        AssertSays(ExitCode.Conflict, "this device finds none", await Theft.RunAsync(next));
+        AssertSays(ExitCode.Conflict, "this device finds none", await TheftStory.RunAsync(next));
         await next.DoAsync("", "vault", "setup", next.VaultFile);
         AssertSays(ExitCode.Conflict, "does not open your vault", await next.PersonAsync(command, ("secret: ", "secret")));
         AssertSays(ExitCode.Conflict, "cannot be saved", await next.ScriptAsync($"wrong\n{DeviceWithVault.GoodSecret}\n", command));
-        AssertSays(ExitCode.Done, "revoke it", await Theft.RunAsync(next));
+        AssertSays(ExitCode.Done, "revoke it", await TheftStory.RunAsync(next));
 
         Assert.Equal(SampleKey.Of("private"), await File.ReadAllTextAsync(next.Folder["former-key"]));
         await theft.AssertOverAsync(next);
@@ -151,7 +151,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     [Trait("Stage", "client")]
     public async Task Stolen_GoesOnWhereThePersonsOwnKeyIsSaved_AsksOnlyForTheNewSecret()
     {
-        using Theft theft = await Theft.CommitAsync(Device, isOwnKey: true);
+        using TheftStory theft = await TheftStory.CommitAsync(Device, isOwnKey: true);
         await using DeviceWithVault next = await theft.NewDeviceAsync();
         await theft.BreakOffAsync(next, "Recovered");
 
@@ -171,7 +171,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     [Trait("Stage", "client")]
     public async Task Stolen_GoesOnWithoutACopyOfAKeyThatCustodyMade_OffersToSaveIt(string answer)
     {
-        using Theft theft = await Theft.CommitAsync(Device);
+        using TheftStory theft = await TheftStory.CommitAsync(Device);
         await using DeviceWithVault lost = await theft.NewDeviceAsync();
         await using DeviceWithVault next = await theft.NewDeviceAsync();
         await theft.BreakOffAsync(lost, "Recovered");
@@ -191,7 +191,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     [Trait("Stage", "client")]
     public async Task Stolen_TheNewSecretOfABrokenRunIsForgotten_BeginsAgainOnlyIfThatRecordMayGo()
     {
-        using Theft theft = await Theft.CommitAsync(Device);
+        using TheftStory theft = await TheftStory.CommitAsync(Device);
         await using DeviceWithVault next = await theft.NewDeviceAsync();
         await theft.BreakOffAsync(next, "Recovered");
         string[] command = ["stolen", "--new-key", next.Folder["new.pem"]];
@@ -213,7 +213,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         (string first, string second) = (Device.Key("first"), Device.Key("second"));
         await Device.DoAsync("secret\n", "enroll", first);
 
-        AssertSays(ExitCode.Usage, "the key that was stolen", await Device.ScriptAsync(Theft.Secrets, "stolen", "--key", first));
+        AssertSays(ExitCode.Usage, "the key that was stolen", await Device.ScriptAsync(TheftStory.Secrets, "stolen", "--key", first));
         AssertSays(ExitCode.Usage, "same as the present one", await Device.ScriptAsync("secret\nsecret\n", "stolen", "--key", second));
         AssertSays(ExitCode.Done, "knows no vault", await Device.ScriptAsync("secret\nnext\n", "stolen", "--key", second));
         var again = await Device.ScriptAsync("next\nlast\n", "stolen", "--new-key", second, "--json");
@@ -234,17 +234,17 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         await using BoundDevice device = await BoundDevice.StartAsync();
         await device.DoAsync("", "vault", "setup", device.Folder["vault.json"]);
         await device.DoAsync("secret\n", "enroll", "--new-key", device.Folder["private.pem"]);
-        await device.DoAsync("", "vault", "put", "--name", "Born", "--text", Theft.Birth);
+        await device.DoAsync("", "vault", "put", "--name", "Born", "--text", TheftStory.Birth);
 
-        Assert.Contains(device.Folder["new-key.pem"], await device.DoAsync(Theft.Secrets, "stolen"), StringComparison.Ordinal);
+        Assert.Contains(device.Folder["new-key.pem"], await device.DoAsync(TheftStory.Secrets, "stolen"), StringComparison.Ordinal);
 
-        Assert.Contains(Theft.Birth, await device.DoAsync("", "vault", "list"), StringComparison.Ordinal);
+        Assert.Contains(TheftStory.Birth, await device.DoAsync("", "vault", "list"), StringComparison.Ordinal);
         Assert.Equal(1, device.Logins);
     }
 
     private async Task BreakOffAndGoOnAsync(string point, bool isFresh)
     {
-        using Theft theft = await Theft.CommitAsync(Device);
+        using TheftStory theft = await TheftStory.CommitAsync(Device);
         await using DeviceWithVault first = await theft.NewDeviceAsync();
         await using DeviceWithVault second = await theft.NewDeviceAsync();
         await theft.BreakOffAsync(first, point);
@@ -254,11 +254,11 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         if (point == "Deposit 2")
         {
             // Two shares cannot open the interrupted record, and their nodes protect it for a minute.
-            AssertSays(ExitCode.Conflict, "hint: try again in", await Theft.RunAsync(device));
+            AssertSays(ExitCode.Conflict, "hint: try again in", await TheftStory.RunAsync(device));
             Device.Custodians.Set.OutwaitPending();
         }
 
-        AssertSays(ExitCode.Done, "have a new key", await Theft.RunAsync(device));
+        AssertSays(ExitCode.Done, "have a new key", await TheftStory.RunAsync(device));
 
         Assert.Equal(await File.ReadAllTextAsync(Device.Folder["private.pem"]), await File.ReadAllTextAsync(device.Folder["former-key"]));
         await theft.AssertOverAsync(device);

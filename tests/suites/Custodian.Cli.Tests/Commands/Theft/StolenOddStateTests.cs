@@ -24,7 +24,7 @@ public sealed class StolenOddStateTests : DeviceWithVaultTests
         }
 
         var ran = isScript
-            ? await Theft.RunAsync(Device)
+            ? await TheftStory.RunAsync(Device)
             : await Device.PersonAsync(["stolen", "--new-key", NewFile], [("secret: ", "secret"), ("yes or no: ", "no"), .. NewSecret]);
 
         AssertSays(ExitCode.Done, "no vault of yours was found", ran);
@@ -36,11 +36,11 @@ public sealed class StolenOddStateTests : DeviceWithVaultTests
     [Fact]
     public async Task Put_BeginsAVaultAfterAnotherDeviceHasReplacedTheKey_DoesNotUseTheStolenOne()
     {
-        string[] put = ["vault", "put", "--name", "Born", "--text", Theft.Birth];
+        string[] put = ["vault", "put", "--name", "Born", "--text", TheftStory.Birth];
         await Device.DoAsync("", "vault", "setup", Device.VaultFile);
         await Device.DoAsync("secret\n", "enroll", "--new-key", Device.Folder["private.pem"]);
         await using DeviceWithVault other = await Device.AnotherAsync();
-        AssertSays(ExitCode.Done, "have a new key", await Theft.RunAsync(other));
+        AssertSays(ExitCode.Done, "have a new key", await TheftStory.RunAsync(other));
 
         AssertSays(ExitCode.Conflict, "no vault was begun", await Device.ScriptAsync("", put));
         AssertSays(ExitCode.Conflict, "no vault was begun", await Device.PersonAsync(put, ("your key: ", DeviceWithVault.GoodSecret)));
@@ -56,7 +56,7 @@ public sealed class StolenOddStateTests : DeviceWithVaultTests
         await Device.BeginVaultAsync();
         long changes = Device.Vault.Script.AppliedChanges;
 
-        AssertSays(ExitCode.Done, "your vault was left out", await Theft.RunAsync(Device, "--without-vault", "--discard-former-key"));
+        AssertSays(ExitCode.Done, "your vault was left out", await TheftStory.RunAsync(Device, "--without-vault", "--discard-former-key"));
 
         Assert.Equal(changes, Device.Vault.Script.AppliedChanges);
         Assert.Empty(Directory.GetFiles(Device.Folder[""], "former-key*"));
@@ -67,15 +67,19 @@ public sealed class StolenOddStateTests : DeviceWithVaultTests
     [Fact]
     public async Task Stolen_WithItsFilesOnTheCommandLine_RemovesTheRecordOfAForgottenRun()
     {
-        using Theft theft = await Theft.CommitAsync(Device);
+        using TheftStory theft = await TheftStory.CommitAsync(Device);
         await using DeviceWithVault first = await theft.NewDeviceAsync();
         await using DeviceWithVault next = await Device.AnotherAsync();
         const string Forgotten = "secret\na forgotten secret\n";
         await theft.BreakOffAsync(first, "Recovered", Forgotten);
         string[] files = ["--set", Device.Custodians.Folder["set.json"], "--vault", next.VaultFile];
 
-        AssertSays(ExitCode.Conflict, "--remove-others", await Theft.RunAsync(next, files));
-        AssertSays(ExitCode.Done, "your vault have a new key", await Theft.RunAsync(next, [.. files, "--remove-others", "--restored"]));
+        AssertSays(ExitCode.Conflict, "--remove-others", await TheftStory.RunAsync(next, files));
+        AssertSays(
+            ExitCode.Done,
+            "your vault have a new key",
+            await TheftStory.RunAsync(next, [.. files, "--remove-others", "--restored"])
+        );
 
         await next.DoAsync("", "vault", "setup", next.VaultFile, "--root", next.Folder["new.pem"]);
         await theft.AssertOverAsync(next);

@@ -216,11 +216,11 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     {
         await MissTheChangeAsync();
         Device.HasVaultToken = false;
-        Assert.NotEqual(ExitCode.Done, (await Theft.RunAsync(Device)).Status);
+        Assert.NotEqual(ExitCode.Done, (await TheftStory.RunAsync(Device)).Status);
         await AssertPresentKeyIsKeptAsync();
         Device.HasVaultToken = true;
 
-        AssertSays(ExitCode.Done, "new.pem", await Theft.RunAsync(Device));
+        AssertSays(ExitCode.Done, "new.pem", await TheftStory.RunAsync(Device));
 
         await Device.DoAsync($"{DeviceWithVault.GoodSecret}\n", "recover", Device.Folder["back.pem"]);
         await Device.DoAsync("", "vault", "list", "--root", Device.Folder["back.pem"]);

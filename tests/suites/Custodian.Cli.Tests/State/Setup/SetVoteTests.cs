@@ -216,7 +216,7 @@ public sealed class SetVoteTests : DeviceWithVaultTests
         PublishNewPins(1);
         await Device.DoAsync("", "setup", Next);
 
-        var ran = await Device.ScriptAsync(Theft.Secrets, "stolen");
+        var ran = await Device.ScriptAsync(TheftStory.Secrets, "stolen");
 
         Assert.Equal(0, Nodes.Nodes.Sum(node => node.Script.Count("Retire")));
         AssertSays(ExitCode.TooFewNodes, Kept, ran);

@@ -1,3 +1,4 @@
+using Custodian.Cli.Tests.Commands.Theft;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
 
@@ -72,13 +73,13 @@ public sealed class AppKeyTests : DeviceWithVaultTests
         await EnrolAsync(root);
         Device.Custodians.Set.Refuse(RefusedCall.Because(RefusalReason.InvalidRequest), "Deposit");
 
-        Assert.NotEqual(ExitCode.Done, (await Theft.Theft.RunAsync(Device)).Status);
+        Assert.NotEqual(ExitCode.Done, (await TheftStory.RunAsync(Device)).Status);
 
         using VaultClient halfway = await VaultClient.OpenAsync(root, Device.Vault.OptionsFor("anna"));
         Assert.True(halfway.IsRootChanging);
         Assert.NotEqual(former, halfway.Invitation);
         Device.Custodians.Set.Heal();
-        AssertSays(ExitCode.Done, "your vault have a new key", await Theft.Theft.RunAsync(Device));
+        AssertSays(ExitCode.Done, "your vault have a new key", await TheftStory.RunAsync(Device));
         AssertSays(ExitCode.Done, "Passport", await Device.ScriptAsync("", "vault", "list"));
     }
 
@@ -90,7 +91,7 @@ public sealed class AppKeyTests : DeviceWithVaultTests
         await EnrolAsync(AppRoots.OfService);
         string[] changeRoot = ["vault", "change-root", Device.Key("new"), "--root", Write(AppRoots.OfService)];
 
-        AssertSays(ExitCode.Conflict, "do it in the app", await Theft.Theft.RunAsync(Device));
+        AssertSays(ExitCode.Conflict, "do it in the app", await TheftStory.RunAsync(Device));
         AssertSays(ExitCode.Conflict, "do it in the app", await Device.ScriptAsync("", changeRoot));
 
         // The one further Change has locked the thief out.

@@ -5,7 +5,7 @@ using Custodian.Vault;
 namespace Custodian.Cli.Tests.Commands.Theft;
 
 /// <summary>A person with a vault and a share, whose device is stolen. The thief has its key, its owner key and its open vault.</summary>
-internal sealed class Theft : IDisposable
+internal sealed class TheftStory : IDisposable
 {
     /// <summary>The input of every run of <c>custody stolen</c>.</summary>
     internal const string Secrets = $"secret\n{DeviceWithVault.GoodSecret}\n";
@@ -17,7 +17,7 @@ internal sealed class Theft : IDisposable
     private readonly VaultClient _thief;
     private readonly VaultClient _accomplice;
 
-    private Theft(DeviceWithVault stolen, byte[] root, VaultClient thief, VaultClient accomplice) =>
+    private TheftStory(DeviceWithVault stolen, byte[] root, VaultClient thief, VaultClient accomplice) =>
         (_stolen, _root, _thief, _accomplice) = (stolen, root, thief, accomplice);
 
     private ScriptedSet Nodes => _stolen.Custodians.Set;
@@ -25,7 +25,7 @@ internal sealed class Theft : IDisposable
     private long Changes => _stolen.Vault.Script.AppliedChanges;
 
     /// <param name="isOwnKey">Whether the person brought the key, and <c>custody</c> did not make it.</param>
-    internal static async Task<Theft> CommitAsync(DeviceWithVault device, bool isOwnKey = false)
+    internal static async Task<TheftStory> CommitAsync(DeviceWithVault device, bool isOwnKey = false)
     {
         string key = isOwnKey ? device.Key("private") : device.Folder["private.pem"];
         await device.DoAsync("secret\n", "enroll", isOwnKey ? "--key" : "--new-key", key, "--owner-key", device.Folder["owner.key"]);
@@ -36,7 +36,7 @@ internal sealed class Theft : IDisposable
         await accomplice.AddContactAsync("Anna", thief.Invitation);
         VaultContact reader = await thief.AddContactAsync("My bank", accomplice.Invitation);
         await thief.ShareAsync(birth.Id, reader, new VaultConsent("to check it", "My bank", "I agree"), thief.Now.AddDays(30));
-        return new Theft(device, root, thief, accomplice);
+        return new TheftStory(device, root, thief, accomplice);
     }
 
     /// <summary>Runs <c>custody stolen</c> as a script does.</summary>
