@@ -98,8 +98,11 @@ test.each(["https://hotel.example", APP])("Portal_AnswersEveryRequestWithItsPage
   await person.settleIn();
   const tab = await (await app.newDevice()).enter(person);
   await tab.sees("Your vault is ready");
-  // The inspection below needs the German texts, which cannot be loaded behind the portal.
-  await tab.inspect("before-portal");
+  // The inspection below may need the German texts, which cannot be loaded behind the portal.
+  for (const language of ["de", "en"]) {
+    await tab.page.locator(".language select").selectOption(language);
+    await tab.page.locator(`html[lang=${language}]`).waitFor();
+  }
   const profile = tab.page.context();
   const headers = { "content-type": "text/html", "access-control-allow-origin": origin };
   await profile.route("**", (route) => route.fulfill({ headers, body: "<h1>Welcome to the hotel</h1>" }));
