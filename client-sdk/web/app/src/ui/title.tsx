@@ -23,7 +23,7 @@ export function Title({ tab, why, children }: { tab: string; why?: string; child
     // Just after a page load, Orca ignores live regions. But it says the name of the landmark around the field.
     heading.current?.closest("main")?.setAttribute("aria-label", isInField ? tab : "");
   }, [tab, name]);
-  useEffect(() => spokenTitle.set(`${heading.current?.textContent}. ${why ?? ""}`));
+  useEffect(() => spokenTitle.set(`${heading.current?.textContent.replace(/[^.?!…]$/, "$&.")} ${why ?? ""}`));
   return (
     <h1 ref={heading} tabIndex={-1}>
       {children ?? tab}

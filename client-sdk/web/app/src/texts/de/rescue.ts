@@ -112,7 +112,7 @@ export const lockOut: typeof english.lockOut = {
 
 export const vaultNotOpen: typeof english.vaultNotOpen = {
   title: "Ihr Tresor öffnet sich nicht",
-  lead: "Ihr Schlüssel ist zurück, aber etwas steht im Weg.",
+  lead: "Dieses Gerät hat Ihren Schlüssel, aber etwas steht im Weg.",
   retry: "Erneut versuchen",
   reset: "Ihr Tresor wurde zurückgesetzt",
   resetAdvice:

@@ -111,7 +111,7 @@ export const lockOut = {
 
 export const vaultNotOpen = {
   title: "Your vault does not open",
-  lead: "Your key is back, but something is in the way.",
+  lead: "This device has your key, but something is in the way.",
   retry: "Try again",
   reset: "Your vault was reset",
   resetAdvice:
