@@ -37,13 +37,11 @@ interface Retry extends Loss {
 /** Presses a button, loses the answer to its call, and presses it again. It waits for `done`, or else for the dialog to close. */
 async function twice(tab: Tab, method: string, first: string | (() => Promise<unknown>), done: string | null, retry: Retry = {}) {
   const { failure = IN_DOUBT, again = first } = retry;
-  const act = (step: typeof first) => (typeof step === "string" ? tab.press(step) : step());
   const line = await loseAnswer(tab, method, retry);
-  await act(first);
+  await (typeof first === "string" ? tab.press(first) : first());
   await line.lost();
   await tab.sees(failure);
-  await line.repair();
-  await act(again);
+  await (typeof again === "string" ? line.repairWith(() => tab.press(again)) : line.repair().then(again));
   await (done ? tab.sees(done) : tab.page.getByRole("dialog").waitFor({ state: "hidden" }));
   await tab.seesNoMore(failure);
   expect(await tab.page.locator("body").innerText()).not.toMatch(BLAME);
@@ -210,6 +208,8 @@ test("Sharing_EachAnswerIsLost_ChangesOnce", async () => {
   expect(await anna.hybridKey.isPublished()).toBe(true);
   await twice(tab, "RemoveSlot", "Turn off", "Quantum-safe encryption is off");
   expect(await anna.hybridKey.isPublished()).toBe(false);
+  // If the app reads the result first, it must not ask for a second press, which would now undo the choice.
+  await twice(tab, "PutSlot", "Turn on", "Quantum-safe encryption is on", { again: () => comeOnline(tab) });
 
   await tab.press("Contacts");
   await tab.press("Remove Ben");

@@ -11,6 +11,8 @@ export interface BrokenLine {
   lost(): Promise<void>;
   /** Brings the line back. */
   repair(): Promise<void>;
+  /** Brings the line back right after this press. Until then, calls wait, so that no answer changes the screen before the press. */
+  repairWith(press: () => Promise<unknown>): Promise<void>;
 }
 
 export interface Loss {
@@ -27,7 +29,11 @@ export interface Loss {
 export async function loseAnswer({ page }: Tab, method: string, { after, deliver }: Loss = {}): Promise<BrokenLine> {
   const reached = new Map<string, Promise<unknown>>();
   let isDue = after === undefined;
+  let pressed: Promise<unknown> | undefined;
   async function handle(route: Route): Promise<void> {
+    if (pressed) {
+      return pressed.then(() => route.fallback());
+    }
     const call = route.request();
     if (isDue && isCall(call, method) && !reached.has(call.url())) {
       reached.set(call.url(), deliver?.(call) ?? route.fetch());
@@ -43,5 +49,9 @@ export async function loseAnswer({ page }: Tab, method: string, { after, deliver
       await Promise.all(reached.values());
     },
     repair: () => page.context().unroute(CALLS, handle),
+    async repairWith(press) {
+      pressed = press();
+      await pressed;
+    },
   };
 }

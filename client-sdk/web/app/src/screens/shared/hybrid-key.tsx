@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useAction, useQuery } from "../../page/work.js";
@@ -13,9 +13,16 @@ import { ProblemNotice } from "../../ui/problem-notice.js";
 export function HybridKeyChoice({ showsAnswer, children }: { showsAnswer: boolean; children: ReactNode }): ReactNode {
   const t = useTexts().hybridKey;
   const { data: state } = useQuery(() => engine().hybridKey.state());
-  const { run, isRunning, problem } = useAction();
+  const action = useAction();
+  const [stateAtPress, setStateAtPress] = useState(state);
+  // If the state has changed since the press, only the answer was lost. Another press would then undo the choice.
+  const problem = state === stateAtPress ? action.problem : undefined;
+  function choose(isOn: boolean): void {
+    setStateAtPress(state);
+    action.run(() => engine().hybridKey.choose(isOn));
+  }
   const button = (label: string, isOn: boolean): ReactNode => (
-    <Button look={isOn ? "plain" : "quiet"} isPending={isRunning} onPress={() => run(() => engine().hybridKey.choose(isOn))}>
+    <Button look={isOn ? "plain" : "quiet"} isPending={action.isRunning} onPress={() => choose(isOn)}>
       {label}
     </Button>
   );
