@@ -127,6 +127,7 @@ internal sealed class ClientFlows(ClientCore core)
             key.Options = key.Options with { MaxAttempts = key.Options.MaxAttempts ?? core.Options.MaxAttemptsFor(present.Header) };
         }
 
+        key.KeptIn = key.Options.IsSameKey ? [present.Header.RecordId] : [];
         RetirementFacts change = new RetirementFacts(key.Goal, view, present.Header).NamingTheKey();
         return await new EnrolmentFlow(operation, view, owners, opened: null, change)
             .RunAsync(key, utf8, cancellation)

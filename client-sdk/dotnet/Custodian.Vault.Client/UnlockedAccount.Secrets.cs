@@ -231,7 +231,9 @@ public sealed partial class UnlockedAccount
             throw new AccountException(isOtherKey ? AccountProblem.OtherKey : AccountProblem.NeedsFreshStart);
         }
 
-        return await Custodians.ReplaceAsync(ownerKey, Key.Span, secret.Span, null, Device.Progress, cancellation).ConfigureAwait(false);
+        return await Custodians
+            .ReplaceAsync(ownerKey, Key.Span, secret.Span, new() { IsSameKey = true }, Device.Progress, cancellation)
+            .ConfigureAwait(false);
     }
 
     private Task<SecretBytes?> FindOwnerKeyAsync(CancellationToken cancellation) =>

@@ -58,6 +58,12 @@ public sealed record EnrollOptions
     /// <summary>Whether the change keeps both the key and the secret.</summary>
     internal bool IsRenewal { get; init; }
 
+    /// <summary>
+    /// For a change with an owner key that was decrypted with the key to store, which proves that the replaced record holds this key. If
+    /// the change is interrupted, the next recovery may then retire that record.
+    /// </summary>
+    internal bool IsSameKey { get; init; }
+
     /// <summary>A copy that has these in the place of a label or a content type that is not set.</summary>
     internal EnrollOptions CompletedFrom(string label, string contentType) =>
         this with

@@ -102,7 +102,7 @@ internal static class OwnerKeySlot
         using SecretBytes ownerKey = await FindAsync(servers, root, cancellation).ConfigureAwait(false)
             ?? throw new OwnerKeyRejectedException(CustodyException.NoNodes);
         using EnrollResult made = await custodians
-            .ReplaceAsync(ownerKey, root.Span, secret.Span, options: null, servers.Progress, cancellation)
+            .ReplaceAsync(ownerKey, root.Span, secret.Span, new() { IsSameKey = true }, servers.Progress, cancellation)
             .ConfigureAwait(false);
         RecoverResult? recovered = null;
         try
