@@ -61,7 +61,7 @@ tagged endtoend endtoend-node 2 "the operators' other commands, and overload"
 tagged endtoend endtoend-rest 5 "what users do, broken connections, secrets in memory, and released data"
 
 tagged web web-browsers 3 "the main story in Firefox and WebKit, and the SDK in an app's web view"
-tagged web web-orca 3 "what the screen reader Orca says at sign-up and unlocking, to an heir, and of a PDF" web_orca
+tagged web web-orca 2 "what the screen reader Orca says at sign-up and unlocking, to an heir, and of a PDF" web_orca
 tagged web web-extension 4 "the browser extension in Chromium and Firefox, also after a break-in at the app's host"
 tagged web web-release 7 "older versions' browser profiles, databases and key replacements; the story of recovery sheets" web_release
 tagged web web-theft 7 "the steps after a theft, interrupted at each one"
@@ -72,7 +72,7 @@ tagged web web-entrance 6 "every way into a vault: secret, passkey and key file"
 tagged web web-sheets 3 "recovery sheets, for their owners and their holders"
 tagged web web-demo 10 "the demo, and the shorter stories over several years"
 tagged web web-runtimes 2 "the SDK under Metro, esbuild, webpack and pnpm, and in Bun, Deno, and Node 24 and 26" web_runtimes
-tagged web web-lines 3 "the app when answers are lost, files hang, or a portal answers"
+tagged web web-lines 5 "the app when answers are lost, files hang, or a portal answers"
 tagged web web-rest 8 "the other stories in Chromium, and the SDK"
 
 seeded quickstarts 1 "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
