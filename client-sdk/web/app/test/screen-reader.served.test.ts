@@ -61,6 +61,7 @@ test("IdleLock_OnlyTheAppMovesTheFocusAndTheSelection_LocksOnTimeAndSaysWhy", as
   const tab = await inVault("#/protection/browser");
   const { page } = tab;
   const heading = page.getByRole("heading", { name: "This browser" });
+  await page.locator("input").first().waitFor({ state: "attached" });
   await movingSelection(tab, () => heading.dblclick({ position: { x: 10, y: 10 } }));
   await pass(tab, 10);
 
