@@ -16,7 +16,12 @@ namespace Custodian.Vault.Tests.Replicas;
 public sealed class LongChangeTests(ITestOutputHelper output) : IDisposable
 {
     /// <summary>Leaves the statistics of a vault in which each account has one version and one grant.</summary>
+    /// <remarks>
+    /// Autovacuum must not replace them. If it analyses the emptied table, each new grant reads a whole index to find the highest key.
+    /// </remarks>
     private const string SmallAccounts = """
+        ALTER TABLE versions SET (autovacuum_enabled = off);
+        ALTER TABLE grants SET (autovacuum_enabled = off);
         INSERT INTO accounts SELECT i, int8send(i), 1, '', '', 1, 0, 0 FROM generate_series(101, 600) AS i;
         INSERT INTO versions SELECT id, id, row, 1, 1, 1, 1, row, id::text, '', '', '' FROM accounts WHERE id > 100;
         INSERT INTO grants SELECT id, id, row, row, row, 1, 1, 0, 1, '', '', '', '', '' FROM accounts WHERE id > 100;
