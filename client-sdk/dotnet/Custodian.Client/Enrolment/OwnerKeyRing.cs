@@ -63,8 +63,8 @@ internal sealed class OwnerKeyRing : IDisposable
     /// </summary>
     internal ImmutableArray<FormerOwnerKey> ToCarry(AccountView view, CustodianSet set)
     {
-        // An owner key is dropped only if every node has shown that it lacks the record. If the set file calls a node gone, that is never
-        // certain: the node may come back with a former record.
+        // An owner key is dropped only if every node has shown that it lacks the record. If the set file declares a node gone, that is
+        // never certain: the node may come back with a former record.
         bool allSpoke = set.Gone.IsEmpty && set.Nodes.All(n => !view.IsSilent(n.Id) && !view.IsStray(n.Id));
         return
         [

@@ -89,7 +89,7 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
             traces.Count(s => s.State is not (SheetState.Stopped or SheetState.Deleted))
             + Accounts.Count(a => a.Set == sheetSet && a.Refusal is not null && (a.RefusedRecord ?? record) == record);
 
-        // A node may have been called gone by mistake.
+        // A node may have been declared gone by mistake.
         int unheard = Silent.Length + traces.Max(s => s.Participants.Count(set.IsGone));
         int threshold = traces.Min(s => s.Header?.Threshold) ?? set.MinThreshold;
 

@@ -10,7 +10,7 @@ internal sealed class SetMakeCommand
     private const string Details = """
         Each operator sends the card of their node, which custodian card prints. With --from, the cards join the nodes of a set that is in
         use, and a card of one of its nodes replaces the node's entry. Never take a node out of a set in use: retire it while it
-        runs, and call it gone when it has closed. See docs/operators/custodians-leave.md.
+        runs, and declare it gone when it has closed. See docs/operators/custodians-leave.md.
         """;
 
     /// <summary>People read the file, and compare pins in it.</summary>

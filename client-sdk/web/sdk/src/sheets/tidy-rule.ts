@@ -71,7 +71,7 @@ export function isVoid(pass: Pick<SheetPass, "set" | "record">, answers: Answers
   // A later version may have made a header that this one refuses. A node need not give the record_id beside it.
   const refused = accounts.filter(({ unread }) => unread === id || unread === "");
   const working = shown.flatMap((sheet) => inState(sheet, "idle", "waiting", "open")).length + refused.length;
-  // A node may have been called gone by mistake.
+  // A node may have been declared gone by mistake.
   const unheard = silentIn(answers).length + Math.max(0, ...shown.map(({ gone }) => gone.length));
   const threshold = shown.length > 0 ? Math.min(...shown.map(({ header }) => header.threshold)) : set.minThreshold;
   // Liars alone cannot say that the sheet has ended. And it must be closed even if every unheard node still has it.
