@@ -87,7 +87,7 @@ public sealed class WitnessTests(WitnessedNodes nodes, ITestOutputHelper output)
 
     /// <summary>
     /// Puts an older database back. The node must refuse Evaluate until its operator accepts the loss. After that, each record has one
-    /// attempt. The long run does this up to a hundred times, and prints for docs/performance.md how soon the node noticed it.
+    /// attempt. The long run does this up to a hundred times, and prints how soon the node noticed it.
     /// </summary>
     private async Task AssertNoticedAsync(NodeProcess node, Func<NodeProcess, string, Task> putBackAsync)
     {
