@@ -1,9 +1,11 @@
-import { changeAddresses, readNotices, sendTestMail } from "../notices/flows.js";
 import type { AddressChange, AddressQuestion, NoticeOverview } from "../notices/results.js";
 import { questionOf } from "../notices/rule.js";
+import { nodeServersOf } from "../notices/servers.js";
+import { atEach, changing, type Step, testAt } from "../notices/steps.js";
 import type { UserServers } from "../servers/user-servers.js";
 import { listSheets } from "../sheets/listing.js";
 import type { OwnSheet } from "../sheets/results.js";
+import { vaultCode } from "./context.js";
 import type { HeldKey } from "./held-key.js";
 
 /**
@@ -23,7 +25,7 @@ export class AccountNotices {
   }
 
   async read(): Promise<NoticeOverview> {
-    return readNotices(await this.#servers());
+    return atAll(await this.#servers());
   }
 
   /**
@@ -32,12 +34,12 @@ export class AccountNotices {
    * @throws {FieldError} An address or the language is wrong.
    */
   async change(change: AddressChange, { isForSheet = false } = {}): Promise<NoticeOverview> {
-    return changeAddresses(await this.#servers(isForSheet), change);
+    return atAll(await this.#servers(isForSheet), changing(change));
   }
 
   /** Has each server send a test mail, at most once a day. Only a received mail proves that warnings arrive. */
   async sendTestMail(): Promise<NoticeOverview> {
-    return sendTestMail(await this.#servers());
+    return atAll(await this.#servers(), testAt);
   }
 
   /**
@@ -53,7 +55,7 @@ export class AccountNotices {
       level === "custodians" || this.#sheets.some(({ nodes, shouldBeReplaced }) => shouldBeReplaced || nodes.includes(node));
     const present = servers.custodians?.custodians.participants.map(({ id }) => id) ?? [];
     const keeping = present.filter((node) => willKeep(node) && !declinedNodes.includes(node));
-    return keeping.length > 0 ? questionOf((await readNotices(servers)).servers, keeping) : undefined;
+    return keeping.length > 0 ? questionOf((await atAll(servers)).servers, keeping) : undefined;
   }
 
   /**
@@ -85,4 +87,10 @@ export class AccountNotices {
     }
     return this.#sheets.length > 0;
   }
+}
+
+/** As in notices/flows.ts, but the vault's code loads only if there is a vault. */
+async function atAll(user: UserServers, step?: Step): Promise<NoticeOverview> {
+  const vault = user.vault ? [(await vaultCode()).vaultServerOf(user.vault)] : [];
+  return atEach([...nodeServersOf(user), ...vault], step);
 }

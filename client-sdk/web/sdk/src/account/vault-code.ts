@@ -4,6 +4,7 @@ export { canChangeForgottenSecret, changeForgottenSecret, recoverForOwnerKey, st
 export { opensVault } from "../new-key/saved-keys.js";
 export { mayBecomeRoot } from "../new-key/sheets.js";
 export { replaceKey } from "../new-key/walk.js";
+export { vaultServerOf } from "../notices/vault-server.js";
 export { VaultClient } from "../vault/client.js";
 export { accountsOpenedBy } from "../vault/flows/shown-keyrings.js";
 export { warmUpVault } from "../vault/flows/warm-up.js";

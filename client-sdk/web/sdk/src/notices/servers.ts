@@ -1,4 +1,4 @@
-/** Nodes and vault have the same calls for notices. This file hides how each is reached. */
+/** Nodes and vault have the same calls for notices. `NoticeServer` hides how each is reached. */
 import { ownNameOf } from "../cryptography/set-names.js";
 import { isTombstone } from "../custody/account/node-view.js";
 import type { CustodianClient } from "../custody/client.js";
@@ -6,13 +6,9 @@ import type { Operation } from "../custody/flows/operation.js";
 import type { NodeId } from "../custody/set.js";
 import { Custody } from "../generated/custodian/v1/custody_pb.js";
 import type { NoticeState } from "../generated/custodian/v1/notices_pb.js";
-import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
 import type { UserServers } from "../servers/user-servers.js";
 import { UNANSWERED } from "../transport/outcome.js";
 import type { Reply } from "../transport/server.js";
-import { Calls } from "../vault/account/calls.js";
-import { VaultError } from "../vault/errors.js";
-import type { VaultOptions } from "../vault/options.js";
 import type { ServerRole } from "./results.js";
 
 export interface NoticeServer {
@@ -25,12 +21,8 @@ export interface NoticeServer {
   readonly holdsSomething?: () => Promise<boolean>;
 }
 
-export function noticeServersOf({ custodians, service, vault, signal }: UserServers): NoticeServer[] {
-  return [
-    ...(custodians ? nodesOf(custodians, "custodian", signal) : []),
-    ...(service ? nodesOf(service.client, "service", signal) : []),
-    ...(vault ? [vaultOf(vault, signal)] : []),
-  ];
+export function nodeServersOf({ custodians, service, signal }: UserServers): NoticeServer[] {
+  return [...(custodians ? nodesOf(custodians, "custodian", signal) : []), ...(service ? nodesOf(service.client, "service", signal) : [])];
 }
 
 function nodesOf(client: CustodianClient, role: ServerRole, signal: AbortSignal | undefined): NoticeServer[] {
@@ -56,26 +48,4 @@ async function holdsSomething(operation: Operation, node: NodeId): Promise<boole
     operation.in(ownNameOf(set.id)).call(node, Custody.method.sheets, {}, signal),
   ]);
   return [described, ...(sheets?.accounts ?? [])].some((account) => account?.records.some((record) => !isTombstone(record)));
-}
-
-function vaultOf(options: VaultOptions, signal: AbortSignal | undefined): NoticeServer {
-  const calls = new Calls(options);
-  return {
-    name: options.vault.id,
-    role: "vault",
-    get: () => replyOf(calls.unary(Vault.method.getNotices, {}, { signal })),
-    set: (request) => replyOf(calls.unary(Vault.method.setAddresses, request, { signal })),
-    sendTestMail: () => replyOf(calls.unary(Vault.method.sendTestMail, {}, { signal })),
-  };
-}
-
-async function replyOf(call: Promise<NoticeState>): Promise<Reply<NoticeState>> {
-  try {
-    return { answer: await call };
-  } catch (thrown) {
-    if (thrown instanceof VaultError && thrown.outcome) {
-      return { failure: thrown.outcome };
-    }
-    throw thrown;
-  }
 }
