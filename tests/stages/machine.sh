@@ -66,7 +66,8 @@ make_machine() {
   install -m 0644 ca.pem "$root/etc/ssl/"
   install -D -m 0644 -t "$root/etc/custodian" issuer/jwks.json
   # With W^X, .NET changes its mappings for each method that it compiles, which is slow in an emulator.
-  printf '%s\n' "${login[@]}" DOTNET_EnableWriteXorExecute=0 >"$root/etc/default/custodian"
+  # Even without it, "custodian status" can need more than the usual 10 s for its handshake with the node.
+  printf '%s\n' "${login[@]}" DOTNET_EnableWriteXorExecute=0 CUSTODIAN_LIMITS__HANDSHAKE_S=120 >"$root/etc/default/custodian"
   make_disk
 }
 
