@@ -277,6 +277,8 @@ test("Protection_EachAnswerIsLost_ChangesOnce", async () => {
     (await vault.passes.list()).length,
   ];
 
+  // The banners listen for the device to come online. They are drawn with the list, and so later than the navigation.
+  await tab.sees("Your vault is ready");
   await VaultClient.reset(await person.vaultOptions());
   await comeOnline(tab);
   await twice(tab, "Change", "Cancel the reset", null);
