@@ -48,7 +48,11 @@ export async function loseAnswer({ page }: Tab, method: string, { after, deliver
       await eventually(() => reached.size).toBeGreaterThan(0);
       await Promise.all(reached.values());
     },
-    repair: () => page.context().unroute(CALLS, handle),
+    // The route stays. If it were removed, Playwright would release the calls whose answers are still to be dropped.
+    async repair() {
+      pressed = Promise.resolve();
+      await Promise.all(reached.values());
+    },
     async repairWith(press) {
       pressed = press();
       await pressed;
