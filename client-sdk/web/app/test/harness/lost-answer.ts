@@ -29,10 +29,10 @@ export interface Loss {
 export async function loseAnswer({ page }: Tab, method: string, { after, deliver }: Loss = {}): Promise<BrokenLine> {
   const reached = new Map<string, Promise<unknown>>();
   let isDue = after === undefined;
-  let pressed: Promise<unknown> | undefined;
+  let repaired: Promise<unknown> | undefined;
   async function handle(route: Route): Promise<void> {
-    if (pressed) {
-      return pressed.then(() => route.fallback());
+    if (repaired) {
+      return repaired.then(() => route.fallback());
     }
     const call = route.request();
     if (isDue && isCall(call, method) && !reached.has(call.url())) {
@@ -50,12 +50,12 @@ export async function loseAnswer({ page }: Tab, method: string, { after, deliver
     },
     // The route stays. If it were removed, Playwright would release the calls whose answers are still to be dropped.
     async repair() {
-      pressed = Promise.resolve();
+      repaired = Promise.resolve();
       await Promise.all(reached.values());
     },
     async repairWith(press) {
-      pressed = press();
-      await pressed;
+      repaired = press();
+      await repaired;
     },
   };
 }
