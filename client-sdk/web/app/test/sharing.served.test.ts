@@ -300,6 +300,20 @@ test("HybridKey_OfAnOlderVault_IsOfferedOnceAndCanBeTurnedOnAndOff", async () =>
   expect(await anna.hybridKey.isPublished()).toBe(false);
 });
 
+test("HybridKey_TurningOnFailsAfterNoThanks_SaysSo", async () => {
+  const { person, anna } = await annaAndBen();
+  const tab = await (await app.newDevice()).enter(person, "#/shared/with-me");
+  await tab.press("No, thanks");
+  await tab.sees("encryption is off");
+  await tab.page.context().route(/\/PutSlot$/, (route) => route.abort());
+
+  await tab.press("Turn on");
+
+  await tab.sees("Protect what others share with you for longer");
+  await tab.sees("It may still have worked");
+  expect(await anna.hybridKey.isPublished()).toBe(false);
+});
+
 test("HybridKey_Foreign_IsReplacedAfterAWarningOfItsUnreadableShare", async () => {
   const [person, root] = [new Person("anna"), makeRoot("custodians")];
   const [anna, ben] = await Promise.all([person.settleIn(root), new Person("ben").settleIn()]);

@@ -14,11 +14,11 @@ export function HybridKeyChoice({ showsAnswer, children }: { showsAnswer: boolea
   const t = useTexts().hybridKey;
   const { data: state } = useQuery(() => engine().hybridKey.state());
   const action = useAction();
-  const [stateAtPress, setStateAtPress] = useState(state);
-  // If the state has changed since the press, only the answer was lost. Another press would then undo the choice.
-  const problem = state === stateAtPress ? action.problem : undefined;
+  const [chosen, setChosen] = useState<"on" | "off">();
+  // If the state is the chosen one, only the answer was lost. Another press would then undo the choice.
+  const problem = state === chosen ? undefined : action.problem;
   function choose(isOn: boolean): void {
-    setStateAtPress(state);
+    setChosen(isOn ? "on" : "off");
     action.run(() => engine().hybridKey.choose(isOn));
   }
   const button = (label: string, isOn: boolean): ReactNode => (
