@@ -92,8 +92,9 @@ test("ReadAhead_UnlockingIsAlreadyDownloadingTheList_DoesNotDownloadItAgain", as
 
   await account.readAhead();
   release();
-  const [{ vault }] = await unlocking;
-  await vault.refresh();
+  const [unlocked] = await unlocking;
+  await unlocked.idle();
 
+  // The first Open is the unlock's. The second belongs to the check of the recovery sheets, which runs in the background.
   expect(network.seen.filter((name) => name === "Open")).toHaveLength(2);
 });
