@@ -81,10 +81,7 @@ while [ $# -gt 0 ]; do
 done
 
 build_all() {
-  local missing
-  mapfile -t missing < <(lacking node:nodejs npm:npm)
-  install_prerequisites "${missing[@]}"
-  need_node
+  install_prerequisites
   install_npm_packages "$web"
   (cd "$web" && npm run --silent build) >"$work/web.log" 2>&1 || { tail -n 40 "$work/web.log" >&2; fail "the web app does not build"; }
   build "$root/deploy/vault.slnf"

@@ -92,7 +92,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: custodian
-          image: REGISTRY/custodian:1.7.0
+          image: REGISTRY/custodian:2.0.0
           env:
             - { name: CREDENTIALS_DIRECTORY, value: /run/custodian/credentials }
           ports: [{ containerPort: 8443 }, { containerPort: 9464 }]

@@ -92,7 +92,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: custodian-vault
-          image: REGISTRY/custodian-vault:1.7.0
+          image: REGISTRY/custodian-vault:2.0.0
           env:
             - { name: CREDENTIALS_DIRECTORY, value: /run/custodian-vault/credentials }
           ports: [{ containerPort: 8444 }, { containerPort: 9465 }]

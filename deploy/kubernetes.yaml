@@ -76,7 +76,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: custodian
-          image: REGISTRY/custodian:1.7.0
+          image: REGISTRY/custodian:2.0.0
           env: &env
             - { name: CREDENTIALS_DIRECTORY, value: /run/custodian/pin }
             - { name: SOFTHSM2_CONF, value: /etc/custodian/softhsm2.conf }
@@ -95,7 +95,7 @@ spec:
             - { name: data, mountPath: /var/lib/tokens, subPath: tokens }
             - { name: temporary, mountPath: /tmp }
         - name: backup
-          image: REGISTRY/custodian:1.7.0
+          image: REGISTRY/custodian:2.0.0
           # It looks once an hour, and backs up if the newest backup is a day old. So restarts of the pod do not push out older backups.
           command:
             - /bin/sh

@@ -26,8 +26,6 @@ esac
   exit 1
 }
 need_sdk
-mapfile -t missing < <(lacking node:nodejs npm:npm)
-need_packages "${missing[@]}"
 need_node
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 web="$root/client-sdk/web"

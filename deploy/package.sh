@@ -86,7 +86,6 @@ finish_server() {
 }
 put_app() {
   local web="$root/client-sdk/web" archive="$out/${name}_$version.tar.gz"
-  need_node
   install_npm_packages "$web"
   (cd "$web" && npm run --silent build >&2)
   node "$web/demo/dist/pack.js" "$package/usr/share/$name"

@@ -23,9 +23,8 @@ case "$#:${1:-}" in
 esac
 [ -z "$(ls -A "$1" 2>/dev/null)" ] || { echo "$1 is not an empty folder; give each release a new one" >&2; exit 1; }
 need_sdk
-mapfile -t missing < <(lacking node:nodejs npm:npm unzip:unzip)
+mapfile -t missing < <(lacking unzip:unzip)
 need_packages "${missing[@]}"
-need_node
 install_npm_packages "$here/components"
 [ -z "$(git -C "$root" status --porcelain 2>/dev/null)" ] || echo "warning: the release will have changes that are not committed" >&2
 

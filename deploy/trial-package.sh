@@ -11,8 +11,7 @@ if [ $# -ne 1 ] || [[ $1 == -* ]]; then
   exit 2
 fi
 need_sdk
-mapfile -t missing < <(lacking node:nodejs npm:npm)
-need_packages "${missing[@]}" >&2
+need_node
 umask 022
 mkdir -p "$1"
 out=$(cd "$1" && pwd)

@@ -8,7 +8,7 @@ tests/bench.sh [--runs N] [--only NAME]...
 
 Measures Custodian and comparable programs on this machine, alternately in each round. Prints a Markdown table of medians, spreads and
 ratios. Writes them to bench.json beside README.md, with the machine and the versions. If it runs as root, it installs the other programs
-from Debian packages, and SeaweedFS, moto and Node 24 from conda-forge. If a program is missing, its rows say that they were skipped. It
+from Debian packages, and SeaweedFS and moto from conda-forge. If a program is missing, its rows say that they were skipped. It
 takes about an hour, and 3 GB of disk while it runs. Nothing else should run at the same time.
 
   --runs N      measure everything N times, and then print the median of the runs with their range
@@ -34,7 +34,7 @@ takes about an hour, and 3 GB of disk while it runs. Nothing else should run at 
                   news        a business's call for news with 100,000 stored answers against 1,000
                   replicas    Evaluate over PostgreSQL against SQLite: idle, with 64 callers, and with two replicas
                   s3          a vault's upload and download through S3, against the S3 client alone
-                  browser     the web app in Chromium: unlocking, 10,000 items, a drop of files, and memory; Argon2id in Node 24
+                  browser     the web app in Chromium: unlocking, 10,000 items, a drop of files, and memory; Argon2id in Node.js
                   distance    open the web app, unlock and sign up at 200 ms and 10 Mbit/s
   --help        this text
 
@@ -94,11 +94,10 @@ start_servers() {
 
 prepare_browser() {
   local web="$root/client-sdk/web" missing
-  mapfile -t missing < <(lacking node:nodejs npm:npm chromium:chromium)
+  mapfile -t missing < <(lacking chromium:chromium)
   need_packages "${missing[@]}"
   install_npm_packages "$here/providers/oidc-provider"
   install_npm_packages "$web"
-  install_new_node || echo "without Node 24: its rows are skipped"
   quiet_build "$root/deploy/vault.slnf"
   (cd "$web" && npm run --silent build)
 }
@@ -124,7 +123,7 @@ measure() {
   fi
   if wants browser || wants distance; then prepare_browser >&2; fi
   start_servers >&2
-  "$here/tools/Custodian.Benchmarks/bin/Release/net10.0/Custodian.Benchmarks" compare --runs "$runs" "${only[@]}" "${programs[@]}" \
+  "$here/tools/Custodian.Benchmarks/$binaries/Custodian.Benchmarks" compare --runs "$runs" "${only[@]}" "${programs[@]}" \
     --json "$root/bench.json"
 }
 

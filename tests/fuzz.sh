@@ -36,7 +36,7 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_EnableDiagnostics=0
 export AFL_SKIP_BIN_CHECK=1 AFL_SKIP_CPUFREQ=1 AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1 AFL_NO_AFFINITY=1 AFL_NO_UI=1
 
 seconds=${TESTS_SEARCH_S:-60} seed=${TESTS_SEED:-$RANDOM}
-built="$here/tools/Custodian.Fuzzing/bin/Release/net10.0"
+built="$here/tools/Custodian.Fuzzing/$binaries"
 row='%-16s %6s %9s %11s %15s %13s %9s\n'
 
 # Ends the job of a target, with the end of its log.

@@ -46,10 +46,10 @@ make_work_folder() {
   trap 'exit 143' TERM
 }
 
-custodian="$root/custodian/Custodian.Node/bin/Release/net10.0/custodian"
-custodian_vault="$root/custodian/Custodian.Vault/bin/Release/net10.0/custodian-vault"
-custody="${CUSTODY_PROGRAM:-$root/client-sdk/programs/Custodian.Cli/bin/Release/net10.0/custody}"
-bank="$root/client-sdk/samples/Bank/bin/Release/net10.0/Bank"
+custodian="$root/custodian/Custodian.Node/$binaries/custodian"
+custodian_vault="$root/custodian/Custodian.Vault/$binaries/custodian-vault"
+custody="${CUSTODY_PROGRAM:-$root/client-sdk/programs/Custodian.Cli/$binaries/custody}"
+bank="$root/client-sdk/samples/Bank/$binaries/Bank"
 
 build() {
   install_prerequisites

@@ -34,11 +34,17 @@ icu_package() {
   echo "${found:-libicu-dev}"
 }
 
-product_version() { sed -n 's#.*<Version>\(.*\)</Version>.*#\1#p' "$(dirname "${BASH_SOURCE[0]}")/../../Directory.Build.props"; }
+build_property() { sed -n "s#.*<$1>\(.*\)</$1>.*#\1#p" "$(dirname "${BASH_SOURCE[0]}")/../../Directory.Build.props"; }
+
+product_version() { build_property Version; }
+
+framework=$(build_property TargetFramework)
+# The folder of a project's built files, within the project's folder.
+binaries=bin/Release/$framework
 
 need_sdk() {
-  if ! command -v dotnet >/dev/null 2>&1 || ! dotnet --list-sdks | grep -q '^10\.'; then
-    echo "the .NET 10 SDK is missing; install it first, it is not in Debian" >&2
+  if ! command -v dotnet >/dev/null 2>&1 || ! dotnet --list-sdks | grep -q "^${framework#net}\."; then
+    echo "the .NET ${framework#net} SDK is missing; install it first, it is not in Debian" >&2
     exit 1
   fi
   # A built program does not look for .NET on the PATH. Without this, it misses an SDK in a folder such as ~/.dotnet.
@@ -46,10 +52,11 @@ need_sdk() {
   export DOTNET_ROOT
 }
 
-# Debian 12 has an older Node.js.
 need_node() {
-  printf '20.19\n%s\n' "$(node --print process.versions.node)" | sort --version-sort --check=quiet && return
-  echo "the web app needs Node.js 20.19 or later, as in Debian 13; this is $(node --version)" >&2
+  local oldest=26 found
+  found=$(node --version 2>/dev/null) || found=none
+  [[ $found =~ ^v([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge $oldest ] && command -v npm >/dev/null && return
+  echo "Node.js $oldest or later with npm is missing (found: $found); install it from https://nodejs.org, because Debian's is too old" >&2
   exit 1
 }
 
@@ -107,7 +114,7 @@ need_conda_program() {
 # Installs the npm packages of a folder exactly as its lock file says, unless they were installed from this very file.
 install_npm_packages() {
   local folder=$1 log
-  command -v npm >/dev/null || return 0
+  need_node
   ! cmp -s "$folder/package-lock.json" "$folder/node_modules/.installed" || return 0
   log=$(cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund --prefer-offline 2>&1) || {
     echo "$log" | tail -n 20 >&2

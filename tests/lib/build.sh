@@ -1,7 +1,7 @@
 # Sourced by tests/run.sh and tests/long.sh, after tests/lib/tools.sh: builds what the tests run, and lints it.
 # shellcheck shell=bash disable=SC2154
 
-output_of() { echo "$root/tests/suites/Custodian.$1.Tests/bin/Release/net10.0"; }
+output_of() { echo "$root/tests/suites/Custodian.$1.Tests/$binaries"; }
 
 # Lints the Python files of this list, and checks their format. Add each new file to it.
 lint_python() {
@@ -84,7 +84,7 @@ take_compiled_libraries() {
   local -A programs=([Client]=$cli [Cli]=$cli [Vault]="$cli custodian/Custodian.Vault" [Node]=$node [Hsm]=$node [EndToEnd]="$cli $node")
   for part in "$@"; do
     for program in ${programs[$part]:-}; do
-      for library in "$root/$program"/bin/Release/net10.0/*.dll; do
+      for library in "$root/$program/$binaries"/*.dll; do
         [ ! -e "$(output_of "$part")/${library##*/}" ] || cp "$library" "$(output_of "$part")"
       done
     done

@@ -71,7 +71,7 @@ tagged web years 14 "twenty years in which custodians leave and restore backups,
 tagged web web-entrance 6 "every way into a vault: secret, passkey and key file"
 tagged web web-sheets 3 "recovery sheets, for their owners and their holders"
 tagged web web-demo 10 "the demo, and the shorter stories over several years"
-tagged web web-runtimes 2 "the SDK under Metro, esbuild, webpack and pnpm, and in Bun, Deno, and Node 24 and 26" web_runtimes
+tagged web web-runtimes 2 "the SDK under Metro, esbuild, webpack and pnpm, and in Bun, Deno and Node.js" web_runtimes
 tagged web web-lines 5 "the app when answers are lost, files hang, or a portal answers"
 tagged web web-rest 8 "the other stories in Chromium, and the SDK"
 
@@ -133,9 +133,7 @@ web_release() {
 }
 
 web_runtimes() {
-  install_new_node
-  install_node_26
-  PATH="$new_node/bin:$PATH" install_npm_packages "$here/stages/web-runtimes"
+  install_npm_packages "$here/stages/web-runtimes"
   run_tagged web
 }
 

@@ -13,7 +13,7 @@ tests=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 # The Debian packages of every run, and the further ones of --all. Each is "command:package" or "/file:package". A test finds no other
 # command or file, except those that every Debian has: see make_toolbox.
 short_packages=(
-  softhsm2-util:softhsm2 node:nodejs npm:npm chromium:chromium /usr/bin/python3:python3
+  softhsm2-util:softhsm2 chromium:chromium /usr/bin/python3:python3
   cc:gcc as:binutils ld:binutils /usr/include/dlfcn.h:libc6-dev
   /usr/lib/x86_64-linux-gnu/libsoftokn3.so:libnss3 /usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1:libfaketime
   /usr/lib/python3/dist-packages/aiosmtpd:python3-aiosmtpd
@@ -88,19 +88,6 @@ install_orca() {
   need_packages "${missing[@]}"
 }
 
-# A Node.js that has Argon2id and runs Metro. It does not join the PATH. sdk/test/harness/runtimes.ts names its folder too.
-install_new_node() {
-  local version=24.16.0
-  new_node="$artifacts/nodejs-$version"
-  (need_conda_program "$new_node/bin/node" "nodejs=$version" "$new_node" https://nodejs.org/en/download)
-}
-
-# A Node.js whose fetch uses HTTP/2. As above, it does not join the PATH, and sdk/test/harness/runtimes.ts names its folder too.
-install_node_26() {
-  local version=26.10.0
-  (need_conda_program "$artifacts/nodejs-$version/bin/node" "nodejs=$version" "$artifacts/nodejs-$version" https://nodejs.org/en/download)
-}
-
 # moto emulates AWS KMS. Its folder has a Python of its own, which must not join the PATH. So the PATH gets only a link to the server.
 install_moto() {
   local server=moto_server
@@ -148,9 +135,9 @@ stop_shared_servers() {
 install_tools() {
   local packages=("${short_packages[@]}") missing
   [ "$1" = short ] || packages+=("${further_packages[@]}")
+  need_node
   mapfile -t missing < <(lacking "${packages[@]}")
   install_prerequisites "${missing[@]}"
-  need_node
   [ "$1" = short ] || unpack_servers
   [ "$1" = short ] || install_moto
   install_npm_packages "$tests/providers/oidc-provider"
@@ -166,7 +153,7 @@ make_toolbox() {
   mkdir "$folder"
   dpkg-query --show --showformat '${db:Status-Status} ${Priority} ${binary:Package}\n' | sed -n 's/^installed required //p' |
     xargs dpkg-query --listfiles | grep -E '^(/usr)?/s?bin/[^/]+$' | xargs ln --symbolic --force --target-directory "$folder"
-  for name in awk dotnet openssl "${@%%:*}"; do
+  for name in awk dotnet node npm openssl "${@%%:*}"; do
     found=$(type -P "$name" || true)
     [ -z "$found" ] || ln --symbolic --force --target-directory "$folder" "$found"
   done

@@ -10,7 +10,7 @@ mapfile -t missing < <(lacking wine:wine /usr/lib/wine/wine64:wine64 qemu-aarch6
 need_packages "${missing[@]}"
 
 project="$here/../tools/Custodian.PlatformCheck"
-check="$project/bin/Release/net10.0/platform-check"
+check="$project/$binaries/platform-check"
 work=$(mktemp -d)
 export TMPDIR=$work WINEPREFIX="$work/wine" WINEDEBUG=-all LANG=C.UTF-8
 trap 'wineserver --kill 2>/dev/null || true; rm -rf "$work"' EXIT

@@ -23,8 +23,8 @@ end() {
 trap end EXIT
 fail() { echo "failed: $*" >&2; exit 1; }
 
-server="$root/custodian/Custodian.Vault/bin/Release/net10.0/custodian-vault"
-new="$root/client-sdk/programs/Custodian.Cli/bin/Release/net10.0/custody"
+server="$root/custodian/Custodian.Vault/$binaries/custodian-vault"
+new="$root/client-sdk/programs/Custodian.Cli/$binaries/custody"
 if [ $# -gt 0 ]; then
   old=$(realpath "$1")
   shift

@@ -20,8 +20,8 @@ end() {
 trap end EXIT
 fail() { echo "failed: $*" >&2; exit 1; }
 
-new_node="$root/custodian/Custodian.Node/bin/Release/net10.0/custodian"
-new_client="$root/client-sdk/programs/Custodian.Cli/bin/Release/net10.0/custody"
+new_node="$root/custodian/Custodian.Node/$binaries/custodian"
+new_client="$root/client-sdk/programs/Custodian.Cli/$binaries/custody"
 if [ $# -eq 2 ]; then
   old_node="$1/custodian" old_client="$2/custody"
 else

@@ -17,9 +17,10 @@ from place import HUB, Program, ip
 
 ROOT = Path(__file__).resolve().parents[3]
 BUILT = Path(os.environ.get("TESTS_PROGRAMS", ROOT))
-NODE = BUILT / "custodian/Custodian.Node/bin/Release/net10.0/custodian"
-VAULT = BUILT / "custodian/Custodian.Vault/bin/Release/net10.0/custodian-vault"
-CUSTODY = BUILT / "client-sdk/programs/Custodian.Cli/bin/Release/net10.0/custody"
+BINARIES = "bin/Release/net11.0"
+NODE = BUILT / "custodian/Custodian.Node" / BINARIES / "custodian"
+VAULT = BUILT / "custodian/Custodian.Vault" / BINARIES / "custodian-vault"
+CUSTODY = BUILT / "client-sdk/programs/Custodian.Cli" / BINARIES / "custody"
 
 SITE = "https://site.example.test"
 NODE_PORTS = {"node-a": 8001, "node-b": 8002, "node-c": 8003}

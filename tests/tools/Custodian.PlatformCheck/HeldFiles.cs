@@ -79,7 +79,7 @@ internal static class HeldFiles
         {
             changing = Task.Run(change);
             SpinWait.SpinUntil(() => changing.IsCompleted || hasBegun());
-            await Task.WhenAny(changing, Task.Delay(TimeSpan.FromSeconds(0.5), TimeProvider.System));
+            await changing.WaitAsync(TimeSpan.FromSeconds(0.5), TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         await changing;

@@ -116,7 +116,7 @@ internal sealed record SoakSummary(TrafficReport Report, TrafficReport Kept, IRe
     {
         try
         {
-            JsonElement entry = JsonDocument.Parse(line).RootElement;
+            JsonElement entry = JsonElement.Parse(line);
             return $"{entry.GetProperty("LogLevel")} {entry.GetProperty("Category")} event {entry.GetProperty("EventId")}";
         }
         catch (Exception error) when (error is JsonException or KeyNotFoundException)

@@ -62,7 +62,7 @@ internal sealed class CustodyAtNodes : IAsyncDisposable
     {
         (int status, string output, string messages) = await SayAsync(input, command, [.. arguments, "--json"]);
         Assert.Equal("", messages);
-        return (status, JsonDocument.Parse(output).RootElement);
+        return (status, JsonElement.Parse(output));
     }
 
     /// <summary>Runs a command without <c>--json</c>, as a person does. The input is the secret.</summary>

@@ -56,7 +56,7 @@ internal sealed class CustodyWithVault : IDisposable
     {
         (int status, string output, string messages) = await SayAsync([.. arguments, "--json"]);
         Assert.True(status == 0, output + messages);
-        return JsonDocument.Parse(output).RootElement;
+        return JsonElement.Parse(output);
     }
 
     /// <summary>Runs a command without <c>--json</c>, as a person does.</summary>

@@ -143,7 +143,7 @@ public sealed class CommandLineTests : IDisposable
     {
         Assert.Equal(ExitCode.Usage, await _console.RunAsync("recover", "--json"));
 
-        JsonElement failure = JsonDocument.Parse(_console.Output).RootElement;
+        JsonElement failure = JsonElement.Parse(_console.Output);
         Assert.Equal("usage", failure.GetProperty("error").GetString());
         Assert.Equal(JsonValueKind.Object, failure.GetProperty("nodes").ValueKind);
         Assert.Equal("", _console.Messages);
@@ -181,7 +181,7 @@ public sealed class CommandLineTests : IDisposable
     {
         int status = await _console.RunAsync(["recover", .. Client, "--out", _folder["key.pem"], "--secret-stdin", "--json"]);
 
-        JsonElement failure = JsonDocument.Parse(_console.Output).RootElement;
+        JsonElement failure = JsonElement.Parse(_console.Output);
         Assert.Equal(ExitCode.TokenRefused, status);
         Assert.Equal("token_refused", failure.GetProperty("error").GetString());
         Assert.Equal("no_token", failure.GetProperty("nodes").GetProperty("node-1").GetProperty("condition").GetString());

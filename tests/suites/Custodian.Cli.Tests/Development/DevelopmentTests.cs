@@ -141,8 +141,8 @@ public sealed class DevelopmentTests : IDisposable
     private JsonElement Verify(string token)
     {
         string[] parts = token.Trim().Split('.');
-        JsonElement header = JsonDocument.Parse(Base64Url.DecodeFromChars(parts[0])).RootElement;
-        JsonElement key = JsonDocument.Parse(File.ReadAllText(_folder["issuer/jwks.json"])).RootElement.GetProperty("keys")[0];
+        JsonElement header = JsonElement.Parse(Base64Url.DecodeFromChars(parts[0]));
+        JsonElement key = JsonElement.Parse(File.ReadAllText(_folder["issuer/jwks.json"])).GetProperty("keys")[0];
         using var verifier = ECDsa.Create(
             new ECParameters
             {
@@ -163,6 +163,6 @@ public sealed class DevelopmentTests : IDisposable
                 HashAlgorithmName.SHA256
             )
         );
-        return JsonDocument.Parse(Base64Url.DecodeFromChars(parts[1])).RootElement;
+        return JsonElement.Parse(Base64Url.DecodeFromChars(parts[1]));
     }
 }

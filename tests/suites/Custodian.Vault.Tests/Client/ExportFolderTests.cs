@@ -109,7 +109,7 @@ public sealed class ExportFolderTests : VaultUserTests, IDisposable
     }
 
     private JsonElement.ArrayEnumerator Listed(string part) =>
-        JsonDocument.Parse(File.ReadAllText(Path.Combine(_folder, "list.json"))).RootElement.GetProperty(part).EnumerateArray();
+        JsonElement.Parse(File.ReadAllText(Path.Combine(_folder, "list.json"))).GetProperty(part).EnumerateArray();
 
     /// <summary>Cancels when the first part of a content is written.</summary>
     private sealed class Stopping(CancellationTokenSource stop) : IProgress<VaultProgress>

@@ -35,7 +35,7 @@ public sealed class ReceiptCommandTests : IDisposable
     public async Task Verify_OfAReceiptWithoutAWithdrawal_SaysThatOneMayHaveFollowed()
     {
         await File.WriteAllTextAsync(ReceiptFile, Vectors.ReceiptOf("without answer and withdrawal") + "\r\n", Encoding.Unicode);
-        JsonElement result = JsonDocument.Parse((await VerifyAsync([.. Keys, "--json"])).Output).RootElement;
+        JsonElement result = JsonElement.Parse((await VerifyAsync([.. Keys, "--json"])).Output);
         Assert.True(result.GetProperty("signature_checked").GetBoolean());
         Assert.Equal("anna", result.GetProperty("signed").GetProperty("owner").GetProperty("subject").GetString());
         Assert.Contains("that no withdrawal followed", result.GetProperty("not_proven").EnumerateArray().Select(line => line.GetString()));
@@ -58,7 +58,7 @@ public sealed class ReceiptCommandTests : IDisposable
         Assert.Equal(2, (await VerifyAsync(Keys)).Status);
         _folder.Write("receipt.json", Vectors.ReceiptOf("other words"));
         (int status, string output, _) = await VerifyAsync([.. Keys, "--json"]);
-        JsonElement failure = JsonDocument.Parse(output).RootElement;
+        JsonElement failure = JsonElement.Parse(output);
         Assert.Equal((1, "receipt_invalid"), (status, failure.GetProperty("error").GetString()));
         Assert.Contains("receipt.consent", output, StringComparison.Ordinal);
     }

@@ -8,7 +8,7 @@ namespace Custodian.Vault.Tests.Formats;
 /// </summary>
 public sealed class VectorTests
 {
-    private static readonly JsonElement Vectors = JsonDocument.Parse(File.ReadAllBytes("vectors/vault.json")).RootElement;
+    private static readonly JsonElement Vectors = JsonElement.Parse(File.ReadAllBytes("vectors/vault.json"));
     private static readonly VaultId Vault = VaultId.Parse(Text("vault"));
     private static readonly PrivateJwk Owner = Key("owner", "signing");
     private static readonly PrivateJwk Reader = Key("reader", "signing");

@@ -76,7 +76,7 @@ public sealed class ImportTests : VaultUserTests, IDisposable
         Assert.All([$"anna/{given}", $"bank/receipts/received/Anna {share.Id}.json"], file =>
             Assert.Equal(share.SignedGrant, Receipt.Read(File.ReadAllText(_folder[file])).Grant)
         );
-        JsonElement list = JsonDocument.Parse(await File.ReadAllTextAsync(_folder["without/list.json"])).RootElement;
+        JsonElement list = JsonElement.Parse(await File.ReadAllTextAsync(_folder["without/list.json"]));
         Assert.Equal(given, list.GetProperty("without_receipt")[0].GetProperty("what").GetString());
         Assert.Equal("The bank", list.GetProperty("contacts")[0].GetString());
     }

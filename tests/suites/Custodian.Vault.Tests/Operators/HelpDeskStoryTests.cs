@@ -42,7 +42,7 @@ public sealed class HelpDeskStoryTests
     private static async Task<(int Status, string? Error, string? Message)> FailureAsync(CustodyWithVault device)
     {
         (int status, string output, _) = await device.SayAsync(["list", "--json"]);
-        JsonElement failure = JsonDocument.Parse(output).RootElement;
+        JsonElement failure = JsonElement.Parse(output);
         return (status, failure.GetProperty("error").GetString(), failure.GetProperty("message").GetString());
     }
 }

@@ -253,7 +253,7 @@ public sealed class CommandTests : IDisposable
         string[] options = ["--config", config, "--override", $"listen={vault.Address.Authority}", "--json"];
 
         ProcessOutcome status = Expect.Success(await ChildProcess.RunAsync(VaultProcess.Program, ["status", .. options]));
-        JsonElement shown = JsonDocument.Parse(status.Output).RootElement;
+        JsonElement shown = JsonElement.Parse(status.Output);
         Assert.Equal(("ready", 1), (shown.GetProperty("serving").GetString(), shown.GetProperty("accounts").GetInt32()));
         AssertFitButForSpeed(await ChildProcess.RunAsync(VaultProcess.Program, ["doctor", .. options]));
 
@@ -336,7 +336,7 @@ public sealed class CommandTests : IDisposable
     /// <summary>The doctor also measures the disk, which may be slow on the machine of a test.</summary>
     private static void AssertFitButForSpeed(ProcessOutcome doctor)
     {
-        JsonElement report = JsonDocument.Parse(doctor.Output).RootElement;
+        JsonElement report = JsonElement.Parse(doctor.Output);
         var parts = report
             .GetProperty("parts")
             .EnumerateArray()

@@ -89,7 +89,7 @@ public sealed class StartTests : IAsyncLifetime, IDisposable
 
         ProcessOutcome status = await RunAsync(command);
 
-        JsonElement shown = JsonDocument.Parse(Expect.Success(status).Output).RootElement;
+        JsonElement shown = JsonElement.Parse(Expect.Success(status).Output);
         Assert.Contains("TLS certificate", shown.GetProperty("warning").GetString(), StringComparison.Ordinal);
     }
 

@@ -19,7 +19,7 @@ public sealed class DamagedContentTests
 
         (int status, string output, _) = await anna.SayAsync(["export", anna.Folder["export"], "--json"]);
 
-        JsonElement failure = JsonDocument.Parse(output).RootElement;
+        JsonElement failure = JsonElement.Parse(output);
         Assert.NotEqual(0, status);
         Assert.True(failure.GetProperty("rest_is_written").GetBoolean());
         Assert.Matches("Changed, version 1 .*; Cut, version 1 ", failure.GetProperty("message").GetString());

@@ -94,7 +94,7 @@ public sealed class LevelCommandTests : RequestedUserTests
     {
         (int status, string output, _) = await device.SayAsync([.. arguments, "--json"]);
         Assert.NotEqual(ExitCode.Done, status);
-        Assert.Equal(error, JsonDocument.Parse(output).RootElement.GetProperty("error").GetString());
+        Assert.Equal(error, JsonElement.Parse(output).GetProperty("error").GetString());
         Assert.Contains(phrase, output, StringComparison.Ordinal);
     }
 
@@ -112,7 +112,7 @@ public sealed class LevelCommandTests : RequestedUserTests
     {
         string[] answering = ["open", await _bank.LinkAsync(), "--text", "2=1985-01-02", "--text", "3=P123"];
         (_, string output, _) = await device.SayAsync([.. answering, "--json"]);
-        await device.DoAsync([.. answering, "--agree", JsonDocument.Parse(output).RootElement.GetProperty("agree").GetString()!]);
+        await device.DoAsync([.. answering, "--agree", JsonElement.Parse(output).GetProperty("agree").GetString()!]);
         return Assert.Single(await _bank.TakeAnswersAsync()).Level;
     }
 }

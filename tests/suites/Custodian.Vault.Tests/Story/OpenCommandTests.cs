@@ -337,7 +337,7 @@ public sealed class OpenCommandTests : RequestedUserTests
     private async Task<JsonElement> FailAsync(string[] arguments, string error)
     {
         (int status, string output, _) = await _ben.SayAsync([.. arguments, "--json"]);
-        JsonElement failure = JsonDocument.Parse(output).RootElement;
+        JsonElement failure = JsonElement.Parse(output);
         Assert.True(status != ExitCode.Done && failure.GetProperty("error").GetString() == error, output);
         return failure;
     }

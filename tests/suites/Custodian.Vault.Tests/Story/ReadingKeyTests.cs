@@ -19,7 +19,7 @@ public sealed class ReadingKeyTests
         await bank.DoAsync("ask", "anna", "address", "--for", "to write to you", "--by", "Example Bank, 1 High Street");
 
         string[] share = ["share", "Address", "--ask", "1", "--until", "30d", "--json"];
-        string code = JsonDocument.Parse((await anna.SayAsync(share)).Output).RootElement.GetProperty("agree").GetString()!;
+        string code = JsonElement.Parse((await anna.SayAsync(share)).Output).GetProperty("agree").GetString()!;
         Assert.Equal(0, (await anna.SayAsync([.. share, "--agree", code])).Status);
 
         Assert.Equal("1 New Road\n", (await bank.SayAsync(["get", "--from", "anna"])).Output);

@@ -52,7 +52,7 @@ public sealed class ResetCommandTests : IAsyncLifetime, IDisposable
         Assert.Equal(0, (await thief.SayAsync(["put", "-", "--name", "Rubbish"], "rubbish")).Status);
 
         (int status, string output, _) = await _anna.SayAsync(["list", "--json"]);
-        JsonElement failure = JsonDocument.Parse(output).RootElement;
+        JsonElement failure = JsonElement.Parse(output);
         Assert.Equal((8, "vault_replaced"), (status, failure.GetProperty("error").GetString()));
         Assert.Contains("undo-reset", failure.GetProperty("hint").GetString(), StringComparison.Ordinal);
 

@@ -106,6 +106,6 @@ public sealed class WrongClockTests : IDisposable
     {
         string[] share = ["share", "Passport", "--with", "bank", "--for", "a test", "--until", "2d"];
         string question = (await anna.SayAsync([.. share, "--json"])).Output;
-        return await anna.DoAsync([.. share, "--agree", JsonDocument.Parse(question).RootElement.GetProperty("agree").GetString()!]);
+        return await anna.DoAsync([.. share, "--agree", JsonElement.Parse(question).GetProperty("agree").GetString()!]);
     }
 }

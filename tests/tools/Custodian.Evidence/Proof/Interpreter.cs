@@ -80,7 +80,7 @@ internal sealed class Interpreter(Execution execution, MethodBase method, Memory
 
     private Memory<Term>[] Pop(int count) => [.. Enumerable.Range(0, count).Select(_ => Pop()).Reverse()];
 
-    private static Memory<Term> Copy(Memory<Term> words) => words.ToArray();
+    private static Memory<Term> Copy(ReadOnlyMemory<Term> words) => words.ToArray();
 
     private static Memory<Term> Word(Term word) => new[] { word };
 

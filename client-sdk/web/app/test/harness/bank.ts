@@ -7,11 +7,9 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { pipeline, type Readable } from "node:stream";
-import { ROOT } from "../../../sdk/test/harness/repository.js";
+import { PROGRAMS } from "../../../sdk/test/harness/repository.js";
 import { APP } from "../../../sdk/test/harness/servers.js";
 import { realm, User } from "../../../sdk/test/harness/user.js";
-
-const PROGRAM = join(ROOT, "client-sdk/samples/Bank/bin/Release/net10.0/Bank");
 
 export const STAFF_PASSWORD = "a password for the staff";
 
@@ -38,7 +36,7 @@ export async function startBank(settings: object = {}) {
     Vault__AttemptTimeout: "00:02:00",
     ...settings,
   };
-  const bank = spawn(PROGRAM, ["--Urls", "http://127.0.0.1:0"], { cwd: folder, env, stdio: ["ignore", "pipe", "inherit"] });
+  const bank = spawn(PROGRAMS.bank, ["--Urls", "http://127.0.0.1:0"], { cwd: folder, env, stdio: ["ignore", "pipe", "inherit"] });
   const ended = once(bank, "exit");
   const port = portIn(bank.stdout);
   await Promise.race([port, ended.then(() => port)]);

@@ -3,13 +3,16 @@ import { join } from "node:path";
 
 export const ROOT = join(import.meta.dirname, "../../../../..");
 
+const built = (project: string, program: string) => join(ROOT, project, "bin/Release/net11.0", program);
+
 /** The programs, as `tests/run.sh` builds them. */
 export const PROGRAMS = {
-  node: join(ROOT, "custodian/Custodian.Node/bin/Release/net10.0/custodian"),
-  vault: join(ROOT, "custodian/Custodian.Vault/bin/Release/net10.0/custodian-vault"),
-  custody: join(ROOT, "client-sdk/programs/Custodian.Cli/bin/Release/net10.0/custody"),
-  trial: join(ROOT, "custodian/testing/Custodian.Trial/bin/Release/net10.0/custodian-trial"),
-  device: join(ROOT, "tests/tools/Custodian.Device/bin/Release/net10.0/device"),
+  node: built("custodian/Custodian.Node", "custodian"),
+  vault: built("custodian/Custodian.Vault", "custodian-vault"),
+  custody: built("client-sdk/programs/Custodian.Cli", "custody"),
+  trial: built("custodian/testing/Custodian.Trial", "custodian-trial"),
+  device: built("tests/tools/Custodian.Device", "device"),
+  bank: built("client-sdk/samples/Bank", "Bank"),
 };
 
 /** A JSON file of the repository, such as the vectors that the C# tests read too. */

@@ -105,7 +105,7 @@ public sealed class LoggedInTests : IAsyncLifetime
 
         var logout = await _device.RunAsync("", ["logout", "--json"]);
 
-        JsonElement result = JsonDocument.Parse(logout.Output).RootElement;
+        JsonElement result = JsonElement.Parse(logout.Output);
         Assert.Equal((ExitCode.Done, canRevoke), (logout.Status, result.GetProperty("revoked").GetBoolean()));
         Assert.Equal(!canRevoke, result.TryGetProperty("warnings", out _));
         Assert.False(File.Exists(_device.LoginPath));

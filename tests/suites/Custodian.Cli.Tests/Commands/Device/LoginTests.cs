@@ -76,7 +76,7 @@ public sealed class LoginTests : IDisposable
         Assert.Equal(ExitCode.TokenRefused, logout.Status);
         Assert.True(isKept);
         Assert.Equal(ExitCode.Done, forgotten.Status);
-        JsonElement result = JsonDocument.Parse(forgotten.Output).RootElement;
+        JsonElement result = JsonElement.Parse(forgotten.Output);
         Assert.False(result.GetProperty("revoked").GetBoolean());
         Assert.Contains("sign out everywhere", result.GetProperty("warnings")[0].GetString(), StringComparison.Ordinal);
         Assert.False(Directory.Exists(_home.Folder["state/custody"]));
@@ -92,7 +92,7 @@ public sealed class LoginTests : IDisposable
         var logout = await _home.RunAsync(["logout", "--json"]);
 
         Assert.False(File.Exists(Token));
-        Assert.False(JsonDocument.Parse(logout.Output).RootElement.GetProperty("revoked").GetBoolean());
+        Assert.False(JsonElement.Parse(logout.Output).GetProperty("revoked").GetBoolean());
     }
 
     /// <summary>A command that exchanged the token while custody setup took another login server.</summary>

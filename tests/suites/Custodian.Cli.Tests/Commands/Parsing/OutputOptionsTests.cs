@@ -19,7 +19,7 @@ public sealed class OutputOptionsTests : IDisposable
         var (status, output, messages) = await _home.RunAsync([.. words, _home.SetFile]);
 
         Assert.Equal((ExitCode.Done, ""), (status, messages));
-        Assert.Equal(JsonValueKind.Object, JsonDocument.Parse(output).RootElement.ValueKind);
+        Assert.Equal(JsonValueKind.Object, JsonElement.Parse(output).ValueKind);
     }
 
     [Theory]

@@ -64,7 +64,7 @@ public sealed class VaultBrokenUploadTests : CustodyVaultTests
         await _anna.MeetAsync(_bank);
         string[] share = ["share", "Date of birth", "--with", "bank", "--for", "to open an account", "--until", Days.NextMonth];
         string question = (await _anna.SayAsync([.. share, "--json"])).Output;
-        string code = JsonDocument.Parse(question).RootElement.GetProperty("agree").GetString()!;
+        string code = JsonElement.Parse(question).GetProperty("agree").GetString()!;
         (_vault.Script.LostChanges, _vault.Script.OpensLeft) = (int.MaxValue, 1);
 
         (int status, _, string messages) = await _anna.SayAsync([.. share, "--agree", code]);

@@ -62,7 +62,7 @@ public sealed class VaultContactTests : CustodyVaultTests
         Assert.Equal(7, status);
         Assert.Contains($"({id}), who logs in as ben", messages, StringComparison.Ordinal);
         Assert.Contains(id, (await _anna.SayAsync(["contact"])).Output, StringComparison.Ordinal);
-        Assert.Equal("ben", Text(JsonDocument.Parse(await ShareAsync(id, "--json")).RootElement.GetProperty("with"), "subject"));
+        Assert.Equal("ben", Text(JsonElement.Parse(await ShareAsync(id, "--json")).GetProperty("with"), "subject"));
         Assert.Contains($"you let bank ({id}) read", (await _anna.SayAsync(["history"])).Output, StringComparison.Ordinal);
         await _anna.DoAsync("withdraw", "Date of birth", "--from", id);
 
@@ -149,7 +149,7 @@ public sealed class VaultContactTests : CustodyVaultTests
     /// <summary>Shares as a script does, and returns the output.</summary>
     private async Task<string> ShareAsync(string contact, params string[] options)
     {
-        string code = Text(JsonDocument.Parse((await _anna.SayAsync([.. Share, contact, "--json"])).Output).RootElement, "agree")!;
+        string code = Text(JsonElement.Parse((await _anna.SayAsync([.. Share, contact, "--json"])).Output), "agree")!;
         (int status, string output, string messages) = await _anna.SayAsync([.. Share, contact, "--agree", code, .. options]);
         Assert.True(status == 0, output + messages);
         return output;

@@ -15,7 +15,7 @@ public sealed class VaultSharingTests : CustodyVaultTests
         await AskForBirthAsync();
         (int status, string output, _) = await _anna.SayAsync([.. Share, "--json"]);
         Assert.Equal(1, status);
-        JsonElement question = JsonDocument.Parse(output).RootElement;
+        JsonElement question = JsonElement.Parse(output);
         Assert.Equal("consent_needed", question.GetProperty("error").GetString());
         Assert.Contains("to open an account", question.GetProperty("consent").GetString(), StringComparison.Ordinal);
         Assert.Equal(7, (await _bank.SayAsync(["get", "--from", "anna"])).Status);
@@ -30,7 +30,7 @@ public sealed class VaultSharingTests : CustodyVaultTests
 
         await _anna.DoAsync("withdraw", "Date of birth");
         (status, output, _) = await _bank.SayAsync(["get", "--from", "anna", "--json"]);
-        Assert.Equal((1, "grant_ended"), (status, JsonDocument.Parse(output).RootElement.GetProperty("error").GetString()));
+        Assert.Equal((1, "grant_ended"), (status, JsonElement.Parse(output).GetProperty("error").GetString()));
     }
 
     /// <summary>A number may be in a script, or in a person's head, while other asks are answered.</summary>
@@ -110,7 +110,7 @@ public sealed class VaultSharingTests : CustodyVaultTests
     {
         await AskForBirthAsync();
         string question = (await _anna.SayAsync([.. Share, "--json"])).Output;
-        string[] share = [.. Share, "--hybrid-only", "--agree", JsonDocument.Parse(question).RootElement.GetProperty("agree").GetString()!];
+        string[] share = [.. Share, "--hybrid-only", "--agree", JsonElement.Parse(question).GetProperty("agree").GetString()!];
         Assert.Equal(ExitCode.Conflict, (await _anna.SayAsync(share)).Status);
 
         Assert.True((await _bank.DoAsync("hybrid-key", "--publish")).GetProperty("published").GetBoolean());
@@ -129,7 +129,7 @@ public sealed class VaultSharingTests : CustodyVaultTests
         await ShareBirthAsync();
         await _bank.DoAsync("hybrid-key", "--publish");
         string[] share = ["share", "Date of birth", "--with", "bank", "--for", "a loan", "--until", Days.NextMonth];
-        string code = JsonDocument.Parse((await _anna.SayAsync([.. share, "--json"])).Output).RootElement.GetProperty("agree").GetString()!;
+        string code = JsonElement.Parse((await _anna.SayAsync([.. share, "--json"])).Output).GetProperty("agree").GetString()!;
 
         Assert.Contains("could still open it", (await _anna.SayAsync([.. share, "--agree", code])).Messages, StringComparison.Ordinal);
     }
@@ -137,7 +137,7 @@ public sealed class VaultSharingTests : CustodyVaultTests
     private async Task ShareBirthAsync()
     {
         string question = (await _anna.SayAsync([.. Share, "--json"])).Output;
-        await _anna.DoAsync([.. Share, "--agree", JsonDocument.Parse(question).RootElement.GetProperty("agree").GetString()!]);
+        await _anna.DoAsync([.. Share, "--agree", JsonElement.Parse(question).GetProperty("agree").GetString()!]);
     }
 
     private async Task AskForBirthAsync()
