@@ -106,6 +106,8 @@ echo "seed $TESTS_SEED, effort $TESTS_EFFORT"
 # gives up by itself tells more.
 hung_after=5min
 ! is_long || hung_after=30min
+# A test program ends with this status if its filter leaves no test. results.py decides whether that is a failure.
+no_test_matches=8
 
 results=$(mktemp -d -t custodian-results.XXXXXX)
 # Builds and tests leave folders in TMPDIR.
@@ -158,9 +160,9 @@ run() {
       ;;
     *)
       command=(
-        dotnet test "$(output_of "$project")/Custodian.$project.Tests.dll" --filter "$(dotnet_filter "$part")"
-        --blame-hang-timeout "$hung_after" --blame-hang-dump-type none
-        --logger "console;verbosity=minimal" --logger "trx;LogFileName=$part.trx" --results-directory "$results/$part"
+        "$(output_of "$project")/Custodian.$project.Tests" --filter "$(dotnet_filter "$part")" --seed "$TESTS_SEED"
+        --ignore-exit-code "$no_test_matches" --hangdump --hangdump-timeout "$hung_after" --hangdump-type None --progress off --no-ansi
+        --report-xunit-trx --report-xunit-trx-filename "$part.trx" --results-directory "$results/$part"
       )
       ;;
   esac
@@ -172,8 +174,7 @@ run() {
   echo "$status $((SECONDS - started))" >"$results/$part.status"
   {
     echo "$part has ended"
-    grep -vE '^(Test run for|A total of|Results File|VSTest version|Starting test|No test matches|Data collector .*All tests finished|$)' \
-      "$log" || true
+    sed -E '/^Test run summary: /,$d; /^ *(In|Out of) process file artifacts/,/^$/d; /^$/d' "$log"
   } >"$TMPDIR/$part.told"
   flock "$results" cat "$TMPDIR/$part.told"
 }

@@ -37,17 +37,6 @@ def tests_of(folder, part):
             yield name, result.get("outcome"), seconds(result.get("duration", "0:0:0")), message
 
 
-def failed_cleanups(folder, part):
-    """Yields the name and the message of each fixture whose disposal failed. The console shows only the type of such an exception."""
-    for file in glob.glob(f"{glob.escape(folder)}/{part}/{part}.trx"):
-        summary = xml.parse(file).find("t:ResultSummary", NAMESPACE)
-        output = re.sub(r"(?m)^\[xUnit\.net [\d:.]+\] +", "", summary.findtext("t:Output/t:StdOut", "", NAMESPACE))
-        for text in summary.iterfind("t:RunInfos/t:RunInfo/t:Text", NAMESPACE):
-            if failure := re.search(r"\[(.* Cleanup Failure .*)\] (\S+)$", re.sub(r"^\[xUnit[^]]*\]", "", text.text)):
-                messages = re.findall(rf"(?ms)^{re.escape(failure[2])} : .*?(?=^Stack Trace:|\Z)", output)
-                yield f"{part}: {failure[1]}", "".join(messages)
-
-
 def web_tests_of(folder, part):
     """The same from a report of Vitest. It also calls the tests skipped whose names do not match the pattern."""
     for file in glob.glob(f"{glob.escape(folder)}/{part}.xml"):
@@ -59,15 +48,10 @@ def web_tests_of(folder, part):
                 yield f"{case.get('classname')}: {case.get('name')}", outcome, float(case.get("time", "0")), ""
 
 
-def unfinished(folder, part):
-    """The tests that were running when a project's process hung or crashed."""
-    names = {
-        test.get("DisplayName")
-        for file in glob.glob(f"{glob.escape(folder)}/{part}/**/Sequence*.xml", recursive=True)
-        for test in xml.parse(file).iter("Test")
-        if test.get("Completed") == "False"
-    }
-    return sorted(name.removeprefix("Custodian.") for name in names)
+def hung(folder, part):
+    """The tests that were running when a project's process was ended because it hung."""
+    lines = (line for log in Path(folder, part).glob("*_hang.log") for line in log.read_text(encoding="utf-8").splitlines())
+    return sorted(line.partition("] ")[2].removeprefix("Custodian.") for line in lines)
 
 
 def ending_of(folder, part):
@@ -87,8 +71,7 @@ def results_of(folder, part, is_filtered):
     if part == "Packages":
         return [("tests/suites/packages.sh", "Passed" if status == 0 else "Failed", took, "")]
     tests = [*tests_of(folder, part), *web_tests_of(folder, part)]
-    tests += [(f"{name} (it hung, or its process crashed)", "Failed", 0, "") for name in unfinished(folder, part)]
-    tests += [(f"{name}\n{message}", "Failed", 0, "") for name, message in failed_cleanups(folder, part)]
+    tests += [(f"{name} (it hung)", "Failed", 0, "") for name in hung(folder, part)]
     if part.endswith(".Postgres"):
         tests = [(f"{name} (over PostgreSQL)", *rest) for name, *rest in tests]
     if status != 0 and all(outcome != "Failed" for _, outcome, _, _ in tests):

@@ -60,7 +60,7 @@ needs_own_tag() { [ -n "${TESTS_STAGE:-}" ] && [ "$TESTS_STAGE" != "$(tags_of "$
 # Succeeds if a part runs only the tests that the gate lists.
 needs_listing() { ! is_long && [[ $1 == *.* ]]; }
 
-# Prints the filter of `dotnet test` for a part.
+# Prints the filter for the test program of a part.
 dotnet_filter() {
   local part=$1 conditions=(FullyQualifiedName~Custodian) names
   [ ${#wanted[@]} -eq 0 ] || conditions+=("($(joined '|' FullyQualifiedName~ "${wanted[@]}"))")

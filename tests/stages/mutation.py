@@ -130,6 +130,7 @@ def run_stryker(stryker: str, target: Target, seed: int, copy: Path) -> Any:
     test_project = write_test_project(target, copy)
     settings = {
         "configuration": "Release",
+        "test-runner": "mtp",
         "mutate": [sample_of(path, seed) if target.is_sampled else f"**/{path.name}" for path in mutated],
         # To note which test reaches which line takes minutes in arithmetic, and every test reaches nearly all of it.
         "coverage-analysis": "off" if target.is_sampled else "perTest",

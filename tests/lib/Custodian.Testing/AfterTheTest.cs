@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Reflection;
-using Xunit.Sdk;
+using Xunit.v3;
 
 namespace Custodian.Testing;
 
@@ -17,9 +17,9 @@ internal sealed class AfterTheTestAttribute : BeforeAfterTestAttribute
     /// <exception cref="InvalidOperationException">No test method is running, for example during the disposal of a fixture.</exception>
     internal static void Fail(string message) => (Failures.Value ?? throw new InvalidOperationException(message)).Enqueue(message);
 
-    public override void Before(MethodInfo methodUnderTest) => Failures.Value = [];
+    public override void Before(MethodInfo methodUnderTest, IXunitTest test) => Failures.Value = [];
 
-    public override void After(MethodInfo methodUnderTest)
+    public override void After(MethodInfo methodUnderTest, IXunitTest test)
     {
         string[] failures = [.. Failures.Value!];
         Failures.Value = null;

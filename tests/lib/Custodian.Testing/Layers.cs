@@ -18,7 +18,7 @@ internal static class Layers
             // Without the dot, the type AccountSheets would count as part of the folder Accounts.
             PredicateList types = Types.InAssembly(assembly).That().ResideInNamespace($"{names[i]}.");
             Assert.NotEmpty(types.GetTypes());
-            TestResult result = types.ShouldNot().HaveDependencyOnAny(names[(i + 1)..]).GetResult();
+            NetArchTest.Rules.TestResult result = types.ShouldNot().HaveDependencyOnAny(names[(i + 1)..]).GetResult();
             Assert.True(
                 result.IsSuccessful,
                 $"{names[i]} must not use a folder that comes after it: {string.Join(", ", (result.FailingTypeNames ?? []).Take(10))}"

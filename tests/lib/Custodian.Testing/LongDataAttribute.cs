@@ -1,5 +1,6 @@
 using System.Reflection;
 using Xunit.Sdk;
+using Xunit.v3;
 
 namespace Custodian.Testing;
 
@@ -10,5 +11,8 @@ namespace Custodian.Testing;
 [AttributeUsage(AttributeTargets.Method, AllowMultiple = true)]
 internal sealed class LongDataAttribute(params object[] values) : DataAttribute
 {
-    public override IEnumerable<object[]> GetData(MethodInfo testMethod) => Effort.IsLong ? [values] : [];
+    public override ValueTask<IReadOnlyCollection<ITheoryDataRow>> GetData(MethodInfo testMethod, DisposalTracker disposalTracker) =>
+        new(Effort.IsLong ? [new TheoryDataRow(values)] : []);
+
+    public override bool SupportsDiscoveryEnumeration() => true;
 }

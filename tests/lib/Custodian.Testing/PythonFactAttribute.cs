@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 
 namespace Custodian.Testing;
 
@@ -10,7 +11,8 @@ internal sealed class PythonFactAttribute : FactAttribute
 
     private static readonly string[] Packages = ["grpc", "cryptography", "argon2"];
 
-    public PythonFactAttribute() =>
+    public PythonFactAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line) =>
         Skip = Packages.All(package => Installed.Has($"/usr/lib/python3/dist-packages/{package}"))
             ? null
             : "needs python3-grpcio, python3-cryptography and python3-argon2";

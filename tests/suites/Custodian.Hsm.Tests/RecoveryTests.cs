@@ -4,7 +4,7 @@ using static Net.Pkcs11Interop.Common.CKR;
 namespace Custodian.Hsm.Tests;
 
 /// <summary>Tests which failures are recovered, how often an operation is repeated, and which failures are final.</summary>
-public sealed class RecoveryTests : IClassFixture<SoftHsmWithKeys>, IAsyncLifetime, IDisposable
+public sealed class RecoveryTests : IClassFixture<SoftHsmWithKeys>, IAsyncLifetime
 {
     private const ulong SessionHandleInvalid = 0xB3;
 
@@ -21,15 +21,17 @@ public sealed class RecoveryTests : IClassFixture<SoftHsmWithKeys>, IAsyncLifeti
 
     private LocalHsm Hsm => opened!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         opened = await LocalHsm.OpenAsync(token.Options(sessions: 1), CancellationToken.None);
         record = await KnownRecord.MakeAsync(Hsm);
     }
 
-    public async Task DisposeAsync() => await Hsm.DisposeAsync();
-
-    public void Dispose() => module.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await Hsm.DisposeAsync();
+        module.Dispose();
+    }
 
     [Fact]
     public async Task Evaluate_AfterAllSessionsWereClosed_LogsInAgainAndAnswers()

@@ -1,5 +1,5 @@
 using System.Reflection;
-using Xunit.Sdk;
+using Xunit.v3;
 
 namespace Custodian.Node.Tests;
 
@@ -16,7 +16,7 @@ internal sealed class LeftWarningsAttribute : BeforeAfterTestAttribute
     /// <summary>Takes the warnings of a server that ends.</summary>
     internal static void Take(TestLog log) => Left.AddRange(log.TakeWarnings());
 
-    public override void After(MethodInfo methodUnderTest)
+    public override void After(MethodInfo methodUnderTest, IXunitTest test)
     {
         string[] left = [.. Left];
         Left.Clear();

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace Custodian.EndToEnd.Tests.Harness;
@@ -75,7 +76,8 @@ internal sealed class SmallDisk : IAsyncDisposable
 /// <summary>A test that mounts a <see cref="SmallDisk"/>. It is skipped with a reason if that is not allowed.</summary>
 internal sealed class SmallDiskFactAttribute : FactAttribute
 {
-    public SmallDiskFactAttribute()
+    public SmallDiskFactAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line)
     {
         if (!SmallDisk.IsPossible)
         {

@@ -89,6 +89,5 @@ public class SoftHsmToken : IDisposable
     {
         Pin.Dispose();
         SoftHsm.Dispose();
-        GC.SuppressFinalize(this);
     }
 }

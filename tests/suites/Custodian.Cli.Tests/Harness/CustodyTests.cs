@@ -11,9 +11,9 @@ public abstract class CustodyTests : IAsyncLifetime
 
     private protected TemporaryFolder Folder => Custody.Folder;
 
-    public async Task InitializeAsync() => Custody = await CustodyAtNodes.StartAsync();
+    public async ValueTask InitializeAsync() => Custody = await CustodyAtNodes.StartAsync();
 
-    public async Task DisposeAsync() => await Custody.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Custody.DisposeAsync();
 
     private protected async Task EnrolAsync(string secret = "secret") =>
         (await Set.EnrolAsync("the private key\n"u8.ToArray(), secret)).Dispose();

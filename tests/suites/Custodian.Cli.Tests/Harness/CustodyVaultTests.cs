@@ -9,13 +9,13 @@ public abstract class CustodyVaultTests : IAsyncLifetime
     private protected CustodyWithVault _anna = null!;
     private protected CustodyWithVault _bank = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _vault = await TestVault.StartAsync();
         (_anna, _bank) = (new CustodyWithVault(_vault.OptionsFor("anna"), "anna"), new CustodyWithVault(_vault.OptionsFor("bank"), "bank"));
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _anna.Dispose();
         _bank.Dispose();

@@ -12,9 +12,9 @@ public abstract class DeviceWithVaultTests : IAsyncLifetime
 
     private protected DeviceWithVault Device { get; private set; } = null!;
 
-    public async Task InitializeAsync() => Device = await DeviceWithVault.StartAsync();
+    public async ValueTask InitializeAsync() => Device = await DeviceWithVault.StartAsync();
 
-    public async Task DisposeAsync() => await Device.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Device.DisposeAsync();
 
     /// <summary>Asserts the exit status, and a phrase in anything that the command said.</summary>
     private protected static void AssertSays(int status, string phrase, (int Status, string Output, string Messages) ran)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Custodian.Cli.Kit;
@@ -303,7 +304,8 @@ public sealed class KitTests : IDisposable
     /// <summary>A test that reads QR codes. It is skipped with a reason if zbar-tools is not installed.</summary>
     private sealed class ZbarFactAttribute : FactAttribute
     {
-        public ZbarFactAttribute()
+        public ZbarFactAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+            : base(file, line)
         {
             if (Installed.Find("zbarimg") is null)
             {

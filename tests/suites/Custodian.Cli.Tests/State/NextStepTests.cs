@@ -1,16 +1,18 @@
 namespace Custodian.Cli.Tests.State;
 
 /// <summary>Tests the next steps that <c>custody</c> names when it is typed alone.</summary>
-public sealed class NextStepTests : IAsyncLifetime, IDisposable
+public sealed class NextStepTests : IAsyncLifetime
 {
     private readonly CustodyAtHome _home = new();
     private CustodyAtNodes _custody = null!;
 
-    public async Task InitializeAsync() => _custody = await CustodyAtNodes.StartAsync();
+    public async ValueTask InitializeAsync() => _custody = await CustodyAtNodes.StartAsync();
 
-    public async Task DisposeAsync() => await _custody.DisposeAsync();
-
-    public void Dispose() => _home.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _custody.DisposeAsync();
+        _home.Dispose();
+    }
 
     /// <summary>The custodians may have a login server, but this person has token files.</summary>
     [Theory]

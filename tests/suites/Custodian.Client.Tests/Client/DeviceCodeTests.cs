@@ -24,9 +24,9 @@ public sealed class DeviceCodeTests : IAsyncLifetime
         _server.Run(AnswerAsync);
     }
 
-    public Task InitializeAsync() => _server.StartAsync();
+    public async ValueTask InitializeAsync() => await _server.StartAsync();
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     /// <summary>RFC 8628 section 3.5.</summary>
     [Fact]

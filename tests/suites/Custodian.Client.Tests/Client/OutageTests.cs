@@ -10,9 +10,9 @@ public sealed class OutageTests : IAsyncLifetime
     private readonly TestClock _clock = new();
     private ScriptedSet _set = null!;
 
-    public async Task InitializeAsync() => _set = await ScriptedSet.EnrolledAsync();
+    public async ValueTask InitializeAsync() => _set = await ScriptedSet.EnrolledAsync();
 
-    public async Task DisposeAsync() => await _set.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _set.DisposeAsync();
 
     [Fact]
     public async Task Recover_OutageEndsInTime_GivesTheKeyAndAsksTheOthersOnce()

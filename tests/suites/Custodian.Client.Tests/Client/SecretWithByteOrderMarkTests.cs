@@ -14,9 +14,9 @@ public sealed class SecretWithByteOrderMarkTests : IAsyncLifetime
 
     private ScriptedSet _set = null!;
 
-    public async Task InitializeAsync() => _set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
+    public async ValueTask InitializeAsync() => _set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
 
-    public async Task DisposeAsync() => await _set.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _set.DisposeAsync();
 
     [Fact]
     public async Task Enroll_MarkedSecret_IsTheTypedOne()

@@ -3,22 +3,20 @@ using System.Reflection;
 namespace Custodian.Client.Tests.Client;
 
 /// <summary>A service keeps a key under the public secret of keys.md.</summary>
-public sealed class ServiceCustodyTests : IAsyncLifetime, IAsyncDisposable
+public sealed class ServiceCustodyTests : IAsyncLifetime
 {
     private const string PublicSecret = "custodian/v1 the service keeps this key";
 
     private ScriptedSet _set = null!;
     private ServiceCustody _service = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
         CustodianClientOptions options = TestCustodians.OptionsFor(_set.Subject);
         (options.Stretching, options.MaxAttempts, options.AllowWeakSecret) = (StretchingCost.Default, 3, false);
         _service = new ServiceCustody(_set.Custodians(), options);
     }
-
-    Task IAsyncLifetime.DisposeAsync() => DisposeAsync().AsTask();
 
     public async ValueTask DisposeAsync()
     {

@@ -7,7 +7,7 @@ using Custodian.Client.Tests.Cli;
 namespace Custodian.Client.Tests.Logins;
 
 /// <summary>The SDK's bound login, at a provider that behaves as each test says.</summary>
-public sealed class BoundTokensTests : IAsyncLifetime, IDisposable
+public sealed class BoundTokensTests : IAsyncLifetime
 {
     private static readonly CustodianSet Set = CustodianSet.Parse(CustodyAtHome.SetJson());
     private static readonly NodeId Node = Set.Nodes[0].Id;
@@ -18,11 +18,13 @@ public sealed class BoundTokensTests : IAsyncLifetime, IDisposable
 
     private RefreshTokenFile Store => new(_folder["login"]);
 
-    public async Task InitializeAsync() => _provider = await StandInProvider.StartAsync(_clock);
+    public async ValueTask InitializeAsync() => _provider = await StandInProvider.StartAsync(_clock);
 
-    public async Task DisposeAsync() => await _provider.DisposeAsync();
-
-    public void Dispose() => _folder.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _provider.DisposeAsync();
+        _folder.Dispose();
+    }
 
     [Fact]
     public async Task GetAsync_AfterOneLogin_SignsATokenForEachServerAloneAndAsksTheProviderNothing()

@@ -14,7 +14,7 @@ public sealed class KeyRulesTests : IAsyncLifetime
     private VaultKeyrings _vault = null!;
     private VaultKeyrings _empty = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await using TestVault vault = await TestVault.StartAsync();
         List<ShownKeyrings> shown = [];
@@ -30,10 +30,10 @@ public sealed class KeyRulesTests : IAsyncLifetime
         _empty = new(shown[2]);
     }
 
-    public Task DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         _keys.Values.ToList().ForEach(key => key.Dispose());
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     [Theory]

@@ -22,9 +22,9 @@ public sealed class WalkTests
         get
         {
             TheoryData<RootHolder, RootHolder, NewKeyStep> all = [];
-            foreach (object[] levels in Levels)
+            foreach ((RootHolder from, RootHolder to) in Levels.Select(row => row.Data))
             {
-                Array.ForEach(Enum.GetValues<NewKeyStep>(), step => all.Add((RootHolder)levels[0], (RootHolder)levels[1], step));
+                Array.ForEach(Enum.GetValues<NewKeyStep>(), step => all.Add(from, to, step));
             }
 
             return all;

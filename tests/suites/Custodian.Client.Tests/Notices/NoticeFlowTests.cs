@@ -35,13 +35,13 @@ public sealed class NoticeFlowTests : IAsyncLifetime
 
     private UserServers Servers => new() { Custodians = _client, Vault = _vault.OptionsFor("anna") with { MaxRetries = 0 } };
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         (_nodes, _vault) = (await TestCustodians.StartAsync(nodes: 3, threshold: 2), await TestVault.StartAsync());
         _client = NewClient(_nodes.Set);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _client.DisposeAsync();
         await _nodes.DisposeAsync();

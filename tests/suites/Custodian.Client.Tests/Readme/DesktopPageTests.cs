@@ -4,7 +4,7 @@ using Custodian.Vault;
 namespace Custodian.Client.Tests.Readme;
 
 /// <summary>What docs/apps/desktop.md says about threads.</summary>
-public sealed class DesktopPageTests : IAsyncLifetime, IDisposable
+public sealed class DesktopPageTests : IAsyncLifetime
 {
     private const string Secret = "four words make sense";
     private const string NewSecret = "harbour thistle marble fiddle";
@@ -14,11 +14,13 @@ public sealed class DesktopPageTests : IAsyncLifetime, IDisposable
 
     private VaultOptions Options => _server.OptionsFor("anna") with { ReadingKeyBits = 0 };
 
-    public async Task InitializeAsync() => _server = await TestVault.StartAsync();
+    public async ValueTask InitializeAsync() => _server = await TestVault.StartAsync();
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
-
-    public void Dispose() => _ui.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _server.DisposeAsync();
+        _ui.Dispose();
+    }
 
     [Fact]
     public void Example_OfThePage_IsTheCodeThatCompiles() =>

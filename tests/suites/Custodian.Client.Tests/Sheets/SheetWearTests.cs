@@ -7,7 +7,7 @@ public sealed class SheetWearTests : IAsyncLifetime
     private ScriptedSet _set = null!;
     private string _code = "";
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _set = await ScriptedSet.StartAsync(5, 3);
         _code = await _set.NewClient().MakeAsync();
@@ -17,7 +17,7 @@ public sealed class SheetWearTests : IAsyncLifetime
         }
     }
 
-    public async Task DisposeAsync() => await _set.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _set.DisposeAsync();
 
     [Theory]
     [InlineData("gone", 0)]

@@ -13,13 +13,13 @@ public sealed class AccountTests : IAsyncLifetime
     private TestVault _vault = null!;
     private CustodianAccount _account = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         (_custodians, _vault) = (await TestCustodians.StartAsync(), await TestVault.StartAsync());
         _account = _custodians.NewAccount("anna", _vault);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _account.DisposeAsync();
         await _vault.DisposeAsync();

@@ -13,9 +13,9 @@ public sealed class SecondTryTests : IAsyncLifetime
     private TestCustodians _custodians = null!;
     private TestVault _vault = null!;
 
-    public async Task InitializeAsync() => (_custodians, _vault) = (await TestCustodians.StartAsync(), await TestVault.StartAsync());
+    public async ValueTask InitializeAsync() => (_custodians, _vault) = (await TestCustodians.StartAsync(), await TestVault.StartAsync());
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _vault.DisposeAsync();
         await _custodians.DisposeAsync();

@@ -21,10 +21,10 @@ public sealed class AttackedNodes : IAsyncLifetime, ICollectionFixture<AttackedN
     internal static byte[] Key { get; } = [.. Enumerable.Range(0, 200).Select(i => (byte)i)];
 
     /// <inheritdoc/>
-    public async Task InitializeAsync() => Realm = await Realm.StartAsync(5);
+    public async ValueTask InitializeAsync() => Realm = await Realm.StartAsync(5);
 
     /// <inheritdoc/>
-    public async Task DisposeAsync() => await Realm.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Realm.DisposeAsync();
 
     /// <summary>Enrols a new user at all five nodes with <see cref="Secret"/> and <see cref="Key"/>. Returns the subject.</summary>
     internal async Task<string> EnrolAsync(Action<CustodianClientOptions>? change = null)

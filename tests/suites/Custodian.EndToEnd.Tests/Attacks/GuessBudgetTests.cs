@@ -1,5 +1,4 @@
 using Custodian.Client;
-using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Attacks;
 

@@ -1,5 +1,4 @@
 using Custodian.Protocol.Wire;
-using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Attacks;
 

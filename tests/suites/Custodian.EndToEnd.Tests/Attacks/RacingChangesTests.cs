@@ -1,7 +1,6 @@
 using Custodian.Client;
 using Custodian.EndToEnd.Tests.Faults;
 using Custodian.Protocol.Wire;
-using Xunit.Abstractions;
 using WireState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.EndToEnd.Tests.Attacks;

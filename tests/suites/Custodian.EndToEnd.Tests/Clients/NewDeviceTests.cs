@@ -27,7 +27,7 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
 
     private Realm _realm = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         if (server.Provider is null)
         {
@@ -40,7 +40,7 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
         await File.WriteAllTextAsync(Path.Combine(_realm.Folder, CustodianLogin.FileName), login);
     }
 
-    public async Task DisposeAsync() => await (_realm?.DisposeAsync() ?? ValueTask.CompletedTask);
+    public async ValueTask DisposeAsync() => await (_realm?.DisposeAsync() ?? ValueTask.CompletedTask);
 
     [OidcProviderFact("zbarimg")]
     public async Task Custody_DeviceANodeAndTheSecretLost_NobodyIsStuck()

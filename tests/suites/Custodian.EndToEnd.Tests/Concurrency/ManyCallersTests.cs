@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Custodian.Protocol.Wire;
-using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Concurrency;
 

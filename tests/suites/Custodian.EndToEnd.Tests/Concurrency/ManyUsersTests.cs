@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Custodian.Client;
 using Custodian.EndToEnd.Tests.Attacks;
 using Custodian.EndToEnd.Tests.Faults;
-using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Concurrency;
 

@@ -1,6 +1,5 @@
 using Custodian.EndToEnd.Tests.Failover.Servers;
 using Custodian.EndToEnd.Tests.Failover.Users;
-using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Failover;
 

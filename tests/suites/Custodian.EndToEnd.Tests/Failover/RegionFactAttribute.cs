@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Custodian.EndToEnd.Tests.Failover.Servers;
 
 namespace Custodian.EndToEnd.Tests.Failover;
@@ -8,5 +9,6 @@ internal sealed class RegionFactAttribute : FactAttribute
     /// <summary>The collection of these tests. A region has a dozen servers, so they run one at a time.</summary>
     internal const string Collection = "regions";
 
-    public RegionFactAttribute() => Skip = Balancer.Program is null || Balancer.Module is null ? "needs nginx" : null;
+    public RegionFactAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line) => Skip = Balancer.Program is null || Balancer.Module is null ? "needs nginx" : null;
 }

@@ -13,10 +13,10 @@ public sealed class ThreeNodesThatCrash : IAsyncLifetime, ICollectionFixture<Thr
     internal CrashBench Bench { get; private set; } = null!;
 
     /// <inheritdoc/>
-    public async Task InitializeAsync() => Bench = await CrashBench.StartAsync(3, 2);
+    public async ValueTask InitializeAsync() => Bench = await CrashBench.StartAsync(3, 2);
 
     /// <inheritdoc/>
-    public async Task DisposeAsync() => await Bench.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Bench.DisposeAsync();
 }
 
 /// <summary>Runs many crash cases at the same time. Each has its own subject and its own <see cref="CrashScript"/>.</summary>

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Faults;
 

@@ -4,21 +4,23 @@ using System.Net.Sockets;
 namespace Custodian.EndToEnd.Tests.Faults;
 
 /// <summary>Tests the test tools: both ends of a line see each fault, and each fault ends when it should.</summary>
-public sealed class FaultBenchTests : IAsyncLifetime, IDisposable
+public sealed class FaultBenchTests : IAsyncLifetime
 {
     private readonly TcpListener _echo = new(NodeProcess.Host, 0);
     private FaultProxy _proxy = null!;
 
-    public Task InitializeAsync()
+    public ValueTask InitializeAsync()
     {
         _echo.Start();
         _proxy = FaultProxy.Start(() => (IPEndPoint)_echo.LocalEndpoint);
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
-    public async Task DisposeAsync() => await _proxy.DisposeAsync();
-
-    public void Dispose() => _echo.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _proxy.DisposeAsync();
+        _echo.Dispose();
+    }
 
     [Fact]
     public async Task Line_Good_CarriesBothWaysAndRecordsThem()

@@ -13,8 +13,8 @@ public sealed class FaultyNodes : IAsyncLifetime, ICollectionFixture<FaultyNodes
     internal Realm Realm { get; private set; } = null!;
 
     /// <inheritdoc/>
-    public async Task InitializeAsync() => Realm = await Realm.StartAsync(5, proxied: true);
+    public async ValueTask InitializeAsync() => Realm = await Realm.StartAsync(5, proxied: true);
 
     /// <inheritdoc/>
-    public async Task DisposeAsync() => await Realm.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Realm.DisposeAsync();
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace Custodian.EndToEnd.Tests.Harness;
@@ -157,7 +158,8 @@ internal sealed class FailingDisk : IAsyncDisposable
 /// <summary>A test that mounts a <see cref="FailingDisk"/>. It is skipped with a reason if that is not possible.</summary>
 internal sealed class FailingDiskFactAttribute : FactAttribute
 {
-    public FailingDiskFactAttribute()
+    public FailingDiskFactAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line)
     {
         if (!FailingDisk.IsPossible)
         {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 
 namespace Custodian.EndToEnd.Tests.Harness;
 
@@ -75,7 +76,8 @@ internal sealed class FakeClock
 /// <summary>A test that steps a node's clock. It is skipped with a reason if libfaketime is not installed.</summary>
 internal sealed class FakeClockFactAttribute : FactAttribute
 {
-    public FakeClockFactAttribute()
+    public FakeClockFactAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line)
     {
         if (!Installed.Has("/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1"))
         {

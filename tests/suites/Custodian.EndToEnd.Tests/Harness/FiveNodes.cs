@@ -13,8 +13,8 @@ public sealed class FiveNodes : IAsyncLifetime, ICollectionFixture<FiveNodes>
     internal Realm Realm { get; private set; } = null!;
 
     /// <inheritdoc/>
-    public async Task InitializeAsync() => Realm = await Realm.StartAsync(5);
+    public async ValueTask InitializeAsync() => Realm = await Realm.StartAsync(5);
 
     /// <inheritdoc/>
-    public async Task DisposeAsync() => await Realm.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Realm.DisposeAsync();
 }

@@ -16,9 +16,9 @@ public sealed class LoginServer : IAsyncLifetime, ICollectionFixture<LoginServer
     internal OidcProvider Provider => _provider!;
 
     /// <inheritdoc/>
-    public async Task InitializeAsync() =>
+    public async ValueTask InitializeAsync() =>
         _provider = new OidcProviderFactAttribute().Skip is null ? await OidcProvider.StartAsync(Machine) : null;
 
     /// <inheritdoc/>
-    public async Task DisposeAsync() => await (_provider?.DisposeAsync() ?? ValueTask.CompletedTask);
+    public async ValueTask DisposeAsync() => await (_provider?.DisposeAsync() ?? ValueTask.CompletedTask);
 }

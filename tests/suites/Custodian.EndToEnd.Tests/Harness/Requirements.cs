@@ -1,15 +1,19 @@
+using System.Runtime.CompilerServices;
+
 namespace Custodian.EndToEnd.Tests.Harness;
 
-/// <summary>A test that needs programs on the PATH. It is skipped with a reason if one is missing.</summary>
+/// <summary>A test that needs a program on the PATH. It is skipped with a reason if that is missing.</summary>
 internal sealed class ProgramFactAttribute : FactAttribute
 {
-    public ProgramFactAttribute(params string[] programs) => Skip = Requirement.MissingOf(programs);
+    public ProgramFactAttribute(string program, [CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line) => Skip = Requirement.MissingOf(program);
 }
 
 /// <inheritdoc cref="ProgramFactAttribute"/>
 internal sealed class ProgramTheoryAttribute : TheoryAttribute
 {
-    public ProgramTheoryAttribute(params string[] programs) => Skip = Requirement.MissingOf(programs);
+    public ProgramTheoryAttribute(string program, [CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line) => Skip = Requirement.MissingOf(program);
 }
 
 /// <summary>A test with npm's oidc-provider. It is skipped with a reason if Node.js or the package is not installed.</summary>
@@ -17,13 +21,13 @@ internal sealed class OidcProviderFactAttribute : FactAttribute
 {
     private static readonly bool Present = OidcProvider.IsInstalled && Requirement.MissingOf("node") is null;
 
-    /// <param name="programs">Further programs that the test needs.</param>
-    public OidcProviderFactAttribute(params string[] programs) => Skip = Present ? Requirement.MissingOf(programs) : "needs node and npm";
+    /// <param name="program">A further program that the test needs.</param>
+    public OidcProviderFactAttribute(string program = "node", [CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line) => Skip = Present ? Requirement.MissingOf(program) : "needs node and npm";
 }
 
 internal static class Requirement
 {
-    /// <summary>Why a test with these programs is skipped; null if all are on the PATH.</summary>
-    internal static string? MissingOf(params string[] programs) =>
-        programs.All(p => Installed.Find(p) is not null) ? null : $"needs {string.Join(" and ", programs)}";
+    /// <summary>Why a test with this program is skipped; null if it is on the PATH.</summary>
+    internal static string? MissingOf(string program) => Installed.Find(program) is null ? $"needs {program}" : null;
 }

@@ -1,6 +1,7 @@
-using Xunit.Abstractions;
+using Xunit.Sdk;
+using Xunit.v3;
 
-[assembly: TestCollectionOrderer(SharedFirst.TypeName, SharedFirst.AssemblyName)]
+[assembly: TestCollectionOrderer(typeof(SharedFirst))]
 
 namespace Custodian.EndToEnd.Tests.Harness;
 
@@ -10,9 +11,11 @@ namespace Custodian.EndToEnd.Tests.Harness;
 /// </summary>
 public sealed class SharedFirst : ITestCollectionOrderer
 {
-    internal const string TypeName = "Custodian.EndToEnd.Tests.Harness.SharedFirst";
-    internal const string AssemblyName = "Custodian.EndToEnd.Tests";
-
-    public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
-        testCollections.OrderByDescending(c => c.CollectionDefinition is not null).ThenBy(c => c.DisplayName, StringComparer.Ordinal);
+    public IReadOnlyCollection<T> OrderTestCollections<T>(IReadOnlyCollection<T> testCollections)
+        where T : ITestCollection =>
+        [
+            .. testCollections
+                .OrderByDescending(c => c.TestCollectionClassName is not null)
+                .ThenBy(c => c.TestCollectionDisplayName, StringComparer.Ordinal),
+        ];
 }

@@ -12,10 +12,10 @@ public sealed class SingleNode : IAsyncLifetime, ICollectionFixture<SingleNode>
     internal NodeProcess Node => Realm.Nodes[0];
 
     /// <inheritdoc/>
-    public async Task InitializeAsync() => Realm = await Realm.StartAsync(1);
+    public async ValueTask InitializeAsync() => Realm = await Realm.StartAsync(1);
 
     /// <inheritdoc/>
-    public async Task DisposeAsync() => await Realm.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Realm.DisposeAsync();
 
     /// <summary>A subject that no other test uses.</summary>
     internal string NewSubject() => Realm.NewSubject();

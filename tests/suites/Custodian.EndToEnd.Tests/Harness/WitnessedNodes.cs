@@ -33,7 +33,7 @@ public sealed class WitnessedNodes : IAsyncLifetime, ICollectionFixture<Witnesse
     internal WitnessedVault Vault { get; private set; } = null!;
 
     /// <inheritdoc/>
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Realm = await Realm.CreateAsync(3);
         Realm.Expected.Add("the database is older than it was");
@@ -51,7 +51,7 @@ public sealed class WitnessedNodes : IAsyncLifetime, ICollectionFixture<Witnesse
     }
 
     /// <inheritdoc/>
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await Vault.DisposeAsync();
         await Realm.DisposeAsync();

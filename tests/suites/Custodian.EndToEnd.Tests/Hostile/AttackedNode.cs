@@ -21,7 +21,7 @@ public sealed class AttackedNode : IAsyncLifetime, ICollectionFixture<AttackedNo
     internal NodeProcess Node => Realm.Nodes[0];
 
     /// <inheritdoc/>
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         // The tests measure the node's memory. So it uses the garbage collector's setting of the released product, which keeps less garbage
         // than that of other test runs. The user recovers without a pause while attacks last. No person does that, so the limit for writes
@@ -43,7 +43,7 @@ public sealed class AttackedNode : IAsyncLifetime, ICollectionFixture<AttackedNo
     }
 
     /// <inheritdoc/>
-    public async Task DisposeAsync() => await Realm.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Realm.DisposeAsync();
 
     /// <summary>Starts the node again with its usual time-outs for clients that stop, and with further settings.</summary>
     internal async Task RestartImpatientAsync(params string[] settings)

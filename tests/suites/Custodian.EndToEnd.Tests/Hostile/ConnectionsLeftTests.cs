@@ -16,13 +16,13 @@ public sealed class ConnectionsLeftTests : IAsyncLifetime
     public static TheoryData<string> Names => [.. Floods.All.Keys];
 
     /// <summary>Starts a node that allows few connections.</summary>
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _attacked.InitializeAsync();
         await _attacked.RestartImpatientAsync($"limits:connections={ConcurrencyLimit}");
     }
 
-    public async Task DisposeAsync() => await _attacked.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _attacked.DisposeAsync();
 
     [Theory]
     [MemberData(nameof(Names))]

@@ -13,13 +13,13 @@ public sealed class SlowConnectionsTests : IAsyncLifetime
 
     private readonly AttackedNode _attacked = new();
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _attacked.InitializeAsync();
         await _attacked.RestartImpatientAsync();
     }
 
-    public async Task DisposeAsync() => await _attacked.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _attacked.DisposeAsync();
 
     [Theory]
     [InlineData("")]

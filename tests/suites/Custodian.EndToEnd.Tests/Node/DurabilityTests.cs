@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using Custodian.Protocol.Wire;
-using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Node;
 
@@ -122,14 +121,14 @@ public sealed partial class DurabilityTests(DurabilityTests.OpenNode open, ITest
         internal Realm Realm { get; private set; } = null!;
 
         /// <inheritdoc/>
-        public async Task InitializeAsync() =>
+        public async ValueTask InitializeAsync() =>
             Realm = await Realm.StartAsync(
                 1,
                 settings: ["limits:account_hsm_places=0", "limits:account_hsm_calls=0", "limits:account_calls=0"]
             );
 
         /// <inheritdoc/>
-        public async Task DisposeAsync() => await Realm.DisposeAsync();
+        public async ValueTask DisposeAsync() => await Realm.DisposeAsync();
     }
 
     [GeneratedRegex(@"\bf(data)?sync\(")]

@@ -170,13 +170,13 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
         internal Realm Realm { get; private set; } = null!;
 
         /// <inheritdoc/>
-        public async Task InitializeAsync()
+        public async ValueTask InitializeAsync()
         {
             Realm = await Realm.StartAsync(1);
             Realm.Expected.Add("a row of the account does not authenticate");
         }
 
         /// <inheritdoc/>
-        public async Task DisposeAsync() => await Realm.DisposeAsync();
+        public async ValueTask DisposeAsync() => await Realm.DisposeAsync();
     }
 }

@@ -1,5 +1,4 @@
 using Microsoft.Data.Sqlite;
-using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Node;
 

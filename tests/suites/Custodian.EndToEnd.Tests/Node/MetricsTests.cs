@@ -177,7 +177,7 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         internal Realm Realm { get; private set; } = null!;
 
         /// <inheritdoc/>
-        public async Task InitializeAsync()
+        public async ValueTask InitializeAsync()
         {
             using TokenIssuer tokens = new();
             _issuer = await DiscoveredIssuer.StartAsync(tokens.Jwks);
@@ -189,7 +189,7 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         }
 
         /// <inheritdoc/>
-        public async Task DisposeAsync()
+        public async ValueTask DisposeAsync()
         {
             await Realm.DisposeAsync();
             await _issuer.DisposeAsync();

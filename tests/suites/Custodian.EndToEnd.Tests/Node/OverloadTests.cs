@@ -1,6 +1,5 @@
 using Custodian.Client;
 using Custodian.Protocol.Wire;
-using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Node;
 

@@ -14,9 +14,9 @@ public sealed partial class PublicWitnessTests : IAsyncLifetime
 
     private Uri Checkpoint => new($"{Node.Address}/log/checkpoint");
 
-    public async Task InitializeAsync() => _realm = await Realm.StartAsync(1);
+    public async ValueTask InitializeAsync() => _realm = await Realm.StartAsync(1);
 
-    public async Task DisposeAsync() => await _realm.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _realm.DisposeAsync();
 
     [PythonFact]
     [Trait("Stage", "endtoend-restores")]

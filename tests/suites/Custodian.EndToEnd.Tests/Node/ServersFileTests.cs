@@ -4,7 +4,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Servers that only the flags of <c>init</c> and one <c>servers.json</c> have set up, and their check from outside.</summary>
 [Trait("Stage", "endtoend-node")]
-public sealed partial class ServersFileTests : IAsyncLifetime, IDisposable
+public sealed partial class ServersFileTests : IAsyncLifetime
 {
     private const string Origin = "https://app.example";
 
@@ -118,12 +118,11 @@ public sealed partial class ServersFileTests : IAsyncLifetime, IDisposable
         Expect.Success(await nodes[1].RunAsync("init", "--reuse-keys"));
     }
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public Task DisposeAsync() => Task.WhenAll(_running.Select(process => process.DisposeAsync().AsTask()));
-
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
+        await Task.WhenAll(_running.Select(process => process.DisposeAsync().AsTask()));
         _keys.Dispose();
         _authority.Dispose();
         _folder.Dispose();

@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>If other nodes witness a node's audit log, the node notices that its database was put back.</summary>

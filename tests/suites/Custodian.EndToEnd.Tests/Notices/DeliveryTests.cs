@@ -3,7 +3,6 @@ using Custodian.EndToEnd.Tests.Failover;
 using Custodian.EndToEnd.Tests.Failover.Servers;
 using Custodian.Protocol.Wire;
 using Custodian.Vault;
-using Xunit.Abstractions;
 using VaultWire = Custodian.Vault.Protocol.Wire;
 
 namespace Custodian.EndToEnd.Tests.Notices;

@@ -10,15 +10,15 @@ public sealed class FifthReleaseTests : IAsyncLifetime
 
     private readonly Release _release = CopyOf("2869117e", new DateTimeOffset(2026, 12, 31, 20, 0, 0, TimeSpan.Zero));
 
-    public Task InitializeAsync()
+    public ValueTask InitializeAsync()
     {
         File.Copy(_release["deployment/out/3/servers.json"], _release["servers.json"]);
         _release.Update(_release["servers.json"]);
         _release.UpdateSetup("anna");
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
-    public async Task DisposeAsync() => await _release.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _release.DisposeAsync();
 
     /// <summary>Without nodes 1 and 5, Ben's key needs the TPM and the retired node. The sheet needs the TPM and node 4.</summary>
     [FakeClockFact]

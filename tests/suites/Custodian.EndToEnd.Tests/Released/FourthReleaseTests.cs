@@ -27,15 +27,15 @@ public sealed class FourthReleaseTests : IAsyncLifetime
 
     private readonly Release _release = CopyOf("94357aa0", LoginsEnded.AddMinutes(10));
 
-    public Task InitializeAsync()
+    public ValueTask InitializeAsync()
     {
         File.Copy(_release["deployment/out/1/servers.json"], _release["servers.json"]);
         _release.Update(_release["servers.json"]);
         _release.UpdateSetup("anna");
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
-    public async Task DisposeAsync() => await _release.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _release.DisposeAsync();
 
     [FakeClockFact]
     public async Task Servers_OfTheFourthRelease_GiveBackTheKeyAndTheFoldersAndSendTheMailsThatWaited()

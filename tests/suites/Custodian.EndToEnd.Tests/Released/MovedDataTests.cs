@@ -14,9 +14,9 @@ public sealed class MovedDataTests : IAsyncLifetime
     private readonly Release _release = CopyOf("ff55629", TimeProvider.System.GetUtcNow());
     private readonly string _name = $"t{RandomNumberGenerator.GetHexString(16, lowercase: true)}";
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync() => await _release.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _release.DisposeAsync();
 
     [FakeClockFact]
     public async Task Move_OfTheSecondReleaseToPostgresAndBack_GivesKeyAndVaultBackEachTime()

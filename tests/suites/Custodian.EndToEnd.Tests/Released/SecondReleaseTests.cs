@@ -9,9 +9,9 @@ public sealed class SecondReleaseTests : IAsyncLifetime
 
     private readonly Release _release = CopyOf("ff55629", new DateTimeOffset(2026, 12, 25, 19, 0, 0, TimeSpan.Zero));
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync() => await _release.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _release.DisposeAsync();
 
     [FakeClockFact]
     public async Task Nodes_OfTheSecondRelease_ProveTheirLogsAndGiveTheKeyBack()

@@ -10,9 +10,9 @@ public sealed class ThirdReleaseTests : IAsyncLifetime
 
     private readonly Release _release = CopyOf("469ac0ce", new DateTimeOffset(2026, 12, 26, 22, 0, 0, TimeSpan.Zero));
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync() => await _release.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _release.DisposeAsync();
 
     [FakeClockFact]
     public async Task Nodes_OfTheThirdRelease_GiveBackTheKeysOfCommandAndBrowser()

@@ -17,7 +17,7 @@ public sealed class Version15Tests : IAsyncLifetime
 
     private readonly Release _release = CopyOf("c9ee7337", new DateTimeOffset(2027, 1, 2, 4, 0, 0, TimeSpan.Zero));
 
-    public Task InitializeAsync()
+    public ValueTask InitializeAsync()
     {
         _release.Update(_release["next.json"]);
         _release.UpdateSetup("anna");
@@ -30,10 +30,10 @@ public sealed class Version15Tests : IAsyncLifetime
             File.SetLastWriteTimeUtc(_release[line[1]], DateTime.UnixEpoch.AddSeconds(long.Parse(line[0], CultureInfo.InvariantCulture)));
         }
 
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
-    public async Task DisposeAsync() => await _release.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _release.DisposeAsync();
 
     /// <summary>Only nodes 1 and 2 run, so each key needs the restored node.</summary>
     [FakeClockFact]

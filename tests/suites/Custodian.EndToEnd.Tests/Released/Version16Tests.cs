@@ -16,9 +16,9 @@ public sealed class Version16Tests : IAsyncLifetime
 
     private readonly Release _release = CopyOf("59babfa1", Now);
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync() => await _release.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _release.DisposeAsync();
 
     /// <summary>Nodes 1 and 2 were restored, so the key needs at least one of them.</summary>
     [FakeClockFact]

@@ -42,7 +42,7 @@ public sealed class MarkedRealm : IAsyncLifetime
         ];
 
     /// <inheritdoc/>
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Realm = await Realm.StartAsync(3);
 
@@ -62,7 +62,7 @@ public sealed class MarkedRealm : IAsyncLifetime
     }
 
     /// <inheritdoc/>
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await Device.DisposeAsync();
         foreach (Tap tap in _taps)

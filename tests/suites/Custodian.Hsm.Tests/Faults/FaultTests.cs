@@ -1,7 +1,7 @@
 namespace Custodian.Hsm.Tests.Faults;
 
 /// <summary>Tests that make calls of the module fail. The HSM has one session, and operations of a known result.</summary>
-public abstract class FaultTests(SoftHsmWithKeys token) : IClassFixture<SoftHsmWithKeys>, IAsyncLifetime, IDisposable
+public abstract class FaultTests(SoftHsmWithKeys token) : IClassFixture<SoftHsmWithKeys>, IAsyncLifetime
 {
     private const ulong DeviceError = 0x30;
 
@@ -13,19 +13,14 @@ public abstract class FaultTests(SoftHsmWithKeys token) : IClassFixture<SoftHsmW
 
     private protected LocalHsm Hsm => opened!;
 
-    public Task InitializeAsync() => OpenAsync(EvaluationMode.Hsm);
+    public async ValueTask InitializeAsync() => await OpenAsync(EvaluationMode.Hsm);
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         module.Heal();
         await Hsm.DisposeAsync();
         Assert.Equal(0, module.OpenSessions);
-    }
-
-    public void Dispose()
-    {
         module.Dispose();
-        GC.SuppressFinalize(this);
     }
 
     private protected async Task OpenAsync(EvaluationMode mode)

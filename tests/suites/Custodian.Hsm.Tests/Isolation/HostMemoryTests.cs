@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace Custodian.Hsm.Tests.Isolation;
 
 /// <summary>

@@ -1,18 +1,16 @@
 namespace Custodian.Hsm.Tests.Isolation;
 
 /// <summary>Gives each test a token with keys, and collects the events of the processes that open it.</summary>
-public abstract class HostTests : IAsyncLifetime, IDisposable
+public abstract class HostTests : IAsyncLifetime
 {
     private protected readonly SoftHsmToken token = new();
     private protected readonly SeenEvents events = new();
 
-    public Task InitializeAsync() => token.CreateKeysAsync();
+    public async ValueTask InitializeAsync() => await token.CreateKeysAsync();
 
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose()
+    public ValueTask DisposeAsync()
     {
         token.Dispose();
-        GC.SuppressFinalize(this);
+        return ValueTask.CompletedTask;
     }
 }

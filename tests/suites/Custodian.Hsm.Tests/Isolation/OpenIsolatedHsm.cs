@@ -9,7 +9,7 @@ public class OpenIsolatedHsm : SoftHsmToken, IAsyncLifetime
 
     private protected virtual EvaluationMode Mode => EvaluationMode.Hsm;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await CreateKeysAsync(Mode);
         hsm = await IsolatedHsm.OpenAsync(
@@ -19,5 +19,9 @@ public class OpenIsolatedHsm : SoftHsmToken, IAsyncLifetime
         );
     }
 
-    public async Task DisposeAsync() => await Hsm.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await Hsm.DisposeAsync();
+        Dispose();
+    }
 }

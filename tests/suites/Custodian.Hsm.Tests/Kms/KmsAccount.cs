@@ -72,13 +72,13 @@ public class OpenKms : IAsyncLifetime
 
     internal IHsm Hsm { get; private set; } = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await Account.CreateKeysAsync();
         Hsm = await OpenAsync();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await Hsm.DisposeAsync();
         Account.Dispose();

@@ -6,7 +6,7 @@ namespace Custodian.Hsm.Tests.Kms;
 
 /// <summary>Tests the requests of an open KMS, and its failures. The faults come from the proxy in front of moto.</summary>
 [Trait("Stage", "hsm-rest")]
-public sealed class KmsServingTests : IAsyncLifetime, IDisposable
+public sealed class KmsServingTests : IAsyncLifetime
 {
     private static readonly byte[] Aad = "record of anna@example.org"u8.ToArray();
     private static readonly byte[] Share = [.. Enumerable.Range(1, 32).Select(i => (byte)i)];
@@ -16,7 +16,7 @@ public sealed class KmsServingTests : IAsyncLifetime, IDisposable
     private LocalHsm hsm = null!;
     private byte[] record = [];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await account.CreateKeysAsync();
         hsm = await LocalHsm.OpenAsync(account.Options with { TimeProvider = clock }, CancellationToken.None);
@@ -24,9 +24,11 @@ public sealed class KmsServingTests : IAsyncLifetime, IDisposable
         account.TakeActions();
     }
 
-    public async Task DisposeAsync() => await hsm.DisposeAsync();
-
-    public void Dispose() => account.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await hsm.DisposeAsync();
+        account.Dispose();
+    }
 
     [Fact]
     public async Task Evaluate_Record_IsOneDecryptThatNamesTheKeysArn()

@@ -43,7 +43,6 @@ public class NssToken : IDisposable
     {
         pin.Dispose();
         Directory.Delete(root, recursive: true);
-        GC.SuppressFinalize(this);
     }
 
     // In a new database the security officer has no PIN, and may set the user's PIN.
@@ -66,14 +65,18 @@ public class OpenNss : NssToken, IAsyncLifetime
 
     internal IReadOnlyList<TokenKeyDescription> Keys { get; private set; } = [];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Keys = await TokenKeys.CreateAsync(Options, CancellationToken.None);
         hsm = await LocalHsm.OpenAsync(Options, CancellationToken.None);
         await hsm.RefreshKeysAsync([.. Keys.Select(key => key.Key)]);
     }
 
-    public async Task DisposeAsync() => await Hsm.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await Hsm.DisposeAsync();
+        Dispose();
+    }
 }
 
 /// <summary>The same token with the keys of a node that evaluates in memory.</summary>

@@ -12,7 +12,7 @@ namespace Custodian.Hsm.Tests.Pins;
 /// An attacker has the PIN, the live HSM and the node's database. Tests what a stored record gives away: never the key, but any number of
 /// evaluations.
 /// </summary>
-public sealed class StoredRecordTests : IClassFixture<SoftHsmWithKeys>, IAsyncLifetime, IDisposable
+public sealed class StoredRecordTests : IClassFixture<SoftHsmWithKeys>, IAsyncLifetime
 {
     private static readonly byte[] Aad = [7];
     private static readonly byte[] Share = [.. Enumerable.Range(1, 32).Select(i => (byte)i)];
@@ -30,7 +30,7 @@ public sealed class StoredRecordTests : IClassFixture<SoftHsmWithKeys>, IAsyncLi
 
     private Pkcs11Session Session => session!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await using (var hsm = await LocalHsm.OpenAsync(token.Options(), CancellationToken.None))
         {
@@ -48,12 +48,11 @@ public sealed class StoredRecordTests : IClassFixture<SoftHsmWithKeys>, IAsyncLi
         wrapped = OpenRecord();
     }
 
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose()
+    public ValueTask DisposeAsync()
     {
         session?.Dispose();
         connection?.Dispose();
+        return ValueTask.CompletedTask;
     }
 
     [Theory]

@@ -9,11 +9,15 @@ public class OpenSoftHsm : SoftHsmToken, IAsyncLifetime
 
     private protected virtual EvaluationMode Mode => EvaluationMode.Hsm;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await CreateKeysAsync(Mode);
         hsm = await LocalHsm.OpenAsync(Options(sessions: 4, evaluation: Mode), CancellationToken.None);
     }
 
-    public async Task DisposeAsync() => await Hsm.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await Hsm.DisposeAsync();
+        Dispose();
+    }
 }

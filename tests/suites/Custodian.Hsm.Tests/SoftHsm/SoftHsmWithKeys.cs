@@ -12,7 +12,11 @@ public sealed class SoftHsmWithKeys : SoftHsmToken, IAsyncLifetime
     /// </summary>
     internal IReadOnlyList<TokenKey> Rotated => [.. Made ?? [], nextSeal ??= TokenVersions.MakeInSoftHsm(KeyPurpose.Seal, 2)];
 
-    public async Task InitializeAsync() => Keys = await CreateKeysAsync();
+    public async ValueTask InitializeAsync() => Keys = await CreateKeysAsync();
 
-    public Task DisposeAsync() => Task.CompletedTask;
+    public ValueTask DisposeAsync()
+    {
+        Dispose();
+        return ValueTask.CompletedTask;
+    }
 }

@@ -7,13 +7,13 @@ public sealed class TpmCloneTests : TpmMachine
 {
     private readonly TpmMachine other = new();
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
-        await Task.WhenAll(base.InitializeAsync(), other.InitializeAsync());
+        await Task.WhenAll(base.InitializeAsync().AsTask(), other.InitializeAsync().AsTask());
         await CreateKeysAsync();
     }
 
-    public override Task DisposeAsync() => Task.WhenAll(base.DisposeAsync(), other.DisposeAsync());
+    public override async ValueTask DisposeAsync() => await Task.WhenAll(base.DisposeAsync().AsTask(), other.DisposeAsync().AsTask());
 
     [Fact]
     public async Task Import_IntoAnotherTpmWithAnotherPin_OpensTheRecordsOfEveryVersion()

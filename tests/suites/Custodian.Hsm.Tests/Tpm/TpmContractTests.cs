@@ -7,13 +7,13 @@ public class OpenTpm : TpmMachine
 {
     internal IHsm Hsm { get; private set; } = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         Hsm = await MakeHsmAsync();
     }
 
-    public override async Task DisposeAsync()
+    public override async ValueTask DisposeAsync()
     {
         await Hsm.DisposeAsync();
         await base.DisposeAsync();

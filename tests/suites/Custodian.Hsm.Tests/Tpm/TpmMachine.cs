@@ -46,15 +46,15 @@ public class TpmMachine : IAsyncLifetime
     /// <summary>Options for a change, which authorise every key of the key file.</summary>
     internal TpmOptions Changing => Options with { ClonePath = NewestClone, Authorised = TpmKeySet.Read(Folder.Path).Keys };
 
-    public virtual async Task InitializeAsync() => Tpm = await Swtpm.StartAsync();
+    public virtual async ValueTask InitializeAsync() => Tpm = await Swtpm.StartAsync();
 
-    public virtual Task DisposeAsync()
+    public virtual ValueTask DisposeAsync()
     {
         Tpm.Dispose();
         Folder.Dispose();
         Pin.Dispose();
         Passphrase.Dispose();
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     internal async Task CreateKeysAsync(bool hasClone = true)

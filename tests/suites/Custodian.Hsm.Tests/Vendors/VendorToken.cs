@@ -26,11 +26,15 @@ public abstract class OpenVendor(string module, EvaluationMode mode) : VendorTok
 
     internal LocalHsm Hsm => hsm ?? throw new InvalidOperationException("The fixture is not initialised.");
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await CreateKeysAsync(mode);
         hsm = await LocalHsm.OpenAsync(Options(sessions: 4, evaluation: mode), CancellationToken.None);
     }
 
-    public async Task DisposeAsync() => await Hsm.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await Hsm.DisposeAsync();
+        Dispose();
+    }
 }

@@ -3,7 +3,6 @@ using FsCheck;
 using FsCheck.Fluent;
 using Microsoft.FSharp.Collections;
 using Microsoft.FSharp.Core;
-using Xunit.Abstractions;
 using Xunit.Sdk;
 
 namespace Custodian.Model.Tests.Store;
@@ -170,7 +169,7 @@ public sealed class StoreModelTests(ITestOutputHelper output)
 
         public void OnShrink(FSharpList<object> args, FSharpFunc<FSharpList<object>, string> everyShrink) { }
 
-        public void OnFinished(string name, TestResult result)
+        public void OnFinished(string name, FsCheck.TestResult result)
         {
             if (Difference is null && !result.IsPassed)
             {

@@ -35,11 +35,7 @@ public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : ICla
 
     public static TheoryData<string> AllMethods => [.. Methods];
 
-    public void Dispose()
-    {
-        GC.SuppressFinalize(this);
-        Assert.Empty(node.Log.TakeWarnings());
-    }
+    public void Dispose() => Assert.Empty(node.Log.TakeWarnings());
 
     [Theory]
     [MemberData(nameof(AllMethods))]

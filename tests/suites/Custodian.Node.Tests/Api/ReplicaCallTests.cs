@@ -136,7 +136,7 @@ public sealed class ReplicaCallTests(ReplicaCallTests.Pair pair) : IClassFixture
     }
 
     /// <summary>Two replicas with one database and one token.</summary>
-    public sealed class Pair : IAsyncLifetime, IDisposable
+    public sealed class Pair : IAsyncLifetime
     {
         public Pair() =>
             Second = new TestNode
@@ -150,22 +150,16 @@ public sealed class ReplicaCallTests(ReplicaCallTests.Pair pair) : IClassFixture
 
         internal TestNode Second { get; }
 
-        public async Task InitializeAsync()
+        public async ValueTask InitializeAsync()
         {
             await First.InitializeAsync();
             await Second.InitializeAsync();
         }
 
-        public async Task DisposeAsync()
+        public async ValueTask DisposeAsync()
         {
             await Second.DisposeAsync();
             await First.DisposeAsync();
-        }
-
-        public void Dispose()
-        {
-            Second.Dispose();
-            First.Dispose();
         }
     }
 }

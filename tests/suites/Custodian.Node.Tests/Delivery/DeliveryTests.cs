@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Custodian.Node.Tests.Delivery;
 
 /// <summary>Tests with a node's store, a scripted peer, and a clock that stands still.</summary>
-public abstract class DeliveryTests : IAsyncLifetime, IDisposable
+public abstract class DeliveryTests : IAsyncLifetime
 {
     private protected readonly StoreFolder _folder = new();
     private protected readonly SettingsFolder _settings = new();
@@ -29,18 +29,13 @@ public abstract class DeliveryTests : IAsyncLifetime, IDisposable
 
     private IMeterFactory Meters => _metering.GetRequiredService<IMeterFactory>();
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _store.DisposeAsync();
         Assert.Empty(_log.TakeWarnings());
-    }
-
-    public void Dispose()
-    {
         Array.ForEach<IDisposable>([_peer, _metering, _log, _settings, _folder], part => part.Dispose());
-        GC.SuppressFinalize(this);
     }
 
     /// <summary>Takes steps until the loop wants to pause. Returns that pause.</summary>

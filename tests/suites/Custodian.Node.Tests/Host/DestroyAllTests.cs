@@ -10,7 +10,7 @@ namespace Custodian.Node.Tests.Host;
 /// </summary>
 [Trait("Database", "Both")]
 [Trait("Stage", "node")]
-public sealed class DestroyAllTests : IAsyncLifetime, IDisposable
+public sealed class DestroyAllTests : IAsyncLifetime
 {
     private readonly NodeOnDisk _node = new();
     private readonly ClientSheet _sheet = new();
@@ -21,7 +21,7 @@ public sealed class DestroyAllTests : IAsyncLifetime, IDisposable
 
     private AccountName Colleague => new(Main.Set, Main.Issuer, "colleague");
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(_node.Load(), CancellationToken.None);
@@ -42,9 +42,11 @@ public sealed class DestroyAllTests : IAsyncLifetime, IDisposable
         }
     }
 
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose() => _node.Dispose();
+    public ValueTask DisposeAsync()
+    {
+        _node.Dispose();
+        return ValueTask.CompletedTask;
+    }
 
     [Fact]
     public async Task DestroyAll_FirstWithoutYes_ListsAndThenDestroysWhatThisLoginHas()

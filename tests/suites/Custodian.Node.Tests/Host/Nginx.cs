@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 
 namespace Custodian.Node.Tests.Host;
@@ -8,7 +9,8 @@ namespace Custodian.Node.Tests.Host;
 /// <summary>A test that needs nginx with its module <c>stream</c>. It is skipped with a reason if that is missing.</summary>
 internal sealed class NginxFactAttribute : FactAttribute
 {
-    public NginxFactAttribute()
+    public NginxFactAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line)
     {
         if (Nginx.Program is null || Nginx.StreamModule is null)
         {

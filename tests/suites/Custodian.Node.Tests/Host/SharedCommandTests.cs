@@ -12,17 +12,19 @@ namespace Custodian.Node.Tests.Host;
 
 /// <summary>The commands of a node on PostgreSQL. <c>data=elsewhere</c> stands for another machine.</summary>
 [Trait("Stage", "node")]
-public sealed class SharedCommandTests : IAsyncLifetime, IDisposable
+public sealed class SharedCommandTests : IAsyncLifetime
 {
     private static readonly string[] Elsewhere = ["--override", "data=elsewhere"];
 
     private readonly NodeOnDisk _node = new(isShared: true);
 
-    public Task InitializeAsync() => DoneAsync("init");
+    public async ValueTask InitializeAsync() => await DoneAsync("init");
 
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose() => _node.Dispose();
+    public ValueTask DisposeAsync()
+    {
+        _node.Dispose();
+        return ValueTask.CompletedTask;
+    }
 
     [Fact]
     public async Task Init_AgainOnAnotherMachine_IsRefusedAndNoFolderHasAFile()

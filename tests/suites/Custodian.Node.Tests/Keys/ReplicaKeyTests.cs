@@ -17,7 +17,7 @@ public sealed class ReplicaKeyTests : IAsyncLifetime
     private NodeStore _otherStore = null!;
     private Presence _other = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _node = await SealedNode.OpenAsync(isShared: true);
         _otherHsm = _node.AnotherHsm();
@@ -25,7 +25,7 @@ public sealed class ReplicaKeyTests : IAsyncLifetime
         _other = await Loops.JoinAsync(_otherStore.Database.Options);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         string[] warnings = [.. _node.Log.TakeWarnings()];
         await _other.DisposeAsync();

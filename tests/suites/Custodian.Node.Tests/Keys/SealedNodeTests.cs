@@ -5,9 +5,9 @@ public abstract class SealedNodeTests : IAsyncLifetime
 {
     private protected SealedNode _node = null!;
 
-    public async Task InitializeAsync() => _node = await SealedNode.OpenAsync();
+    public async ValueTask InitializeAsync() => _node = await SealedNode.OpenAsync();
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         string[] warnings = [.. _node.Log.TakeWarnings()];
         await _node.DisposeAsync();

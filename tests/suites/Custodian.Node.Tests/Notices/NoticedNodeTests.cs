@@ -26,9 +26,9 @@ public abstract class NoticedNodeTests : IClassFixture<TestNode>, IAsyncLifetime
 
     private protected long NowMs => _node.Store.NowMs();
 
-    public Task InitializeAsync() => _node.Store.ForgetNoticesAsync();
+    public async ValueTask InitializeAsync() => await _node.Store.ForgetNoticesAsync();
 
-    public Task DisposeAsync() => Task.CompletedTask;
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     private protected static long Days(double days) => (long)TimeSpan.FromDays(days).TotalMilliseconds;
 

@@ -1,11 +1,13 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 
 namespace Custodian.Node.Tests.Postgres;
 
 /// <summary>A test that needs PgBouncer. It is skipped with a reason if that is missing.</summary>
 internal sealed class PgBouncerTheoryAttribute : TheoryAttribute
 {
-    public PgBouncerTheoryAttribute()
+    public PgBouncerTheoryAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line)
     {
         if (PgBouncer.Program is null)
         {

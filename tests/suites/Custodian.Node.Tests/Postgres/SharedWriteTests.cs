@@ -272,7 +272,7 @@ public sealed class SharedWriteTests : IDisposable
         Task[] calls = [.. writes.Select(write => database.WriteAsync(write, WriteTurn.IfRoom, CancellationToken.None))];
         goesOn.Release();
         await held;
-        Exception?[] thrown = await Task.WhenAll(calls.Select(call => Record.ExceptionAsync(() => call)));
+        Exception?[] thrown = await Task.WhenAll(calls.Select(call => Record.ExceptionAsync(() => call).AsTask()));
         Assert.All(thrown, failure => Assert.True(failure is null or FormatException or StorageException, $"{failure}"));
         return [.. thrown.Select(failure => failure is null)];
     }

@@ -13,7 +13,7 @@ public sealed class LeaderTests : IAsyncLifetime
     private readonly Stack<TestNode> _started = [];
     private ServedWitness _witness = null!;
 
-    public async Task InitializeAsync() => _witness = await ServedWitness.StartAsync();
+    public async ValueTask InitializeAsync() => _witness = await ServedWitness.StartAsync();
 
     [Fact]
     public async Task History_AtAnotherReplica_IsTheLeadersWithItsCosignatureUntilThatReplicaLeads()
@@ -115,7 +115,7 @@ public sealed class LeaderTests : IAsyncLifetime
         await UntilAsync(other, () => LogOf(other).TakesEntries);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         while (_started.TryPop(out TestNode? node))
         {

@@ -6,7 +6,7 @@ namespace Custodian.Node.Tests.Replicas;
 
 /// <summary>Two stores on one database keep one log, through failovers and after the database was put back.</summary>
 [Trait("Stage", "node")]
-public sealed class SharedLogTests : IAsyncLifetime, IDisposable
+public sealed class SharedLogTests : IAsyncLifetime
 {
     private static readonly NodeId Peer = NodeId.Parse("node-b.example");
     private static readonly LogPeers Nobody = new(Count: 0, AnswersNeeded: 0);
@@ -19,7 +19,7 @@ public sealed class SharedLogTests : IAsyncLifetime, IDisposable
 
     public SharedLogTests() => (_record, _first, _second) = (Samples.Record(_account, maxAttempts: 10), _folder.Open(), _folder.Open());
 
-    public Task InitializeAsync() => _first.AddAsync(_account, _record);
+    public async ValueTask InitializeAsync() => await _first.AddAsync(_account, _record);
 
     /// <summary>The replica sees the entry in a read. Before its next commit, a standby without that entry becomes the primary.</summary>
     [Fact]
@@ -169,13 +169,12 @@ public sealed class SharedLogTests : IAsyncLifetime, IDisposable
         Assert.Equal(Membership.PassedOver, (await Assert.ThrowsAsync<StorageException>(_first.AddNewAsync)).Message);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _first.DisposeAsync();
         await _second.DisposeAsync();
+        _folder.Dispose();
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private static async Task<AuditTree> GrownAsync(NodeStore store)
     {

@@ -9,7 +9,7 @@ namespace Custodian.Node.Tests.Replicas;
 
 /// <summary>Two replicas of a node are one witness.</summary>
 [Trait("Stage", "node")]
-public sealed class SharedWitnessTests : IAsyncLifetime, IDisposable
+public sealed class SharedWitnessTests : IAsyncLifetime
 {
     private readonly StoreFolder _folder = new(isShared: true);
     private readonly SketchedLog _log = new();
@@ -28,7 +28,7 @@ public sealed class SharedWitnessTests : IAsyncLifetime, IDisposable
     }
 
     /// <summary>Both replicas have cosigned the first nine entries.</summary>
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Assert.Equal(200, await AddAsync(0, _log.Grow(9).Request(0)));
         Assert.Equal(200, await AddAsync(1, _log.Request(9)));
@@ -68,16 +68,13 @@ public sealed class SharedWitnessTests : IAsyncLifetime, IDisposable
         Assert.StartsWith(cosigned, await NewestAsync(0), StringComparison.Ordinal);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (NodeStore store in _stores)
         {
             await store.DisposeAsync();
         }
-    }
 
-    public void Dispose()
-    {
         Array.ForEach(_replicas, replica => replica.Dispose());
         _log.Dispose();
         _folder.Dispose();

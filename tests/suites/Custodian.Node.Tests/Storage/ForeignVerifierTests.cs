@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Custodian.Server.Log;
 
 namespace Custodian.Node.Tests.Storage;
@@ -70,7 +71,8 @@ internal sealed class GoFactAttribute : FactAttribute
 {
     internal static string Packages => Installed.Require("/usr/share/gocode/src/golang.org/x/mod/sumdb/tlog").Split("/src/")[0];
 
-    public GoFactAttribute()
+    public GoFactAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line)
     {
         if (Installed.Find("go") is null || !Installed.Has("/usr/share/gocode/src/golang.org/x/mod/sumdb/tlog"))
         {

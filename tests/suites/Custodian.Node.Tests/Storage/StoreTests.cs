@@ -15,9 +15,5 @@ public abstract class StoreTests : IDisposable
         return store;
     }
 
-    public virtual void Dispose()
-    {
-        _folder.Dispose();
-        GC.SuppressFinalize(this);
-    }
+    public virtual void Dispose() => _folder.Dispose();
 }

@@ -13,7 +13,7 @@ using Microsoft.Extensions.Logging;
 namespace Custodian.Node.Tests.Witnessing;
 
 /// <summary>One peer witnesses a node's log. The databases and the HSM are real, and only the network is simulated.</summary>
-public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
+public sealed class WitnessLoopTests : IAsyncLifetime
 {
     private static readonly NodeId Peer = NodeId.Parse("node-b.example");
 
@@ -34,24 +34,20 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
     /// <summary>Returns an answer instead of the peer's own to a request of this name; null for the peer's own answer.</summary>
     private Func<string, HttpResponseMessage?> _lie = _ => null;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _loggers = new LoggerFactory([_lines]);
         _node = await SealedNode.OpenAsync();
         _peersStore = _peersFolder.Open();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
         await _loop.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _checkpoints.DisposeAsync();
         await _peersStore.DisposeAsync();
         await _node.DisposeAsync();
-    }
-
-    public void Dispose()
-    {
         _client.Dispose();
         _log.Dispose();
         _witness.Dispose();

@@ -107,7 +107,7 @@ public sealed class WitnessedNodeTests : IDisposable
     [Trait("Database", "Both")]
     public async Task Age_RestartedEveryMinuteWhileThePeerIsSilent_GoesOnCounting()
     {
-        using var node = new TestNode { Witnesses = Of(answers: 1) };
+        await using var node = new TestNode { Witnesses = Of(answers: 1) };
         await node.InitializeAsync();
         await node.Store.Database.WriteAsync(
             sql => LogTable.WriteSafe(sql, CosignedAt(node.Clock.GetUtcNow())),
@@ -124,7 +124,6 @@ public sealed class WitnessedNodeTests : IDisposable
         }
 
         Assert.InRange(age, TimeSpan.FromMinutes(6), TimeSpan.FromMinutes(6) + TimeSpan.FromSeconds(1));
-        await node.DisposeAsync();
     }
 
     public void Dispose()

@@ -12,13 +12,13 @@ public abstract class BusinessTests : IAsyncLifetime
 
     private protected BusinessClient Bank { get; private set; } = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Vault = await TestVault.StartAsync();
         Bank = NewProcess();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         Bank.Dispose();
         await Vault.DisposeAsync();

@@ -8,7 +8,7 @@ public sealed class AnswerRequestTests : RequestedUserTests
     private VaultItem?[] _items = null!;
     private string _link = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _items =

@@ -11,7 +11,7 @@ public sealed class ConfirmedContactTests : VaultUserTests
     private VaultContact _thief = null!;
     private VaultItem _passport = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _bank = await _people.DeviceOf("bank");

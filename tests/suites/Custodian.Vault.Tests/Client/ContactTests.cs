@@ -10,7 +10,7 @@ public sealed class ContactTests : VaultUserTests
     private VaultContact _asReader = null!;
     private VaultItem _passport = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _bank = await _people.DeviceOf("bank");

@@ -6,7 +6,7 @@ public sealed class DismissedAskTests : RequestedUserTests
     private readonly MemoryVaultStore _store = new();
     private VaultItem _passport = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         (VaultContact anna, _) = await People.IntroduceAsync(_anna, _bank.Client);

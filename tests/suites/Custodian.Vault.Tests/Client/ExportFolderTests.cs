@@ -4,11 +4,15 @@ using Custodian.Vault.Flows;
 namespace Custodian.Vault.Tests.Client;
 
 /// <summary>The folder that a user takes along, perhaps because the vault closes.</summary>
-public sealed class ExportFolderTests : VaultUserTests, IDisposable
+public sealed class ExportFolderTests : VaultUserTests
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("vault-export").FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public override async ValueTask DisposeAsync()
+    {
+        await base.DisposeAsync();
+        Directory.Delete(_folder, recursive: true);
+    }
 
     [Fact]
     public async Task Export_WithAContentThatCannotBeRead_WritesTheRestAndNamesIt()

@@ -8,7 +8,7 @@ public sealed class FormerKeysTests : VaultUserTests
 {
     private byte[] _root = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         await People.PutAsync(_anna, "Passport", "P123");

@@ -8,7 +8,7 @@ public sealed class LostAnswerTests : VaultUserTests
     private VaultContact _bank = null!;
     private VaultItem _passport = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         (_, _bank) = await People.IntroduceAsync(_anna, await _people.DeviceOf("bank"));

@@ -6,7 +6,7 @@ public sealed class OutdatedDeviceTests : VaultUserTests
     private VaultClient _phone = null!;
     private VaultItem _passport = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _passport = await People.PutAsync(_anna, "Passport", "P123");

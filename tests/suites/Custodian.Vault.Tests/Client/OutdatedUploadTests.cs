@@ -4,22 +4,23 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Client;
 
 /// <summary>An upload broke off, and the user forgot it. Meanwhile the vault has something newer.</summary>
-public sealed class OutdatedUploadTests : VaultUserTests, IDisposable
+public sealed class OutdatedUploadTests : VaultUserTests
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("vault-uploads").FullName;
     private readonly ShiftedClock _clock = new();
     private VaultOptions _options = null!;
     private VaultClient _laptop = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _options = _people.Vault.OptionsFor("anna") with { UploadFolder = _folder, MaxRetries = 0, TimeProvider = _clock };
         _laptop = await VaultClient.OpenAsync(People.RootOf("anna"), _options);
     }
 
-    public void Dispose()
+    public override async ValueTask DisposeAsync()
     {
+        await base.DisposeAsync();
         _laptop.Dispose();
         Directory.Delete(_folder, recursive: true);
     }

@@ -1,25 +1,24 @@
 namespace Custodian.Vault.Tests.Client;
 
 /// <summary>Ciphertexts that a device keeps until their upload has ended.</summary>
-public sealed class PendingUploadTests : IAsyncLifetime, IDisposable
+public sealed class PendingUploadTests : IAsyncLifetime
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("vault-uploads").FullName;
     private People _people = null!;
     private VaultClient _anna = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _people = await People.StartAsync();
         VaultOptions options = _people.Vault.OptionsFor("anna") with { UploadFolder = _folder, MaxRetries = 0 };
         _anna = await VaultClient.OpenAsync(People.RootOf("anna"), options);
     }
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
-
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _anna.Dispose();
         await _people.DisposeAsync();
+        Directory.Delete(_folder, recursive: true);
     }
 
     /// <summary>The person makes room and stores it again. Resume must not store it a second time.</summary>

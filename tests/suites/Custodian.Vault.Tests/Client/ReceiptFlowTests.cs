@@ -13,7 +13,7 @@ public sealed class ReceiptFlowTests : IAsyncLifetime
 
     private CustodianLogKeys Keys => _people.Vault.OptionsFor("anna").LogKeys!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _people = await People.StartAsync();
         (_anna, _bank) = (await _people.DeviceOf("anna"), await _people.DeviceOf("bank"));
@@ -21,7 +21,7 @@ public sealed class ReceiptFlowTests : IAsyncLifetime
         _share = await _anna.ShareAsync((await People.PutAsync(_anna, "Passport", "X1234567")).Id, bank, People.Words, People.Tomorrow);
     }
 
-    public async Task DisposeAsync() => await _people.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _people.DisposeAsync();
 
     [Fact]
     public async Task Receipt_OfEitherSide_ProvesTheConsentAndItsWithdrawal()

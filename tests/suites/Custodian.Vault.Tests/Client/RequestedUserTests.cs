@@ -12,14 +12,14 @@ public abstract class RequestedUserTests : IAsyncLifetime
 
     private readonly List<IDisposable> _opened = [];
 
-    public virtual async Task InitializeAsync()
+    public virtual async ValueTask InitializeAsync()
     {
         _vault = await TestVault.StartAsync(_clock);
         _bank = await SiteOf("bank");
         _anna = await DeviceAsync();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _opened.ForEach(opened => opened.Dispose());
         await _vault.DisposeAsync();

@@ -12,7 +12,7 @@ public sealed class RootChangeTests : VaultUserTests
     private static readonly byte[] New = People.RootOf("new root");
     private static readonly byte[] Third = People.RootOf("third root");
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         await People.PutAsync(_anna, "Passport", "P123");

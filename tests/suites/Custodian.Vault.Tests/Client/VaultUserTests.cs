@@ -8,11 +8,11 @@ public abstract class VaultUserTests : IAsyncLifetime
     /// <summary>Anna's first device.</summary>
     private protected VaultClient _anna = null!;
 
-    public virtual async Task InitializeAsync()
+    public virtual async ValueTask InitializeAsync()
     {
         _people = await People.StartAsync();
         _anna = await _people.DeviceOf("anna");
     }
 
-    public async Task DisposeAsync() => await _people.DisposeAsync();
+    public virtual async ValueTask DisposeAsync() => await _people.DisposeAsync();
 }

@@ -11,7 +11,7 @@ namespace Custodian.Vault.Tests.Contents;
 /// Tests with replicas of a vault on one bucket. The first one leads, and Anna has an account. Their housekeeping runs only when a test asks
 /// for it.
 /// </summary>
-public abstract class SharedBucketTests : IAsyncLifetime, IDisposable
+public abstract class SharedBucketTests : IAsyncLifetime
 {
     private protected readonly VaultFolder _folder = new(isShared: true);
     private protected readonly byte[] _content = new Draws("content").Bytes(600_000);
@@ -26,7 +26,7 @@ public abstract class SharedBucketTests : IAsyncLifetime, IDisposable
     /// <summary>The test's own way to the bucket.</summary>
     private protected BucketContents Bucket => field ??= new BucketContents(TestBucket.S3(_folder.Data));
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _first = await StartAsync($"contents:s3:endpoint={_line.Address}");
         await Eventually.HoldsAsync(() => Get<Leadership>(_first).IsLeader && Get<OwnLog>(_first).IsWhole);
@@ -34,20 +34,16 @@ public abstract class SharedBucketTests : IAsyncLifetime, IDisposable
         _line.TakeRequests();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (ServedVault replica in _replicas)
         {
             await replica.DisposeAsync();
         }
-    }
 
-    public void Dispose()
-    {
         Bucket.Dispose();
         _line.Dispose();
         _folder.Dispose();
-        GC.SuppressFinalize(this);
     }
 
     private protected static T Get<T>(ServedVault replica)

@@ -38,11 +38,7 @@ public abstract class WholeContentsContract : IDisposable
         Assert.Empty(await Whole.ListAsync(default).ToListAsync());
     }
 
-    public virtual void Dispose()
-    {
-        _folder.Dispose();
-        GC.SuppressFinalize(this);
-    }
+    public virtual void Dispose() => _folder.Dispose();
 
     private protected async Task StoreAsync(IWholeContents whole, ObjectHash hash)
     {

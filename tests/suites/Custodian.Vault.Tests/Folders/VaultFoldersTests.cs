@@ -15,7 +15,7 @@ public sealed class VaultFoldersTests : VaultUserTests
 
     private MemoryAccount Account => _people.Vault.Memory.Account(new(_people.Vault.Memory.Id, TestTokens.Issuer, "anna"));
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         (_passport, _folders) = (await People.PutAsync(_anna, "Passport", "P123"), await VaultFolders.OpenAsync(_anna));

@@ -17,7 +17,7 @@ public sealed class EndedGrantTests() : ServedVaultTests("quota:account_mib=20")
     private Device _bank = null!;
     private Stored _passport = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _bank = await BeginAsync("bank");

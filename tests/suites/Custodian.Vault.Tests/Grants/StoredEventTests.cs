@@ -17,7 +17,7 @@ public sealed class StoredEventTests : ServedVaultTests
     private ObjectHash[] _grants = [];
     private ReceivedPage _told = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _bank = await BeginAsync("bank");

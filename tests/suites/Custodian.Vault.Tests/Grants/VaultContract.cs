@@ -18,16 +18,16 @@ public abstract partial class VaultContract : IAsyncLifetime
     private Device _bank = null!;
     private Stored _passport = null!;
 
-    public virtual async Task InitializeAsync()
+    public virtual async ValueTask InitializeAsync()
     {
         (_anna, _bank) = (await BeginAsync("anna"), await BeginAsync("bank"));
         _passport = await _anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
     }
 
-    public virtual Task DisposeAsync()
+    public virtual ValueTask DisposeAsync()
     {
         _channels.ForEach(channel => channel.Dispose());
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     private protected abstract VaultOptions OptionsFor(string user);
@@ -61,24 +61,23 @@ public abstract partial class VaultContract : IAsyncLifetime
 
 /// <summary>The contract at the real vault.</summary>
 [Trait("Database", "Both")]
-public sealed class ServedVaultContract : VaultContract, IDisposable
+public sealed class ServedVaultContract : VaultContract
 {
     private readonly VaultFolder _folder = new();
     private ServedVault _vault = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         _vault = await ServedVault.StartAsync(_folder, _waits);
         await base.InitializeAsync();
     }
 
-    public override async Task DisposeAsync()
+    public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
         await _vault.DisposeAsync();
+        _folder.Dispose();
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private protected override string TokenFor(string user, long issued) => _folder.TokenFor(user, issued);
 
@@ -90,13 +89,13 @@ public sealed class TestVaultContract : VaultContract
 {
     private TestVault _vault = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         _vault = await TestVault.StartAsync(Person.Vault, _waits);
         await base.InitializeAsync();
     }
 
-    public override async Task DisposeAsync()
+    public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
         await _vault.DisposeAsync();

@@ -13,7 +13,7 @@ public sealed class HybridSharingTests : IAsyncLifetime
     private VaultContact _toBank = null!;
     private VaultItem _passport = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _people = await People.StartAsync();
         (_anna, _bank) = (await _people.DeviceOf("anna"), await _people.DeviceOf("bank"));
@@ -21,7 +21,7 @@ public sealed class HybridSharingTests : IAsyncLifetime
         _passport = await People.PutAsync(_anna, "Passport", "a scan");
     }
 
-    public async Task DisposeAsync() => await _people.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _people.DisposeAsync();
 
     [Fact]
     public async Task Share_OnlyWhileTheKeyIsPublished_IsHybrid_AndAllStayReadableAfterNewKeys()

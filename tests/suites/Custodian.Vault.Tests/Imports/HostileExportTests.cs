@@ -5,7 +5,7 @@ using Custodian.Vault.Tests.Client;
 namespace Custodian.Vault.Tests.Imports;
 
 /// <summary>An import refuses a damaged or unsafe export before it stores anything.</summary>
-public sealed class HostileExportTests : VaultUserTests, IDisposable
+public sealed class HostileExportTests : VaultUserTests
 {
     // Where a zip's directory has these fields of a file.
     private const int Flags = 8;
@@ -18,7 +18,11 @@ public sealed class HostileExportTests : VaultUserTests, IDisposable
 
     private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => _folder.Dispose();
+    public override async ValueTask DisposeAsync()
+    {
+        await base.DisposeAsync();
+        _folder.Dispose();
+    }
 
     [Theory]
     [InlineData("../a", "leads out of the zip")]

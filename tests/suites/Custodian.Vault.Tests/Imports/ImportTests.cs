@@ -7,11 +7,15 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Imports;
 
 /// <summary>An export with folders and receipts, and its way back into an account.</summary>
-public sealed class ImportTests : VaultUserTests, IDisposable
+public sealed class ImportTests : VaultUserTests
 {
     private readonly TemporaryFolder _folder = new();
 
-    public void Dispose() => _folder.Dispose();
+    public override async ValueTask DisposeAsync()
+    {
+        await base.DisposeAsync();
+        _folder.Dispose();
+    }
 
     [Theory]
     [InlineData(false)]

@@ -17,7 +17,7 @@ public sealed class VaultNoticeTests : ServedVaultTests
 
     private VaultStore Store => _vault.Runtime.Store;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _vault.StoreNotices();

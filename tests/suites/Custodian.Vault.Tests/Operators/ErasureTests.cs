@@ -32,7 +32,7 @@ public sealed class ErasureTests : ServedVaultTests
     private Stored _passport = null!;
     private ObjectHash _grant;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         using var pass = new HeldPass();

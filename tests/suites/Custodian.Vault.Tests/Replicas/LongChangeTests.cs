@@ -6,7 +6,6 @@ using Custodian.Vault.Tests.Grants;
 using Custodian.Vault.Tests.Service;
 using Custodian.Vault.Transport;
 using Google.Protobuf;
-using Xunit.Abstractions;
 using OpenAnswer = Custodian.Vault.Service.Store.OpenAnswer;
 
 namespace Custodian.Vault.Tests.Replicas;

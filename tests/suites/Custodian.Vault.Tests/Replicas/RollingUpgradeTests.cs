@@ -12,14 +12,14 @@ namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>Replicas get the program that knows EndLogins, owner slots and notices, and the operator runs <c>migrate</c> later.</summary>
 [Trait("Stage", "vault")]
-public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
+public sealed class RollingUpgradeTests : IAsyncLifetime
 {
     private const int Former = VaultSchema.WithEndedLogins - 1;
 
     private readonly VaultFolder _folder = new(isShared: true);
     private readonly Meter _meter = new(nameof(RollingUpgradeTests));
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Assert.Equal(0, await _folder.RunAsync("init"));
         _folder.Edit(
@@ -34,12 +34,11 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
         );
     }
 
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose()
+    public ValueTask DisposeAsync()
     {
         _meter.Dispose();
         _folder.Dispose();
+        return ValueTask.CompletedTask;
     }
 
     [Fact]

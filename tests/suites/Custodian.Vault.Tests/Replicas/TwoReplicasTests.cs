@@ -5,7 +5,7 @@ namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>Tests with two replicas of a vault in this process. Anna and the bank have accounts, and Anna a passport.</summary>
 /// <param name="settings">See <see cref="ServedVault.StartAsync"/>.</param>
-public abstract class TwoReplicasTests(params string[] settings) : IAsyncLifetime, IDisposable
+public abstract class TwoReplicasTests(params string[] settings) : IAsyncLifetime
 {
     private protected readonly VaultFolder _folder = new(isShared: true);
 
@@ -18,7 +18,7 @@ public abstract class TwoReplicasTests(params string[] settings) : IAsyncLifetim
     private protected Device _bank = null!;
     private protected Stored _passport = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _first = await ServedVault.StartAsync(_folder, clock: null, settings);
         await _first.WaitForCheckpointAsync();
@@ -28,16 +28,11 @@ public abstract class TwoReplicasTests(params string[] settings) : IAsyncLifetim
         _passport = await _anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _second.DisposeAsync();
         await _first.DisposeAsync();
-    }
-
-    public void Dispose()
-    {
         _folder.Dispose();
-        GC.SuppressFinalize(this);
     }
 
     /// <summary>The same person with the same knowledge, at a replica.</summary>

@@ -6,7 +6,7 @@ using Status = Custodian.Protocol.Wire.Status;
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>Tests bound logins at a vault, over the wire.</summary>
-public sealed class BoundLoginTests : IAsyncLifetime, IDisposable
+public sealed class BoundLoginTests : IAsyncLifetime
 {
     /// <summary>The refusal of a Reset whose token is taken: the user has no account.</summary>
     private const string LetIn = "RECORD_NOT_FOUND";
@@ -16,12 +16,11 @@ public sealed class BoundLoginTests : IAsyncLifetime, IDisposable
     private readonly long _now = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
     private ServedVault _vault = null!;
 
-    public async Task InitializeAsync() => _vault = await ServedVault.StartAsync(_folder, null, "issuers:0:client_ids=custodian");
+    public async ValueTask InitializeAsync() => _vault = await ServedVault.StartAsync(_folder, null, "issuers:0:client_ids=custodian");
 
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
+        await _vault.DisposeAsync();
         _key.Dispose();
         _folder.Dispose();
     }

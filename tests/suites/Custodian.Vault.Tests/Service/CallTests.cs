@@ -9,7 +9,7 @@ public sealed class CallTests : ServedVaultTests
 {
     private Device _bank = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _bank = await BeginAsync("bank");

@@ -4,7 +4,6 @@ using Custodian.Vault.Service.Host;
 using Custodian.Vault.Tests.Grants;
 using Grpc.Core;
 using Microsoft.Extensions.DependencyInjection;
-using Xunit.Abstractions;
 
 namespace Custodian.Vault.Tests.Service;
 

@@ -15,7 +15,7 @@ public sealed class ResetTests : ServedVaultTests
     private Device _successor = null!;
     private Stored _passport = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _passport = await _anna.PutAsync(Encoding.UTF8.GetBytes("passport"));

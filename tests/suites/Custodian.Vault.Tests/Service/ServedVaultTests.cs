@@ -2,7 +2,7 @@ namespace Custodian.Vault.Tests.Service;
 
 /// <summary>Tests with a vault of their own, in which Anna has an account.</summary>
 /// <param name="settings">See <see cref="ServedVault.StartAsync"/>.</param>
-public abstract class ServedVaultTests(params string[] settings) : IAsyncLifetime, IDisposable
+public abstract class ServedVaultTests(params string[] settings) : IAsyncLifetime
 {
     private protected readonly VaultFolder _folder = new();
     private protected readonly ShiftedClock _clock = new();
@@ -11,18 +11,16 @@ public abstract class ServedVaultTests(params string[] settings) : IAsyncLifetim
 
     private protected virtual TimeProvider VaultClock => _clock;
 
-    public virtual async Task InitializeAsync()
+    public virtual async ValueTask InitializeAsync()
     {
         _vault = await ServedVault.StartAsync(_folder, VaultClock, settings);
         _anna = await BeginAsync("anna");
     }
 
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose()
+    public virtual async ValueTask DisposeAsync()
     {
+        await _vault.DisposeAsync();
         _folder.Dispose();
-        GC.SuppressFinalize(this);
     }
 
     /// <summary>Begins the account of a new person.</summary>

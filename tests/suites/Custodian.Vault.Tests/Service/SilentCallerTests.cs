@@ -28,7 +28,7 @@ public sealed class SilentCallerTests() : ServedVaultTests("limits:account_calls
     /// <summary>No silent call ends because time has passed.</summary>
     private protected override TimeProvider VaultClock => _stillClock;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _login = LoginOf("phone");

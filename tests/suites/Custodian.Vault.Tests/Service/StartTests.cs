@@ -10,13 +10,13 @@ using Microsoft.Extensions.Logging;
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>A vault starts with a data folder that it, or an earlier version, has used before.</summary>
-public sealed class StartTests : IAsyncLifetime, IDisposable
+public sealed class StartTests : IAsyncLifetime
 {
     private const string OtherClaim = "issuers:0:subject_claim=oid";
 
     private readonly VaultFolder _folder = new();
 
-    public async Task InitializeAsync() => Assert.Equal(0, await _folder.RunAsync("init"));
+    public async ValueTask InitializeAsync() => Assert.Equal(0, await _folder.RunAsync("init"));
 
     /// <summary>The first start takes any claim: earlier versions kept no file.</summary>
     [Fact]
@@ -106,9 +106,11 @@ public sealed class StartTests : IAsyncLifetime, IDisposable
         Assert.True(vault.Runtime.LogKey.Ed25519.HasSigned(signed.Note));
     }
 
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose() => _folder.Dispose();
+    public ValueTask DisposeAsync()
+    {
+        _folder.Dispose();
+        return ValueTask.CompletedTask;
+    }
 
     private Task<ProcessOutcome> RunAsync(params string[] command) =>
         ChildProcess.RunAsync(VaultProcess.Program, [.. command, "--config", _folder.At("vault.json")]);

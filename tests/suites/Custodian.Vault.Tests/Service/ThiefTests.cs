@@ -11,7 +11,7 @@ public sealed class ThiefTests : ServedVaultTests
     private Device _thief = null!;
     private Stored _passport = null!;
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _passport = await _anna.PutAsync(Encoding.UTF8.GetBytes("passport"));

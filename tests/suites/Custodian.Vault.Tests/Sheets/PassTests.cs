@@ -9,7 +9,7 @@ namespace Custodian.Vault.Tests.Sheets;
 
 /// <summary>The vault's rules for the passes of recovery sheets (sheets.md section 6).</summary>
 [Trait("Database", "Both")]
-public sealed class PassTests : ServedVaultTests, IDisposable
+public sealed class PassTests : ServedVaultTests
 {
     private static readonly byte[] Passport = Encoding.UTF8.GetBytes("the ciphertext of a passport");
 
@@ -17,10 +17,10 @@ public sealed class PassTests : ServedVaultTests, IDisposable
 
     private Device Holder => _pass.At(_vault, _anna, _clock);
 
-    void IDisposable.Dispose()
+    public override async ValueTask DisposeAsync()
     {
         _pass.Dispose();
-        Dispose();
+        await base.DisposeAsync();
     }
 
     [Fact]

@@ -21,7 +21,7 @@ public abstract class SheetOwnerTests : IAsyncLifetime
 
     private protected GetSlotsResponse Slots => Vault.Memory.Account(new(Vault.Memory.Id, TestTokens.Issuer, "anna")).Slots.Read();
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         (_nodes, _people) = (await TestCustodians.StartAsync(nodes: 3, threshold: 2), await People.StartAsync());
         _anna = await _people.DeviceOf("anna", root: BytesOf(_root));
@@ -29,7 +29,7 @@ public abstract class SheetOwnerTests : IAsyncLifetime
         _servers = new UserServers { Custodians = _nodes.NewClient("anna"), Vault = Vault.OptionsFor("anna") };
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _servers.Custodians!.DisposeAsync();
         await _people.DisposeAsync();

@@ -6,19 +6,21 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Story;
 
 /// <summary>A person reaches the limits of the real service.</summary>
-public sealed class FullVaultTests : IAsyncLifetime, IDisposable
+public sealed class FullVaultTests : IAsyncLifetime
 {
     private const int Mebibyte = 1 << 20;
 
     private readonly VaultFolder _folder = new();
     private ServedVault _vault = null!;
 
-    public async Task InitializeAsync() =>
+    public async ValueTask InitializeAsync() =>
         _vault = await ServedVault.StartAsync(_folder, clock: null, "quota:version_mib=1", "quota:account_mib=2", "quota:attributes=2");
 
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose() => _folder.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _vault.DisposeAsync();
+        _folder.Dispose();
+    }
 
     [Fact]
     public async Task Put_OneByteOverTheLimit_IsRefusedBeforeAnythingIsRead()

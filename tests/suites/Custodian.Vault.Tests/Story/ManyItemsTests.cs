@@ -2,7 +2,6 @@ using System.Diagnostics;
 using Custodian.Vault.Accounts;
 using Custodian.Vault.Tests.Client;
 using Custodian.Vault.Tests.Service;
-using Xunit.Abstractions;
 
 namespace Custodian.Vault.Tests.Story;
 

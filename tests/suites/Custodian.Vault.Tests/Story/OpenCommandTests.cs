@@ -19,7 +19,7 @@ public sealed class OpenCommandTests : RequestedUserTests
     /// <summary>Answers the three required questions with new items.</summary>
     private string[] Answering => ["open", _link, "--text", "1=Ben Miller", "--text", "BirthDate=1985-01-02", "--file", $"3={_scan}"];
 
-    public override async Task InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
         await base.InitializeAsync();
         _ben = Keep(new CustodyWithVault(_vault.OptionsFor("ben"), "ben") { Web = _bank.NewHandler });

@@ -5,27 +5,26 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Story;
 
 /// <summary><c>custody vault reset</c> and <c>custody vault undo-reset</c> with the real service.</summary>
-public sealed class ResetCommandTests : IAsyncLifetime, IDisposable
+public sealed class ResetCommandTests : IAsyncLifetime
 {
     private readonly VaultFolder _folder = new();
     private readonly ShiftedClock _clock = new();
     private ServedVault _vault = null!;
     private CustodyWithVault _anna = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _vault = await ServedVault.StartAsync(_folder, _clock);
         _anna = new CustodyWithVault(_vault.OptionsFor("anna", _clock), "anna");
         Assert.Equal(0, (await _anna.SayAsync(["put", "-", "--name", "Passport"], "P123")).Status);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _anna.Dispose();
         await _vault.DisposeAsync();
+        _folder.Dispose();
     }
-
-    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task Reset_IsAnnouncedInEachCommand_AndUndone()

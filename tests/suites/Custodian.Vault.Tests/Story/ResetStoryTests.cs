@@ -6,7 +6,7 @@ namespace Custodian.Vault.Tests.Story;
 /// <summary>
 /// An account is reset: by its owner, who lost the root, or by somebody who has the owner's login. The SDK with the real service.
 /// </summary>
-public sealed class ResetStoryTests : IAsyncLifetime, IDisposable
+public sealed class ResetStoryTests : IAsyncLifetime
 {
     private readonly VaultFolder _folder = new();
     private readonly ShiftedClock _clock = new();
@@ -14,16 +14,18 @@ public sealed class ResetStoryTests : IAsyncLifetime, IDisposable
     private ServedVault _vault = null!;
     private VaultItem _passport = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _vault = await ServedVault.StartAsync(_folder, _clock);
         using VaultClient phone = await OpenAsync("anna", _phone);
         _passport = await People.PutAsync(phone, "Passport", "P123");
     }
 
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose() => _folder.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _vault.DisposeAsync();
+        _folder.Dispose();
+    }
 
     [Fact]
     public async Task Owner_WithANewRoot_BeginsAgainAfterThirtyDays()

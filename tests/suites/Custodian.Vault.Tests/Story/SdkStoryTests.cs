@@ -5,13 +5,13 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Story;
 
 /// <summary>A person uses the SDK with the real service, from the first document to the deleted account.</summary>
-public sealed class SdkStoryTests : IAsyncLifetime, IDisposable
+public sealed class SdkStoryTests : IAsyncLifetime
 {
     private readonly VaultFolder _folder = new();
     private readonly List<VaultClient> _clients = [];
     private ServedVault _vault = null!;
 
-    public async Task InitializeAsync() => _vault = await ServedVault.StartAsync(_folder);
+    public async ValueTask InitializeAsync() => _vault = await ServedVault.StartAsync(_folder);
 
     [Fact]
     public async Task Owner_SharesADocument_AndTheBankReadsItUntilItIsWithdrawn()
@@ -114,13 +114,12 @@ public sealed class SdkStoryTests : IAsyncLifetime, IDisposable
         Assert.Empty(await laptop.AsksAsync());
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _clients.ForEach(client => client.Dispose());
         await _vault.DisposeAsync();
+        _folder.Dispose();
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private async Task<VaultClient> DeviceOf(string user, byte[]? root = null)
     {

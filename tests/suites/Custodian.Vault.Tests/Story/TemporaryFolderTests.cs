@@ -7,23 +7,25 @@ namespace Custodian.Vault.Tests.Story;
 /// <summary>The device has no room for a file. These tests change a variable of the process, so no other test runs at the same time.</summary>
 [CollectionDefinition(nameof(TemporaryFolderTests), DisableParallelization = true)]
 [Collection(nameof(TemporaryFolderTests))]
-public sealed class TemporaryFolderTests : IAsyncLifetime, IDisposable
+public sealed class TemporaryFolderTests : IAsyncLifetime
 {
     private const string Variable = "TMPDIR";
 
     private TestVault _vault = null!;
     private CustodyWithVault _anna = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _vault = await TestVault.StartAsync();
         _anna = new CustodyWithVault(_vault.OptionsFor("anna"), "anna");
         await _anna.DoAsync("put", _anna.Folder.Write("scan.pdf", new string('s', 200_000)));
     }
 
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose() => _anna.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _vault.DisposeAsync();
+        _anna.Dispose();
+    }
 
     [Fact]
     public async Task Get_TemporaryFolderIsMissing_NamesItAndTheVariable()

@@ -16,9 +16,9 @@ public sealed partial class BoundLoginCommandTests : IAsyncLifetime
 
     private int Evaluations => _device.Custodians.Set.Nodes.Sum(node => node.Script.Calls.Count(call => call == "Evaluate"));
 
-    public async Task InitializeAsync() => _device = await StartAsync();
+    public async ValueTask InitializeAsync() => _device = await StartAsync();
 
-    public async Task DisposeAsync() => await _device.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _device.DisposeAsync();
 
     [Fact]
     public async Task Login_Once_ServesNodesAndAVaultThatIsNamedLater()

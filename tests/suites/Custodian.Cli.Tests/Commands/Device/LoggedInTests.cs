@@ -11,9 +11,9 @@ public sealed class LoggedInTests : IAsyncLifetime
 
     private string Key => _device.Custodians.Folder["key.pem"];
 
-    public async Task InitializeAsync() => _device = await LoggedInDevice.StartAsync();
+    public async ValueTask InitializeAsync() => _device = await LoggedInDevice.StartAsync();
 
-    public async Task DisposeAsync() => await _device.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _device.DisposeAsync();
 
     [Fact]
     [Trait("Stage", "client")]

@@ -12,13 +12,13 @@ public sealed class FormerKeyTests : IAsyncLifetime
 
     private TemporaryFolder Folder => _device.Folder;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _device = await LoggedInDevice.StartAsync();
         await _device.DoAsync("secret\n", "enroll", Folder.Write("key.pem", Key));
     }
 
-    public async Task DisposeAsync() => await _device.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _device.DisposeAsync();
 
     /// <summary>It may be a new key that nobody else has yet.</summary>
     [Fact]

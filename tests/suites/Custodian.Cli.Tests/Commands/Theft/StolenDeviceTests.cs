@@ -5,13 +5,13 @@ namespace Custodian.Cli.Tests.Commands.Theft;
 
 /// <summary>Runs the commands with which docs/custody/secret-and-key.md changes the root, line by line, as after a theft.</summary>
 [Trait("Stage", "client")]
-public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
+public sealed partial class StolenDeviceTests : IAsyncLifetime
 {
     private readonly CustodyAtHome _home = new();
     private CustodyAtNodes _custodians = null!;
     private TestVault _vault = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         (_custodians, _vault) = (await CustodyAtNodes.StartAsync(), await TestVault.StartAsync());
         using CustodyWithVault place = new(_vault.OptionsFor("anna"), "anna");
@@ -25,12 +25,11 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
         await DoAsync("1990-04-17", "vault", "put", "-", "--name", "Date of birth");
     }
 
-    public void Dispose() => _home.Dispose();
-
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _custodians.DisposeAsync();
         await _vault.DisposeAsync();
+        _home.Dispose();
     }
 
     [Fact]

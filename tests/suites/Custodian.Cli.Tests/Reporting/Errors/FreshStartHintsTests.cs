@@ -3,14 +3,14 @@ namespace Custodian.Cli.Tests.Reporting.Errors;
 /// <summary>
 /// Tests what a person reads after a fresh start, on a device whose custodians have no login. So each command has tokens.
 /// </summary>
-public sealed class FreshStartHintsTests : IAsyncLifetime, IDisposable
+public sealed class FreshStartHintsTests : IAsyncLifetime
 {
     private const string Forgotten = "custody change-secret --forgotten --key";
 
     private readonly CustodyAtHome _home = new();
     private CustodyAtNodes _custody = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _custody = await CustodyAtNodes.StartAsync();
         string set = _custody.Folder["set.json"];
@@ -18,9 +18,11 @@ public sealed class FreshStartHintsTests : IAsyncLifetime, IDisposable
         await DoneAsync("first", "enroll", _custody.Folder["key.pem"]);
     }
 
-    public async Task DisposeAsync() => await _custody.DisposeAsync();
-
-    public void Dispose() => _home.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _custody.DisposeAsync();
+        _home.Dispose();
+    }
 
     [Fact]
     public async Task StartOver_Again_CountsTheCopiesAndNamesTheWayWithoutAnother()

@@ -4,22 +4,24 @@ namespace Custodian.Cli.Tests.State.Keys;
 
 /// <summary>Tests the owner keys that <c>custody</c> saves in its state folder after <c>custody setup</c>.</summary>
 [Trait("Stage", "client")]
-public sealed class SavedOwnerKeysTests : IAsyncLifetime, IDisposable
+public sealed class SavedOwnerKeysTests : IAsyncLifetime
 {
     private readonly CustodyAtHome _home = new();
     private CustodyAtNodes _custody = null!;
 
     private string Accounts => _home.Folder["state/custody/accounts"];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _custody = await CustodyAtNodes.StartAsync();
         await SetUpAsync(_home);
     }
 
-    public async Task DisposeAsync() => await _custody.DisposeAsync();
-
-    public void Dispose() => _home.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _custody.DisposeAsync();
+        _home.Dispose();
+    }
 
     [Fact]
     public async Task ChangeSecret_OldRecordGoneOrNot_KeepsTheOwnerKeysThatStillFit()

@@ -15,10 +15,10 @@ public sealed class ProxyTests : IAsyncLifetime
     private readonly TestClock _clock = new();
     private ScriptedNode _node = null!;
 
-    public async Task InitializeAsync() =>
+    public async ValueTask InitializeAsync() =>
         _node = await ScriptedNode.StartAsync("node-1", SetId.Parse("test-set"), TestCertificate.SelfSigned(Host));
 
-    public async Task DisposeAsync() => await _node.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _node.DisposeAsync();
 
     [Fact]
     public async Task Call_NameIsKnownToTheProxyAlone_IsAnsweredThroughIt()

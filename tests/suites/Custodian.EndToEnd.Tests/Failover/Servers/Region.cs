@@ -1,5 +1,3 @@
-using Xunit.Abstractions;
-
 namespace Custodian.EndToEnd.Tests.Failover.Servers;
 
 /// <summary>

@@ -36,6 +36,5 @@ internal sealed class Limited : IAsyncDisposable
     {
         LeftWarningsAttribute.Take(Node.Log);
         await Node.DisposeAsync();
-        Node.Dispose();
     }
 }

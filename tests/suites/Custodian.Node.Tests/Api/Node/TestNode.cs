@@ -26,7 +26,7 @@ namespace Custodian.Node.Tests.Api.Node;
 /// A node in this process, shared by a test class. It has Kestrel with TLS 1.3 on a free loopback port, a SoftHSM token and the
 /// database of this pass. Each test uses its own subjects.
 /// </summary>
-public sealed class TestNode : IAsyncLifetime, IDisposable
+public sealed class TestNode : IAsyncLifetime
 {
     /// <summary>The web page that may call it.</summary>
     internal const string Origin = "https://app.example";
@@ -100,7 +100,7 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
         return (user, await user.EnrolAsync());
     }
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         DatabaseOptions options = Patient.Store((Beside ?? this).DatabaseFile) with { MaxPageCount = MaxPages, QueueLength = StoreQueue };
         options = IsReplica ? options.OnPostgres() : options.OfThisPass();
@@ -125,7 +125,7 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
         }
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _channels.Values.ToList().ForEach(channel => channel.Dispose());
         Http.Dispose();
@@ -134,10 +134,7 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
         {
             await Hsm.DisposeAsync();
         }
-    }
 
-    public void Dispose()
-    {
         _token?.Dispose();
         _certificate.Dispose();
         Log.Dispose();

@@ -3,13 +3,13 @@ using System.Text.Json.Nodes;
 namespace Custodian.Cli.Tests.Commands.Vault.Opening;
 
 /// <summary><c>custody vault</c> asks the custodians for the key that opens the vault, and the user has made a fresh start.</summary>
-public sealed class VaultSecretTests : IAsyncLifetime, IDisposable
+public sealed class VaultSecretTests : IAsyncLifetime
 {
     private readonly CustodyAtHome _home = new();
     private CustodyAtNodes _custodians = null!;
     private TestVault _vault = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         (_custodians, _vault) = (await CustodyAtNodes.StartAsync(), await TestVault.StartAsync());
         string key = _custodians.Folder.Write("key.pem", "the private key, of 32 bytes or more\n");
@@ -17,12 +17,11 @@ public sealed class VaultSecretTests : IAsyncLifetime, IDisposable
         await _custodians.RunAsync("second secret\n", "start-over", "--key", key);
     }
 
-    public void Dispose() => _home.Dispose();
-
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _custodians.DisposeAsync();
         await _vault.DisposeAsync();
+        _home.Dispose();
     }
 
     [Theory]

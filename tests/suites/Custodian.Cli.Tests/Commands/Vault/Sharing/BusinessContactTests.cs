@@ -6,7 +6,7 @@ using System.Security.Cryptography.X509Certificates;
 namespace Custodian.Cli.Tests.Commands.Vault.Sharing;
 
 /// <summary><c>custody vault contact add NAME DOMAIN</c>: a business has its invitation on its own website.</summary>
-public sealed class BusinessContactTests : IAsyncLifetime, IDisposable
+public sealed class BusinessContactTests : IAsyncLifetime
 {
     private const string Domain = "bank.example";
     private const string WellKnown = "/.well-known/custodian-contact.json";
@@ -29,7 +29,7 @@ public sealed class BusinessContactTests : IAsyncLifetime, IDisposable
     private CustodyWithVault _anna = null!;
     private string _invitation = "";
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _vault = await TestVault.StartAsync();
         _website = await TestWebServer.StartAsync(TestCertificate.IssuedBy(_authority, Domain));
@@ -39,14 +39,10 @@ public sealed class BusinessContactTests : IAsyncLifetime, IDisposable
         _invitation = await File.ReadAllTextAsync(bank.Folder["contact.json"]);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _website.DisposeAsync();
         await _vault.DisposeAsync();
-    }
-
-    public void Dispose()
-    {
         _anna.Dispose();
         _authority.Dispose();
     }
