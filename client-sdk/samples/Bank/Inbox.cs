@@ -30,11 +30,6 @@ public sealed partial class Inbox(BusinessClient vault, Ledger ledger, TimeProvi
         {
             // The site stops.
         }
-        catch
-        {
-            Environment.ExitCode = 1;
-            throw;
-        }
     }
 
     private void Store(BusinessNews news)

@@ -11,5 +11,13 @@ catch (Exception wrong) when (wrong is ArgumentException or FormatException or I
     return 2;
 }
 
-await site.RunAsync();
-return Environment.ExitCode;
+try
+{
+    await site.RunAsync();
+    return 0;
+}
+catch (Exception failure)
+{
+    await Console.Error.WriteLineAsync($"the bank has stopped: {failure.Message}");
+    return 1;
+}
