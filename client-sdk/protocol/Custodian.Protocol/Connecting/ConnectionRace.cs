@@ -86,7 +86,7 @@ internal static class ConnectionRace
     [DoesNotReturn]
     private static void ThrowMostTelling(List<Exception> failures, CancellationToken cancellation)
     {
-        Exception? refusal = failures.Find(failure => failure is UntrustedNodeException)
+        Exception? refusal = failures.Find(failure => failure.GetBaseException() is UntrustedNodeException)
             ?? failures.Find(failure => failure is ProxyException);
         if (refusal is null)
         {

@@ -39,6 +39,12 @@ internal sealed class PunctualHandler(TimeSpan silence, int? longestAnswer, Traf
             );
             throw new HttpRequestException(refusal.HttpRequestError, cause.Message, cause);
         }
+        catch (HttpRequestException failure) when (failure.InnerException is { } cause)
+        {
+            // The framework's message often says only "see inner exception", and libraries pass just that message on.
+            answer?.Dispose();
+            throw new HttpRequestException(failure.HttpRequestError, failure.GetBaseException().Message, cause);
+        }
         catch
         {
             answer?.Dispose();

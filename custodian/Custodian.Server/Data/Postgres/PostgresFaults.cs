@@ -53,10 +53,10 @@ internal static class PostgresFaults
             PostgresException { SqlState: InvalidCatalogName } => $"has no such database; check {Section}:database",
             PostgresException { SqlState: DuplicatePreparedStatement or InvalidSqlStatementName } => Pooled,
             PostgresException => $"refuses the connection ({WordsOf(failure)})",
+            _ when IsUnreadableFile(failure) =>
+                $"needs a file that cannot be read as PEM; check {Section}:certificate, {Section}:key and {Section}:ca_file",
             { InnerException: AuthenticationException } =>
                 $"has a certificate that is not trusted or not for this name; check {Section}:ca_file and {Section}:hosts",
-            CryptographicException or { InnerException: CryptographicException } or UnauthorizedAccessException or FileNotFoundException =>
-                $"needs a file that cannot be read as PEM; check {Section}:certificate, {Section}:key and {Section}:ca_file",
             ArgumentException { ParamName: "privateKey" } or { InnerException: ArgumentException { ParamName: "privateKey" } } =>
                 $"needs the key of the client's certificate; check {Section}:certificate and {Section}:key",
             _ when Says(failure, "No password") =>
@@ -70,6 +70,11 @@ internal static class PostgresFaults
     /// <summary>A failure that the driver found itself.</summary>
     internal static StorageException Found(StorageFault fault, string what, bool isCutOff = false) =>
         new(fault, what) { Driver = new DriverFailure(0, what) { IsCutOff = isCutOff } };
+
+    /// <summary>Npgsql reads the file of authorities during the handshake, whose own exception then wraps that failure.</summary>
+    private static bool IsUnreadableFile(Exception? failure) =>
+        failure is CryptographicException or UnauthorizedAccessException or FileNotFoundException
+        || (failure is NpgsqlException or AuthenticationException && IsUnreadableFile(failure.InnerException));
 
     private static bool Says(Exception failure, string words) => failure.Message.Contains(words, StringComparison.Ordinal);
 

@@ -1,3 +1,4 @@
+using System.Security.Authentication;
 using System.Net;
 using Custodian.Cli.Kit;
 using Custodian.Protocol.Connecting;
@@ -172,7 +173,7 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
                 throw Unreadable(
                     address,
                     $"the server sends us to another one, {next.Host}",
-                    next.Scheme == Uri.UriSchemeHttps ? next : null
+                    next.Scheme == Uri.UriSchemeHttps ? $"if the file has moved there, use {next.AbsoluteUri}" : null
                 );
             }
         }
@@ -186,26 +187,23 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
         {
             return await http.GetAsync(address, cancellation);
         }
+        catch (HttpRequestException large) when (large.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
+        {
+            throw Unreadable(address, $"it is larger than {MaxBytes / 1024} KiB");
+        }
+        catch (HttpRequestException refused) when (refused.InnerException is AuthenticationException)
+        {
+            throw Unreadable(address, Wording.Of(refused), "check the address and this device's clock; if both are right, tell the server's operator");
+        }
         catch (HttpRequestException error)
         {
-            throw Unreadable(
-                address,
-                error.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded
-                    ? $"it is larger than {MaxBytes / 1024} KiB"
-                    : Wording.Of(error.InnerException ?? error)
-            );
+            throw Unreadable(address, Wording.Of(error));
         }
     }
 
     private static bool IsSameServer(Uri one, Uri other) =>
         one.GetLeftPart(UriPartial.Authority) == other.GetLeftPart(UriPartial.Authority);
 
-    /// <param name="moved">Where the server says that the file is now.</param>
-    private static CommandFailedException Unreadable(Uri address, string why, Uri? moved = null) =>
-        new(
-            ExitCode.Failed,
-            "setup_unreadable",
-            $"cannot read {address}: {why}",
-            moved is null ? "check the address and your connection, and try again" : $"if the file has moved there, use {moved.AbsoluteUri}"
-        );
+    private static CommandFailedException Unreadable(Uri address, string why, string? hint = null) =>
+        new(ExitCode.Failed, "setup_unreadable", $"cannot read {address}: {why}", hint ?? "check the address and your connection, and try again");
 }

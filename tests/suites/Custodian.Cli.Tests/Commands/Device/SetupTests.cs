@@ -161,6 +161,7 @@ public sealed class SetupTests : IDisposable
 
         Assert.Equal(ExitCode.Failed, status);
         Assert.Contains("certificate", messages, StringComparison.Ordinal);
+        Assert.Contains("tell the server's operator", messages, StringComparison.Ordinal);
         Assert.Equal(ExitCode.Usage, (await _home.RunAsync(["setup", $"http://127.0.0.1:{web.Address.Port}/custodians.json"])).Status);
     }
 

@@ -86,6 +86,17 @@ public sealed class ProxyTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Call_CertificateIsWrongAndTheProxyRefuses_IsNotTrusted()
+    {
+        await using LoopbackProxy proxy = new(_node.Address.Port) { Login = "ann:office" };
+
+        NodeOutcome outcome = await DescribeAsync(OnLoopback, proxy, host: "other.test");
+
+        Assert.Equal(NodeCondition.Untrusted, outcome.Condition);
+        Assert.NotEmpty(proxy.Requests);
+    }
+
+    [Fact]
     public async Task Connect_DirectWayIsSilent_TakesTheProxyAfterTwoSecondsAndFirstFromThenOn()
     {
         await using LoopbackProxy proxy = new(_node.Address.Port);
