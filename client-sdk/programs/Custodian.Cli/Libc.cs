@@ -34,9 +34,6 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "kill")]
     private static partial int Kill(int process, int signal);
 
-    [LibraryImport("libc", EntryPoint = "link", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Link(string path, string name);
-
     [LibraryImport("libc", EntryPoint = "rename", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Rename(string path, string name);
 
@@ -49,9 +46,6 @@ internal static partial class Libc
             throw LastError(former);
         }
     }
-
-    /// <summary>Gives a file a second name; false if the disk has no links, or the file belongs to somebody else.</summary>
-    internal static bool TryLink(string path, string name) => Link(path, name) == 0;
 
     /// <summary>Stops this process, as Ctrl-Z does, until the shell continues it.</summary>
     internal static void StopThisProcess() => _ = Kill(Environment.ProcessId, OperatingSystem.IsLinux() ? 19 : 17);

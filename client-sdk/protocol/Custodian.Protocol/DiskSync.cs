@@ -19,7 +19,10 @@ internal sealed class DiskSyncException(string path, int error)
 }
 
 /// <summary>Waits until the disk has a file, or the names in a folder. <c>BannedSymbols.txt</c> forbids the other ways.</summary>
-/// <remarks>On Unix, the flush of .NET 10 ignores a failed sync, so this calls the system itself.</remarks>
+/// <remarks>
+/// On Unix this calls the system itself, because .NET's flush ignores the error EROFS. A file system that has stopped after a fault gives
+/// that error, and has lost the data.
+/// </remarks>
 internal static class DiskSync
 {
     private const int NotPermitted = 1;

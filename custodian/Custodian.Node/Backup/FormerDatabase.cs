@@ -108,11 +108,11 @@ internal sealed class FormerDatabase : IDisposable
         bool isThere = File.Exists(_path);
         if (isThere)
         {
-            DurableFile.Link(_path, aside);
+            File.CreateHardLink(aside, _path);
         }
 
         string[] left = [.. DatabaseFiles.Companions.Where(c => File.Exists(_path + c))];
-        Array.ForEach(left, c => DurableFile.Link(_path + c, aside + c));
+        Array.ForEach(left, c => File.CreateHardLink(aside + c, _path + c));
         DurableFile.SyncFolderOf(_path);
         Array.ForEach(left, c => File.Delete(_path + c));
         DurableFile.SyncFolderOf(_path);

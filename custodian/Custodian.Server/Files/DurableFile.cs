@@ -1,6 +1,3 @@
-using System.Runtime.InteropServices;
-using System.Text;
-
 namespace Custodian.Server.Files;
 
 /// <summary>Makes files that appear complete and synced, or not at all.</summary>
@@ -99,16 +96,6 @@ internal static class DurableFile
     /// <exception cref="IOException">It cannot be made.</exception>
     internal static void MakeFolder(string path) => DiskSync.MakeFolder(path, isPrivate: true);
 
-    /// <summary>Makes a hard link.</summary>
-    /// <exception cref="IOException">The second name exists, or the file system has no hard links.</exception>
-    internal static void Link(string path, string second)
-    {
-        if (HardLink(Encoding.UTF8.GetBytes(path + "\0"), Encoding.UTF8.GetBytes(second + "\0")) != 0)
-        {
-            throw new IOException($"{path} cannot be kept as {second}; is that name taken, or is there no room?");
-        }
-    }
-
     /// <exception cref="IOException">The disk may lack the content. The file must then be written again.</exception>
     internal static void Sync(string path)
     {
@@ -125,8 +112,4 @@ internal static class DurableFile
             throw new IOException($"the folder of {path} cannot be synced, because {FileFailure.User} may not read it");
         }
     }
-
-    [DllImport("libc", EntryPoint = "link")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int HardLink(byte[] pathWithNul, byte[] secondWithNul);
 }

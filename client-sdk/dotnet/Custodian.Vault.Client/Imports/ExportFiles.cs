@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.IO.Hashing;
 using System.Text;
 using Custodian.Vault.Folders;
 
@@ -9,8 +8,7 @@ namespace Custodian.Vault.Imports;
 /// <param name="Path">Its name, with <c>/</c> between the directories.</param>
 /// <param name="Size">Its length in bytes.</param>
 /// <param name="Open">Opens its content.</param>
-/// <param name="Checksum">The CRC-32 that a zip states for it.</param>
-internal sealed record ExportFile(string Path, long Size, Func<Stream> Open, uint? Checksum = null);
+internal sealed record ExportFile(string Path, long Size, Func<Stream> Open);
 
 /// <summary>
 /// The files of an export, in a folder or in a zip (export.md, sections 3 and 4). Anybody may have made it. Nothing is unpacked to the
@@ -72,15 +70,13 @@ internal sealed class ExportFiles : IDisposable
     /// <exception cref="VaultException">It has another size or checksum.</exception>
     internal static async Task CheckAsync(ExportFile file, Stream destination, CancellationToken cancellation)
     {
-        // The runtime reads a zip without comparing its checksums.
-        (byte[] buffer, long size, Crc32 checksum) = (new byte[1 << 16], 0, new());
+        (byte[] buffer, long size) = (new byte[1 << 16], 0);
         try
         {
             await using Stream content = file.Open();
             while (size <= file.Size && await content.ReadAsync(buffer, cancellation).ConfigureAwait(false) is > 0 and var count)
             {
                 size += count;
-                checksum.Append(buffer.AsSpan(0, count));
                 await destination.WriteAsync(buffer.AsMemory(0, count), cancellation).ConfigureAwait(false);
             }
         }
@@ -89,7 +85,7 @@ internal sealed class ExportFiles : IDisposable
             size = -1;
         }
 
-        if (size != file.Size || (file.Checksum is { } stated && stated != checksum.GetCurrentHashAsUInt32()))
+        if (size != file.Size)
         {
             throw VaultException.OfExport($"{Shown(file.Path)} is damaged, or packed in an unknown way");
         }
@@ -186,7 +182,7 @@ internal sealed class ExportFiles : IDisposable
 
         if (!path.EndsWith('/'))
         {
-            Add(new ExportFile(path, entry.Length, entry.Open, entry.Crc32));
+            Add(new ExportFile(path, entry.Length, entry.Open));
         }
     }
 

@@ -152,7 +152,11 @@ internal sealed class PrivateFile : IDisposable
     /// <summary>With a second name for the former file, a program that reads the file always finds one. Some disks have no links.</summary>
     private void KeepFormer(string name)
     {
-        if (OperatingSystem.IsWindows() || !Libc.TryLink(_path, name))
+        try
+        {
+            File.CreateHardLink(name, _path);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             SharedFile.Move(_path, name);
         }

@@ -8,6 +8,7 @@ namespace Custodian.Cli.Tokens;
 /// Tokens from a command run per node by <c>/bin/sh -c</c> with <c>CUSTODY_NODE</c> set, <c>--tokens-command</c>. Its standard output is
 /// the token, or a token endpoint's answer. Its standard input is empty, for ours may hold the secret.
 /// </summary>
+/// <remarks><c>Process.RunAndCaptureTextAsync</c> would kill only the shell, and wait for any agent that inherits standard error.</remarks>
 internal sealed class CommandTokens(string command, CommandEnvironment environment, Reporter reporter) : TokenSource
 {
     /// <summary>How long a command may usually take.</summary>

@@ -6,6 +6,7 @@ namespace Custodian.Protocol.Connecting;
 /// <summary>
 /// A plain connection to a host, over IPv6 and IPv4 side by side (RFC 8305): a dead route delays it by a quarter of a second.
 /// </summary>
+/// <remarks>.NET's <c>ConnectAlgorithm.Parallel</c> races only the two families, and waits for a dead address within each.</remarks>
 internal static class DirectConnection
 {
     /// <summary>The "Connection Attempt Delay" of RFC 8305 section 5.</summary>

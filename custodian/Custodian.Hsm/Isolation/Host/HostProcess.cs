@@ -11,25 +11,28 @@ internal static partial class HostProcess
     private const int StandardError = 2;
     private const int DuplicateCloseOnExec = 1030;
     private const int SetDumpable = 4;
-    private const int SetParentDeathSignal = 1;
-    private const nuint SigKill = 9;
 
     /// <summary>
     /// Forbids core dumps, debuggers of the same user, and /proc/PID/mem. Every process that holds records' keys in the clear needs this.
     /// </summary>
     /// <exception cref="InvalidOperationException">The kernel refused.</exception>
-    public static void ForbidDumps() => Require(Control(SetDumpable, 0, 0, 0, 0));
+    public static void ForbidDumps()
+    {
+        if (Control(SetDumpable, 0, 0, 0, 0) != 0)
+        {
+            throw new InvalidOperationException("The kernel does not let this process protect itself (prctl).");
+        }
+    }
 
     /// <summary>
-    /// The same as <see cref="ForbidDumps"/>. The process also ends with the node, even if it is stopped and cannot see the end of its
-    /// input. It ignores signals that a terminal or supervisor sends to the whole group, because the node handles them.
+    /// The same as <see cref="ForbidDumps"/>. The process also ignores signals that a terminal or supervisor sends to the
+    /// whole group, because the node handles them.
     /// </summary>
     /// <returns>Objects that block the signals. Keep them until the process ends.</returns>
     /// <exception cref="InvalidOperationException">The kernel refused.</exception>
     public static IDisposable[] Harden()
     {
         ForbidDumps();
-        Require(Control(SetParentDeathSignal, SigKill, 0, 0, 0));
         PosixSignal[] ofTheGroup = [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP, PosixSignal.SIGQUIT];
         return [.. ofTheGroup.Select(signal => PosixSignalRegistration.Create(signal, static context => context.Cancel = true))];
     }
@@ -52,14 +55,6 @@ internal static partial class HostProcess
     /// <summary>Ends the process at once. A hung module could block any other way to end.</summary>
     [LibraryImport("libc", EntryPoint = "_exit")]
     public static partial void ExitAtOnce(int status);
-
-    private static void Require(int answer)
-    {
-        if (answer != 0)
-        {
-            throw new InvalidOperationException("The kernel does not let this process protect itself (prctl).");
-        }
-    }
 
     private static FileStream Take(int descriptor, FileAccess access)
     {

@@ -70,7 +70,7 @@ internal sealed class HostChild
     /// <exception cref="OperationCanceledException">The wait was cancelled, and the process has ended.</exception>
     public static async Task<HostChild> StartAsync(HostAssignment assignment, CancellationToken stop)
     {
-        var spawned = await SpawnedHost.StartAsync(assignment.Isolation.Program).ConfigureAwait(false);
+        var spawned = SpawnedHost.Start(assignment.Isolation.Program);
         var child = new HostChild(spawned, assignment);
         try
         {

@@ -40,13 +40,15 @@ internal sealed class SpawnedHost : IDisposable
     public Stream Errors { get; }
 
     /// <exception cref="HsmException">The program cannot be started.</exception>
-    public static async Task<SpawnedHost> StartAsync(HostProgram program)
+    public static SpawnedHost Start(HostProgram program)
     {
         var start = new ProcessStartInfo(program.Path, program.Arguments)
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            // A process that is stopped, or hangs in its module, cannot see the end of its input.
+            KillOnParentExit = true,
         };
         foreach (var (name, value) in Runtime.Concat(program.Environment.Select(pair => (pair.Key, pair.Value))))
         {
@@ -54,7 +56,7 @@ internal sealed class SpawnedHost : IDisposable
         }
         try
         {
-            return new SpawnedHost(await SpawningThread.StartAsync(start).ConfigureAwait(false));
+            return new SpawnedHost(Process.Start(start)!);
         }
         catch (Exception e) when (e is Win32Exception or IOException or InvalidOperationException)
         {

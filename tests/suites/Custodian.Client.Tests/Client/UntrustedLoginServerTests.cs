@@ -7,7 +7,11 @@ public sealed class UntrustedLoginServerTests
     [Fact]
     public async Task GetAsync_SystemDoesNotTrustTheServer_NamesTheCertificate()
     {
-        await using ScriptedNode server = await ScriptedNode.StartAsync("login", SetId.Parse("test-set"), TestCertificate.SelfSigned("login.test"));
+        await using ScriptedNode server = await ScriptedNode.StartAsync(
+            "login",
+            SetId.Parse("test-set"),
+            TestCertificate.SelfSigned("login.test")
+        );
         NodeId node = SampleRecord.Node(1);
         CustodianLogin login = new()
         {

@@ -236,7 +236,7 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     private void AssertCaught(int n, int t, ClientRules rules, string promise, bool givesNew, params Operation[] operations)
     {
         Exploration found = StateSearch.Explore(output, n, t, rules, givesNew, operations);
-        output.WriteLine(found.Broken);
+        output.WriteLine($"{found.Broken}");
         Assert.StartsWith(promise, found.Broken, StringComparison.Ordinal);
     }
 

@@ -69,7 +69,10 @@ public sealed class ConnectingTests : IDisposable
         StorageException refused = Assert.Throws<StorageException>((Patient.Store("unused") with { Postgres = wrong }).OpenReader);
 
         Assert.Contains($"database:postgres:{setting}", refused.Message, StringComparison.Ordinal);
-        Assert.Equal(mistake.Contains("no PEM", StringComparison.Ordinal), refused.Message.Contains("read as PEM", StringComparison.Ordinal));
+        Assert.Equal(
+            mistake.Contains("no PEM", StringComparison.Ordinal),
+            refused.Message.Contains("read as PEM", StringComparison.Ordinal)
+        );
         Assert.All([Password, Wrong], secret => Assert.DoesNotContain(secret, refused.ToString(), StringComparison.Ordinal));
     }
 

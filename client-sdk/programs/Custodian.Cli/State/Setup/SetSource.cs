@@ -1,5 +1,5 @@
-using System.Security.Authentication;
 using System.Net;
+using System.Security.Authentication;
 using Custodian.Cli.Kit;
 using Custodian.Protocol.Connecting;
 
@@ -193,7 +193,11 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
         }
         catch (HttpRequestException refused) when (refused.InnerException is AuthenticationException)
         {
-            throw Unreadable(address, Wording.Of(refused), "check the address and this device's clock; if both are right, tell the server's operator");
+            throw Unreadable(
+                address,
+                Wording.Of(refused),
+                "check the address and this device's clock; if both are right, tell the server's operator"
+            );
         }
         catch (HttpRequestException error)
         {
@@ -205,5 +209,10 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
         one.GetLeftPart(UriPartial.Authority) == other.GetLeftPart(UriPartial.Authority);
 
     private static CommandFailedException Unreadable(Uri address, string why, string? hint = null) =>
-        new(ExitCode.Failed, "setup_unreadable", $"cannot read {address}: {why}", hint ?? "check the address and your connection, and try again");
+        new(
+            ExitCode.Failed,
+            "setup_unreadable",
+            $"cannot read {address}: {why}",
+            hint ?? "check the address and your connection, and try again"
+        );
 }
