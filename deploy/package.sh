@@ -79,7 +79,7 @@ finish_server() {
   install -m 0644 -t "$docs" "$root/deploy/alerts.yml"
   put 0644 backup.timer "usr/lib/systemd/system/$name-backup.timer"
   put_named certbot-hook "usr/lib/$name/certbot-hook"
-  for script in postinst prerm postrm; do
+  for script in preinst postinst prerm postrm; do
     put_named "$script" "DEBIAN/$script"
   done
   depends="adduser, init-system-helpers (>= 1.52), util-linux, $depends"
@@ -135,7 +135,8 @@ case "$name" in
     ;;
   custody)
     put_custody
-    put 0755 client/preinst DEBIAN/preinst
+    put 0755 preinst DEBIAN/preinst
+    cat "$parts/client/preinst" >>"$package/DEBIAN/preinst"
     put 0755 client/postrm DEBIAN/postrm
     suggests="custodian-app"
     description="client for keys that users must not lose

@@ -143,10 +143,15 @@ inside dpkg -i /root/custodian.deb >/dev/null
 ! inside systemctl is-active --quiet custodian-backup.timer || fail "the upgrade turned the backups on"
 until_true is_ready
 
-echo "failing to upgrade"
-inside sh -c 'cd /root && dpkg-deb -R custodian.deb broken && printf "#!/bin/sh\nexit 1\n" >broken/DEBIAN/preinst &&
-  chmod 0755 broken/DEBIAN/preinst && dpkg-deb -b broken broken.deb' >/dev/null
-! inside dpkg -i /root/broken.deb >/dev/null 2>&1 || fail "the broken package was installed"
+echo "refusing an upgrade on a processor like QEMU's qemu64"
+sed -E '/^flags/s/ (popcnt|ssse3|sse4_1|sse4_2)\b//g' /proc/cpuinfo >"$system/root/cpuinfo"
+is_refused() {
+  ! inside unshare --mount sh -c "mount --bind /root/cpuinfo /proc/cpuinfo && dpkg -i /root/$1.deb" >"$work/said" 2>&1 &&
+    grep -q "^$1: this version needs an x86-64-v2 processor" "$work/said"
+}
+installed=$(stat -c %i "$system/usr/lib/custodian/custodian")
+is_refused custodian && is_refused custodian-vault || fail "a package did not refuse the processor: $(cat "$work/said")"
+[ "$(stat -c %i "$system/usr/lib/custodian/custodian")" = "$installed" ] || fail "the refused package replaced the node"
 until_true is_ready
 
 echo "keeping a document in a vault"
