@@ -5,6 +5,8 @@ set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=../../deploy/lib/prerequisites.sh
 . "$here/../../deploy/lib/prerequisites.sh"
+# shellcheck source=../lib/arm64.sh
+. "$here/../lib/arm64.sh"
 need_sdk
 mapfile -t missing < <(lacking wine:wine /usr/lib/wine/wine64:wine64 qemu-aarch64:qemu-user /usr/bin/python3:python3)
 need_packages "${missing[@]}"
@@ -31,19 +33,6 @@ without_tls() {
   OPENSSL_CONF="$work/openssl.cnf" "${@:2}"
 }
 
-# Unpacks the libraries that .NET needs. apt gets a state of its own, so that this machine keeps its one architecture.
-make_arm64_root() {
-  local apt=(-qq -o APT::Architecture=arm64 -o APT::Architectures=arm64 -o Dir::State="$work/apt" -o Dir::Cache="$work/apt") package
-  apt+=(-o Dir::State::status=/dev/null -o APT::Sandbox::User=root -o Debug::NoLocking=true)
-  mkdir -p "$work/apt/lists/partial" "$work/apt/archives/partial" "$work/arm64-root/usr/lib"
-  ln --symbolic usr/lib "$work/arm64-root/lib"
-  apt-get "${apt[@]}" update
-  apt-get "${apt[@]}" install --yes --download-only --no-install-recommends libssl3 zlib1g "$(icu_package)"
-  for package in "$work"/apt/archives/*.deb; do
-    dpkg-deb --fsys-tarfile "$package" | tar --extract --keep-directory-symlink --directory "$work/arm64-root"
-  done
-}
-
 # Prints the name of a script that runs this arm64 program under QEMU.
 emulated() {
   printf '#!/bin/sh\nexec qemu-aarch64 -L "%s" "%s" "$@"\n' "$work/arm64-root" "$work/linux-arm64/$1" >"$work/arm64-$1"
@@ -60,7 +49,7 @@ without_tls -TLSv1.3,-TLSv1.2 "$check" example >"$work/no-tls.log" || true
 
 step "on arm64"
 publish_for linux-arm64
-make_arm64_root
+make_arm64_root "$work/arm64-root"
 arm64_custody=$(emulated custody)
 CUSTODY_PROGRAM=$arm64_custody "$(emulated platform-check)" argon2 example private-files held-files
 
