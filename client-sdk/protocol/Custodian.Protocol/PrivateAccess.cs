@@ -60,7 +60,7 @@ internal static class PrivateAccess
             open.UnixCreateMode = ReadAndWrite;
         }
 
-        return new FileStream(path, open);
+        return share == FileShare.None ? ExclusiveFiles.Open(path, open) : new FileStream(path, open);
     }
 
     internal static void CreateFolder(string path)

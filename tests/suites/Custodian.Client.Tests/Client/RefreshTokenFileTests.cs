@@ -1,22 +1,22 @@
-namespace Custodian.Client.Tests.Client;
+namespace Custodian.Client.Tests;
 
-public sealed class RefreshTokenFileTests : IDisposable
+public sealed class RefreshTokenFileTests
 {
-    private readonly TemporaryFolder _folder = new();
-
-    public void Dispose() => _folder.Dispose();
-
-    /// <summary>Login servers give a new token with each use, and end the login if an old one is used again.</summary>
+    /// <summary>The system's lock on a deleted file keeps nobody out, just as on iOS, where .NET takes no such lock.</summary>
     [Fact]
-    public async Task WriteAsync_FullDisk_KeepsTheNewTokenInTheRoomOfTheFormerOne()
+    public async Task LockAsync_WithoutALockOfTheSystem_StillWaitsForThisProcess()
     {
-        string path = _folder.Write("refresh-token", "the former token, which is longer");
-        RefreshTokenFile store = new(path);
-        File.CreateSymbolicLink($"{path}.part", "/dev/full");
+        using TemporaryFolder folder = new();
+        RefreshTokenFile first = new(folder["token"]);
+        RefreshTokenFile second = new(folder["token"]);
+        Task<IDisposable> waiting;
+        using (await first.LockAsync(CancellationToken.None))
+        {
+            File.Delete(folder["token.lock"]);
+            waiting = second.LockAsync(CancellationToken.None);
+            Assert.False(waiting.IsCompleted);
+        }
 
-        await store.WriteAsync("the new token", default);
-
-        Assert.Equal("the new token", await store.ReadAsync(default));
-        Assert.Equal(["refresh-token"], _folder.Names());
+        (await waiting.WaitAsync(Patience.Limit)).Dispose();
     }
 }
