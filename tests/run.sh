@@ -136,8 +136,7 @@ trap end EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
-# Runs the tests of a part with these variables, unless another lane has taken it. Then prints its results in one piece, with the messages
-# of failures.
+# Runs the tests of a part with these variables, unless another lane has taken it. If they fail, prints their output in one piece.
 run() {
   local part=$1 started=$SECONDS log="$results/$1.log" project=${1%.*} tier=("${all_tier[@]}") command running files
   shift
@@ -174,7 +173,7 @@ run() {
   echo "$status $((SECONDS - started))" >"$results/$part.status"
   {
     echo "$part has ended"
-    sed -E '/^Test run summary: /,$d; /^ *(In|Out of) process file artifacts/,/^$/d; /^$/d' "$log"
+    [ "$status" -eq 0 ] || cat "$log"
   } >"$TMPDIR/$part.told"
   flock "$results" cat "$TMPDIR/$part.told"
 }
