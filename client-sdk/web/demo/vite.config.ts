@@ -7,5 +7,5 @@ const PROGRAMS = { demo: "src/demo.ts", site: "src/site.ts", pack: "src/pack.ts"
  * is built here too, because it is no part of the site.
  */
 export default defineConfig({
-  build: { ssr: true, target: "node20", rolldownOptions: { input: { ...PROGRAMS, background: "../app/src/extension/background.ts" } } },
+  build: { ssr: true, rolldownOptions: { input: { ...PROGRAMS, background: "../app/src/extension/background.ts" } } },
 });

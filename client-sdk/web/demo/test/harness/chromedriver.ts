@@ -5,7 +5,6 @@ import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import WebSocket from "ws";
 import { onLoopback } from "../../../sdk/test/harness/chromium.js";
 import { type Browser, startSession } from "./webdriver.js";
 
@@ -60,7 +59,7 @@ export async function loadUnpacked(folder: string, path: string): Promise<void> 
   const socket = new WebSocket(`ws://127.0.0.1:${port}${place}`);
   await once(socket, "open");
   socket.send(JSON.stringify({ id: 1, method: "Extensions.loadUnpacked", params: { path } }));
-  const { error } = JSON.parse(String((await once(socket, "message"))[0]));
+  const { error } = JSON.parse((await once(socket, "message"))[0].data);
   socket.close();
   if (error) {
     throw new Error(`Chromium refuses the extension: ${error.message}`);

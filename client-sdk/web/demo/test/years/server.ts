@@ -2,6 +2,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { setTimeout } from "node:timers/promises";
 import { run } from "../../../sdk/test/harness/servers.js";
 import { PATIENT } from "../../../sdk/test/harness/user.js";
@@ -11,14 +12,6 @@ const CONFIG = ["--config", "server.json"];
 
 /** A server lives for seconds, so .NET need not compile any method again. */
 const SHORT_LIVED = { DOTNET_TC_CallCounting: "0" };
-
-/** Ends when the database has no mail left that is due. Node.js 20 has no SQLite. */
-const AWAIT_MAILS = `
-import sqlite3, sys, time
-database = sqlite3.connect("file:data/custodian.db?mode=ro", uri=True, timeout=60)
-while database.execute("SELECT 1 FROM notice_mails WHERE events > 0 AND due_ms <= ?", [int(sys.argv[1])]).fetchall():
-    time.sleep(0.1)
-`;
 
 export class Server {
   /** The output since the last start. */
@@ -68,7 +61,10 @@ export class Server {
   /** Returns when the mail server has taken every reminder of today. */
   async untilReminded(): Promise<void> {
     await this.#until("store its reminders", () => this.log.includes("all reminders to renew are stored"));
-    await run("/usr/bin/python3", ["-c", AWAIT_MAILS, String(Date.now())], { cwd: this.folder, timeout: PATIENT.patienceMs });
+    const now = Date.now();
+    using database = new DatabaseSync(join(this.folder, "data/custodian.db"), { readOnly: true, timeout: 60_000 });
+    const due = database.prepare("SELECT 1 FROM notice_mails WHERE events > 0 AND due_ms <= ?");
+    await this.#until("send its reminders", () => !due.get(now));
   }
 
   get #options() {

@@ -22,7 +22,7 @@ export function nodeModule(name: string): unknown {
 }
 
 /**
- * Node gives up each of a host's addresses but the last after 250 or 500 ms, and so never connects over a longer round trip. Only the
+ * Node gives up each of a host's addresses but the last after 500 ms, and so never connects over a longer round trip. Only the
  * whole process can raise that time, so call this only after a connection has timed out.
  */
 export function allowSlowAddresses(): void {

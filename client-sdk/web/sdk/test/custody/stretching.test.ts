@@ -35,7 +35,7 @@ beforeEach(() => {
   started = [];
   silentOnes = 0;
   vi.stubGlobal("Worker", NumberedWorker);
-  // A newer Node has an Argon2id of its own.
+  // Node has an Argon2id of its own.
   vi.stubGlobal("SubtleCrypto", undefined);
   vi.spyOn(process, "getBuiltinModule").mockReturnValue(undefined);
 });

@@ -6,12 +6,6 @@ import { realm, User } from "./user.js";
 
 export const TOOLS = join(ROOT, "tests/stages/web-runtimes/node_modules");
 
-/** As `install_new_node` of tests/lib/tools.sh. */
-export const NEW_NODE = join(ROOT, "artifacts/nodejs-24.16.0/bin/node");
-
-/** As `install_node_26` there. */
-export const NODE_26 = join(ROOT, "artifacts/nodejs-26.10.0/bin/node");
-
 export function tool(path: string): string {
   if (!existsSync(join(TOOLS, path))) {
     throw new Error(`${path} is missing; tests/long.sh web-runtimes installs it`);

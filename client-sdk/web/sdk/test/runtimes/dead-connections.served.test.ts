@@ -1,6 +1,6 @@
 // Stage: web-runtimes
 import { expect, test } from "vitest";
-import { declarations, NEW_NODE, NODE_26 } from "../harness/runtimes.js";
+import { declarations } from "../harness/runtimes.js";
 import { run } from "../harness/servers.js";
 import { CHEAP, PATIENT, realm, User } from "../harness/user.js";
 import { makeProject } from "../harness/web-project.js";
@@ -54,18 +54,13 @@ console.log(JSON.stringify({ names, lost }));
 process.exit();
 `;
 
-test.each([
-  ["20", "Dispatcher", process.execPath],
-  ["24", "Fetch", NEW_NODE],
-  ["26", "Dispatcher", NODE_26],
-  ["26", "Fetch", NODE_26],
-])("Resend_InNode%sAfterTheConnectionsHaveDied_OpensNewOnesThroughTheApps%s", async (_, route, node) => {
+test.each(["Dispatcher", "Fetch"])("Resend_InNodeAfterTheConnectionsHaveDied_OpensNewOnesThroughTheApps%s", async (route) => {
   const user = new User();
   const [place, token] = [{ ...realm.vault, ca_file: undefined }, await user.token(realm.vault.vault_id)];
   const vault = `const place = ${JSON.stringify(place)}, vaultToken = "${token}";`;
   const cwd = await makeProject({ "main.js": (await declarations(user)) + vault + MAIN, "network.js": await appFile("network.js") });
 
-  const { stdout } = await run(node, ["main.js", route], { cwd });
+  const { stdout } = await run(process.execPath, ["main.js", route], { cwd });
 
   expect(JSON.parse(stdout)).toEqual({ names: ["passport"], lost: { toNodes: true, toVault: true } });
 });

@@ -1,13 +1,10 @@
 // Stage: web-runtimes
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { NEW_NODE, NODE_26 } from "../harness/runtimes.js";
 import { run } from "../harness/servers.js";
 import { realm } from "../harness/user.js";
 import { makeProject } from "../harness/web-project.js";
 import { appFile } from "./told.js";
-
-const NODES = Object.entries({ 20: process.execPath, 24: NEW_NODE, 26: NODE_26 });
 
 /** A server that answers only on command, behind a relay. `call` returns once the server has the whole request. */
 const PRELUDE = `
@@ -49,10 +46,10 @@ await (await call()).answer();
 `;
 
 /** Runs the body of a function after {@link PRELUDE}, and gives its result. */
-async function inNode(node: string, body: string): Promise<unknown> {
+async function inNode(body: string): Promise<unknown> {
   const main = `${PRELUDE} console.log(JSON.stringify(await (async () => { ${body} })())); process.exit();`;
   const cwd = await makeProject({ "main.js": main, "network.js": await appFile("network.js") });
-  return JSON.parse((await run(node, ["main.js"], { cwd })).stdout);
+  return JSON.parse((await run(process.execPath, ["main.js"], { cwd })).stdout);
 }
 
 test("TimeOut_OnAConnectionThatDiedAfterOtherAnswers_ClosesIt", async () => {
@@ -67,7 +64,7 @@ test("TimeOut_OnAConnectionThatDiedAfterOtherAnswers_ClosesIt", async () => {
     await sent;
     return [condition, relay.connections()];`;
 
-  expect(await inNode(NODE_26, body)).toEqual(["timedOut", 2]);
+  expect(await inNode(body)).toEqual(["timedOut", 2]);
 });
 
 test("TimeOut_WhileTheConnectionCarriesOtherAnswers_KeepsIt", async () => {
@@ -76,7 +73,7 @@ test("TimeOut_WhileTheConnectionCarriesOtherAnswers_KeepsIt", async () => {
     await passTimeLimit(async () => (await call()).answer());
     return [await hanging.condition, await (await call()).answer(), relay.connections()];`;
 
-  expect(await inNode(NODE_26, body)).toEqual(["timedOut", "answered", 1]);
+  expect(await inNode(body)).toEqual(["timedOut", "answered", 1]);
 });
 
 test("TimeOut_BehindALargeRequest_LetsThatRequestFinish", async () => {
@@ -85,7 +82,7 @@ test("TimeOut_BehindALargeRequest_LetsThatRequestFinish", async () => {
     await passTimeLimit();
     return [await small.condition, await large.answer(), relay.connections()];`;
 
-  expect(await inNode(NODE_26, body)).toEqual(["timedOut", "answered", 1]);
+  expect(await inNode(body)).toEqual(["timedOut", "answered", 1]);
 });
 
 test("TimeOut_BeforeALargeRequest_ClosesTheConnectionForBoth", async () => {
@@ -94,7 +91,7 @@ test("TimeOut_BeforeALargeRequest_ClosesTheConnectionForBoth", async () => {
     await passTimeLimit();
     return [await small.condition, await large.answer(), await (await call()).answer()];`;
 
-  expect(await inNode(NODE_26, body)).toEqual(["timedOut", "unreachable", "answered"]);
+  expect(await inNode(body)).toEqual(["timedOut", "unreachable", "answered"]);
 });
 
 test("Download_AbandonedByTheApp_LetsTheProcessExit", async () => {
@@ -107,7 +104,7 @@ test("Download_AbandonedByTheApp_LetsTheProcessExit", async () => {
     await first;
     return timers() - before;`;
 
-  expect(await inNode(NODE_26, body)).toBe(0);
+  expect(await inNode(body)).toBe(0);
 });
 
 test("Call_Cancelled_KeepsTheConnectionForTheOthers", async () => {
@@ -117,10 +114,10 @@ test("Call_Cancelled_KeepsTheConnectionForTheOthers", async () => {
     caller.abort();
     return [await cancelled.condition, await other.answer(), relay.connections()];`;
 
-  expect(await inNode(NODE_26, body)).toEqual(["unanswered", "answered", 1]);
+  expect(await inNode(body)).toEqual(["unanswered", "answered", 1]);
 });
 
-test.each(NODES)("LargeRequest_InNode%s_OutlastsTheDispatchersTimeLimit", async (_, node) => {
+test("LargeRequest_InNode_OutlastsTheDispatchersTimeLimit", async () => {
   // The app's own request begins later, so its failure shows that the limit has passed for both.
   const body = `
     globalThis[DISPATCHER] = newDispatcher({ headersTimeout: 1000 });
@@ -128,7 +125,7 @@ test.each(NODES)("LargeRequest_InNode%s_OutlastsTheDispatchersTimeLimit", async 
     const own = await fetch(relay.address).catch((thrown) => thrown.cause.code);
     return [own, await large.answer()];`;
 
-  expect(await inNode(node, body)).toEqual(["UND_ERR_HEADERS_TIMEOUT", "answered"]);
+  expect(await inNode(body)).toEqual(["UND_ERR_HEADERS_TIMEOUT", "answered"]);
 });
 
 /** The host's first address is silent. Its last address refuses connections, unless the test silences it too. */
@@ -149,18 +146,15 @@ const FAILURES = {
     await Promise.all([connect(120_000), connecting.then(() => passTimeLimit())]);`,
 };
 
-test.each(NODES.flatMap(([name, node]) => Object.entries(FAILURES).map(([failure, steps]) => [name, failure, node, steps] as const)))(
-  "Connect_InNode%sWhenTheLastAddress%s_GivesEachAddressMoreTime",
-  async (_, __, node, steps) => {
-    expect(await inNode(node, `${TWO_ADDRESSES} ${steps} return getDefaultAutoSelectFamilyAttemptTimeout();`)).toBe(2500);
-  },
-);
+test.each(Object.entries(FAILURES))("Connect_InNodeWhenTheLastAddress%s_GivesEachAddressMoreTime", async (_, steps) => {
+  expect(await inNode(`${TWO_ADDRESSES} ${steps} return getDefaultAutoSelectFamilyAttemptTimeout();`)).toBe(2500);
+});
 
-test.each(NODES)("TimeOut_InNode%sAfterConnecting_LeavesTheTimeForEachAddress", async (_, node) => {
+test("TimeOut_InNodeAfterConnecting_LeavesTheTimeForEachAddress", async () => {
   const body = `
     const [before, hanging] = [getDefaultAutoSelectFamilyAttemptTimeout(), await call()];
     await passTimeLimit();
     return [await hanging.condition, getDefaultAutoSelectFamilyAttemptTimeout() - before];`;
 
-  expect(await inNode(node, body)).toEqual(["timedOut", 0]);
+  expect(await inNode(body)).toEqual(["timedOut", 0]);
 });

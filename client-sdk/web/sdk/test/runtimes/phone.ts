@@ -1,9 +1,9 @@
 /** Bundles an app with Metro, and runs it where only the globals of Hermes and React Native exist. The engine is still V8. */
+import { argon2 } from "node:crypto";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createContext, runInContext } from "node:vm";
-import { stretchHere } from "../../src/cryptography/argon2id.js";
-import { NEW_NODE, tool, TOOLS } from "../harness/runtimes.js";
+import { tool, TOOLS } from "../harness/runtimes.js";
 import { run } from "../harness/servers.js";
 import { makeProject, MODULES } from "../harness/web-project.js";
 
@@ -52,7 +52,7 @@ export async function bundleForPhone(files: Record<string, string>): Promise<str
     await writeFile(join(cwd, "node_modules", name, "index.js"), code);
   }
   const build = "build index.js --config metro.config.cjs --platform android --dev false --minify false --out bundle.js";
-  await run(NEW_NODE, [tool(".bin/metro"), ...build.split(" ")], { cwd, env: { ...process.env, NODE_ENV: "production" } });
+  await run(process.execPath, [tool(".bin/metro"), ...build.split(" ")], { cwd, env: { ...process.env, NODE_ENV: "production" } });
   return join(cwd, "bundle.js");
 }
 
@@ -68,11 +68,6 @@ export function startPhone(bundle: string, send = fetch): any {
   phone.XMLHttpRequest = requestClass(send, runInContext("Uint8Array", phone));
   runInContext(bundle, phone);
   return phone;
-}
-
-function argon2(_: string, { message, nonce, memory, passes, parallelism }: any, done: (error: unknown, result?: Buffer) => void): void {
-  const request = { secret: Uint8Array.from(message), salt: Uint8Array.from(nonce), memoryKib: memory, iterations: passes, parallelism };
-  stretchHere(request).then((result) => done(null, Buffer.from(result!)), done);
 }
 
 /** As much of XMLHttpRequest as React Native's `fetch` uses. */

@@ -1,7 +1,7 @@
 // Stage: web-runtimes
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { declarations, NEW_NODE, NODE_26, tool } from "../harness/runtimes.js";
+import { declarations, tool } from "../harness/runtimes.js";
 import { run } from "../harness/servers.js";
 import { PATIENT, realm, User } from "../harness/user.js";
 import { makeProject } from "../harness/web-project.js";
@@ -23,8 +23,7 @@ console.log(JSON.stringify({ told, failed: (await selfTest({ storage })).checks.
 const COMMANDS = {
   Bun: () => [tool(`@oven/bun-linux-${process.arch.replace("arm64", "aarch64")}/bin/bun`), "--no-install"],
   Deno: () => [tool(`@deno/linux-${process.arch}-glibc/deno`), "run", "--allow-net=127.0.0.1", "--cert", join(realm.folder, "ca.pem")],
-  Node24: () => [NEW_NODE],
-  Node26: () => [NODE_26],
+  Node: () => [process.execPath],
 };
 
 test.each(Object.entries(COMMANDS))("Runtime_%s_KeepsAKeyWithItsNativeArgon2id", async (_, command) => {

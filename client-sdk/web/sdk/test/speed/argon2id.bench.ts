@@ -1,10 +1,8 @@
-/** The SDK's stretching in a Node that has Argon2id, against its WebAssembly in the same process. */
-import { existsSync } from "node:fs";
+/** The SDK's stretching with Node's own Argon2id, against its WebAssembly in the same process. */
 import { join } from "node:path";
 import { test } from "vitest";
 import { compare } from "../../../app/test/speed/rows.js";
 import { ROOT } from "../harness/repository.js";
-import { NEW_NODE } from "../harness/runtimes.js";
 import { run } from "../harness/servers.js";
 
 const PROGRAM = `
@@ -30,12 +28,12 @@ for (let round = 0; round < 11; round++) {
 console.log(JSON.stringify(rounds));
 `;
 
-test.skipIf(!existsSync(NEW_NODE))("Argon2id in Node 24", async () => {
+test("Argon2id in Node.js", async () => {
   const cwd = join(ROOT, "client-sdk/web/sdk/dist/custody/secrets");
-  const rounds: any[][] = JSON.parse((await run(NEW_NODE, ["--input-type=module", "--eval", PROGRAM], { cwd })).stdout);
+  const rounds: any[][] = JSON.parse((await run(process.execPath, ["--input-type=module", "--eval", PROGRAM], { cwd })).stdout);
   const pairs = (name: string) => rounds.map(([ours, theirs]): [number, number] => [ours[name], theirs[name]]);
   const row = { unit: "ms", against: "the SDK's WebAssembly" };
 
-  compare({ ...row, name: "Node 24: Argon2id", ours: "64 MiB, 3 passes, 4 lanes", reach: 0.5 }, ...pairs("time"));
-  compare({ ...row, name: "Node 24: event loop", ours: "its longest pause during Argon2id" }, ...pairs("pause"));
+  compare({ ...row, name: "Node.js: Argon2id", ours: "64 MiB, 3 passes, 4 lanes", reach: 0.5 }, ...pairs("time"));
+  compare({ ...row, name: "Node.js: event loop", ours: "its longest pause during Argon2id" }, ...pairs("pause"));
 });

@@ -45,7 +45,7 @@ export async function checkedArgon2id(ofApp: Argon2id | undefined): Promise<Argo
 }
 
 /**
- * Node from 24.7, Bun and react-native-quick-crypto have Node's function. Deno has Argon2id in WebCrypto.
+ * Bun and react-native-quick-crypto have Node's function too. Deno has Argon2id in WebCrypto.
  * @internal
  */
 export function nativeArgon2id(): Argon2id | undefined {

@@ -29,14 +29,14 @@ export function prepareWorker(): void {
 }
 
 /**
- * In a browser, a worker computes, so the page does not freeze. The worker ends afterwards, and its memory goes with it. Node has no such
- * worker, and computes on the caller's thread. Undefined if the device has too little memory.
+ * In a browser, a worker computes, so the page does not freeze. The worker ends afterwards, and its memory goes with it. A runtime without
+ * workers computes on the caller's thread. Undefined if the device has too little memory.
  */
 export async function stretchInWebAssembly(request: StretchRequest, signal?: AbortSignal): Promise<Uint8Array | undefined> {
-  return typeof Worker === "undefined" ? stretchInNode(request) : stretchInWorker(request, signal);
+  return typeof Worker === "undefined" ? stretchOnThisThread(request) : stretchInWorker(request, signal);
 }
 
-async function stretchInNode(request: StretchRequest): Promise<Uint8Array | undefined> {
+async function stretchOnThisThread(request: StretchRequest): Promise<Uint8Array | undefined> {
   const { stretchHere } = await import("../../cryptography/argon2id.js");
   return stretchHere(request);
 }

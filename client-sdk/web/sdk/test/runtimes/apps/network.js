@@ -9,7 +9,7 @@ export const attemptTimeoutMs = 1e9;
 
 /** Node does not export the class of its dispatcher, and loads it only with `fetch`. */
 await globalThis.fetch("data:,");
-export const DISPATCHER = [2, 1].map((version) => Symbol.for(`undici.globalDispatcher.${version}`)).find((name) => globalThis[name]);
+export const DISPATCHER = Symbol.for("undici.globalDispatcher.2");
 const Agent = globalThis[DISPATCHER].constructor;
 
 /** A dispatcher that keeps idle connections, so that a busy machine does not close a dead one by chance. */
