@@ -155,7 +155,7 @@ export class NewRecord {
   }
 }
 
-function kdfFor(wanted: StretchingCost, former: StretchingCost = wanted, salt: Uint8Array = randomBytes(16)): KdfParameters {
+function kdfFor(wanted: StretchingCost, former = wanted, salt: Uint8Array = randomBytes(16)): KdfParameters {
   const { memoryKib, iterations, parallelism } =
     former.memoryKib * former.iterations > wanted.memoryKib * wanted.iterations ? former : wanted;
   return create(KdfParametersSchema, { salt, memoryKib, iterations, parallelism });
