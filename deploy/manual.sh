@@ -51,5 +51,5 @@ JSON
 echo "rendering the pages"
 install_npm_packages "$web"
 (cd "$web" && npm run --silent generate --workspace sdk && npm run --silent build --workspace manual)
-node "$web/manual/dist/make-site.js" "$1" "$(product_version)" "$work/described"
+node "$web/manual/src/make-site.ts" "$1" "$(product_version)" "$work/described"
 echo "open $(realpath "$1")/index.html"

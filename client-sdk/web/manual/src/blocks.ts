@@ -2,8 +2,8 @@
 import { createHash } from "node:crypto";
 import { renderMermaidSVG } from "beautiful-mermaid";
 import highlighter from "highlight.js";
-import { escapeHtml } from "./markdown.js";
-import { type Files, linkFrom } from "./pages.js";
+import { escapeHtml } from "./markdown.ts";
+import { type Files, linkFrom } from "./pages.ts";
 
 const COLOURS = { bg: "#ffffff", fg: "#1a1e26", muted: "#3d4450", line: "#737c8c", accent: "#2f5fd0", border: "#868e9c" };
 

@@ -1,9 +1,8 @@
 /** Reads the repository, and writes a site. */
 import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Files, Sources } from "./pages.js";
+import type { Files, Sources } from "./pages.ts";
 
-/** The built programs lie as deep as this file. */
 export const ROOT = join(import.meta.dirname, "../../../..");
 
 export function readRepository(path: string): ReturnType<Sources["read"]> {

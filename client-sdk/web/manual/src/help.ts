@@ -1,8 +1,8 @@
 /** The help that the web app carries. It shares the app's origin, so it has no script. It has no other page of the manual either. */
 import { posix } from "node:path";
-import { readOwn } from "./disk.js";
-import { layOut } from "./layout.js";
-import { type Files, renderFrom, type Sources } from "./pages.js";
+import { readOwn } from "./disk.ts";
+import { layOut } from "./layout.ts";
+import { type Files, renderFrom, type Sources } from "./pages.ts";
 
 export function renderHelp(read: Sources["read"]): Files {
   const { pages, images } = renderFrom("docs/help/README.md", {

@@ -1,6 +1,6 @@
 /** The HTML around an article: the header, the page's headings, and the contents. */
-import { type Article, escapeHtml } from "./markdown.js";
-import { linkFrom } from "./pages.js";
+import { type Article, escapeHtml } from "./markdown.ts";
+import { linkFrom } from "./pages.ts";
 
 /** The pages for one kind of reader. */
 export interface Part {

@@ -1,8 +1,8 @@
 /** For deploy/manual.sh. Its arguments are the site's folder, the version, and the folder in which docfx has described the SDK for .NET. */
-import { dotnetPages } from "./api/dotnet.js";
-import { typescriptPages } from "./api/typescript.js";
-import { readRepository, writeFiles } from "./disk.js";
-import { renderSite } from "./site.js";
+import { dotnetPages } from "./api/dotnet.ts";
+import { typescriptPages } from "./api/typescript.ts";
+import { readRepository, writeFiles } from "./disk.ts";
+import { renderSite } from "./site.ts";
 
 const [folder, version, described] = process.argv.slice(2) as [string, string, string];
 try {

@@ -1,6 +1,6 @@
 /** Follows the links from a first page, and renders all that they lead to. */
 import { posix } from "node:path";
-import { type Article, renderArticle } from "./markdown.js";
+import { type Article, renderArticle } from "./markdown.ts";
 
 /** The files of a site, by their addresses in it. */
 export type Files = Map<string, string | Buffer>;

@@ -1,10 +1,10 @@
 /** The whole manual as a site. It works from a folder on the disk, and from any web server. */
-import type { ApiReference } from "./api/reference.js";
-import { renderBlock } from "./blocks.js";
-import { readOwn } from "./disk.js";
-import { layOut, type Part } from "./layout.js";
-import { type Files, type Page, renderFrom, type Sources } from "./pages.js";
-import { type Entry, indexScript } from "./search/index.js";
+import type { ApiReference } from "./api/reference.ts";
+import { renderBlock } from "./blocks.ts";
+import { readOwn } from "./disk.ts";
+import { layOut, type Part } from "./layout.ts";
+import { type Files, type Page, renderFrom, type Sources } from "./pages.ts";
+import { type Entry, indexScript } from "./search/index.ts";
 
 /** Its headings and links are the contents of the site. */
 const CONTENTS = "docs/README.md";
@@ -42,8 +42,8 @@ export function renderSite(read: Sources["read"], references: readonly ApiRefere
     ...diagrams,
     ["search.html", layOut(site, "search.html", "", SEARCH)],
     ["search-index.js", indexScript(entries)],
-    ["search.js", readOwn("dist/browser/search.js")],
-    ["licenses.txt", readOwn("dist/browser/licenses.txt")],
+    ["search.js", readOwn("dist/search.js")],
+    ["licenses.txt", readOwn("dist/licenses.txt")],
     ["manual.css", readOwn("src/manual.css")],
     ["icon.svg", readOwn("../app/public/icon.svg")],
   ]);

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { slug } from "github-slugger";
 import { parse } from "yaml";
-import { escapeHtml } from "../markdown.js";
-import type { ApiReference } from "./reference.js";
+import { escapeHtml } from "../markdown.ts";
+import type { ApiReference } from "./reference.ts";
 
 /** A namespace, a type or a member. Its texts are Markdown with HTML. */
 export interface Described {

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Application, Comment, type Context, Converter, type DeclarationReflection, ReflectionKind, type TypeDocOptions } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
-import { ROOT } from "../disk.js";
-import type { ApiReference } from "./reference.js";
+import { ROOT } from "../disk.ts";
+import type { ApiReference } from "./reference.ts";
 
 const SDK = join(ROOT, "client-sdk/web/sdk");
 

@@ -1,5 +1,5 @@
 /** The script of the search page. It shows results while the reader types. */
-import { type Found, type Index, openIndex, stemsOf } from "./index.js";
+import { type Found, type Index, openIndex, stemsOf } from "./index.ts";
 
 declare const manualIndex: Index;
 
