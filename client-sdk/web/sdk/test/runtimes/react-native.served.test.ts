@@ -52,7 +52,13 @@ test("ReactNative_AsThePageSays_PassesTheSelfTestAndKeepsAKey", async () => {
 });
 
 test("ReactNative_WithTheAppsArgon2idAndAFetchThatStreams_KeepsAKey", async () => {
-  const { user, phone, launch } = newPhone({ argon2id, fetch });
+  // A phone's fetch accepts the phone's signals, but Node's refuses them.
+  const streaming: typeof fetch = (url, request) => {
+    const end = new AbortController();
+    request!.signal!.addEventListener("abort", () => end.abort());
+    return fetch(url, { ...request, signal: end.signal });
+  };
+  const { user, phone, launch } = newPhone({ argon2id, fetch: streaming });
   delete phone.crypto.argon2;
 
   await expectStory(await phone.app.story(launch), user);
