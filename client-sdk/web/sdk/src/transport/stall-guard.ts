@@ -73,7 +73,9 @@ export class StallGuard {
     clearTimeout(this.#timer);
     this.#deadline = (this.#suspendedAt ?? performance.now()) + leftMs;
     if (!this.signal.aborted && this.#suspendedAt === undefined) {
-      this.#timer = setTimeout(() => this.#abort("the server is silent", Code.DeadlineExceeded), Math.min(leftMs, LONGEST_TIMER_MS));
+      // Node prints a warning for a negative time.
+      const ms = Math.max(0, Math.min(leftMs, LONGEST_TIMER_MS));
+      this.#timer = setTimeout(() => this.#abort("the server is silent", Code.DeadlineExceeded), ms);
     }
   }
 

@@ -3,7 +3,7 @@ import { StallGuard } from "../../src/transport/stall-guard.js";
 import { nextPiece } from "../../src/vault/flows/upload.js";
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+afterEach(() => void vi.restoreAllMocks().useRealTimers());
 
 /** Counts the seconds until the guard ends the call, up to an hour. */
 function secondsOf(guard: StallGuard, bytesEachSecond = 0): number {
@@ -38,6 +38,14 @@ test("Suspend_WhileTheDeviceIsBusy_StopsTheClock", () => {
   vi.advanceTimersByTime(60_000);
   resume();
   expect(secondsOf(guard)).toBe(7);
+});
+
+test("Sent_AfterTheDeadline_SetsNoNegativeTimer", () => {
+  const guard = new StallGuard(10_000, undefined);
+  vi.spyOn(performance, "now").mockReturnValue(performance.now() + 11_000);
+  const timer = vi.spyOn(globalThis, "setTimeout");
+  guard.sent(1);
+  expect(timer).toHaveBeenCalledExactlyOnceWith(expect.any(Function), 0);
 });
 
 test("NextPiece_FollowsTheSpeedWithinItsLimits", () => {
