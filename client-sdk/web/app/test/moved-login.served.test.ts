@@ -8,7 +8,6 @@ import { makeRoot } from "../../sdk/src/entries/new-key.js";
 import { VaultClient, VaultPlace } from "../../sdk/src/entries/vault.js";
 import { logInAt } from "../../sdk/test/harness/person-at-provider.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
-import { PROGRAMS } from "../../sdk/test/harness/repository.js";
 import { APP, startNode, startProvider, startVault } from "../../sdk/test/harness/servers.js";
 import { PATIENT, realm } from "../../sdk/test/harness/user.js";
 import { sharedText } from "../../sdk/test/vault/people.js";
@@ -91,10 +90,7 @@ async function startServers() {
       const file = join(realm.folder, name, "server.json");
       await writeFile(file, JSON.stringify({ ...JSON.parse(await readFile(file, "utf8")), issuers }));
     };
-    await Promise.all([
-      vault.replace(PROGRAMS.vault, change(VAULT)),
-      ...nodes.map((node, at) => node.replace(PROGRAMS.node, change(NODES[at]!))),
-    ]);
+    await Promise.all([vault.restart(change(VAULT)), ...nodes.map((node, at) => node.restart(change(NODES[at]!)))]);
     return provider.address;
   }
   return { set, place, move };

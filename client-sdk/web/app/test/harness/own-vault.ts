@@ -2,7 +2,6 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import type { Person } from "../../../sdk/test/harness/person.js";
-import { PROGRAMS } from "../../../sdk/test/harness/repository.js";
 import { startVault } from "../../../sdk/test/harness/servers.js";
 import { realm } from "../../../sdk/test/harness/user.js";
 
@@ -18,7 +17,7 @@ export async function ownVault(app: { settings: Record<string, unknown> }, name:
       server.command("account", ...words, "--issuer", realm.provider, "--subject", person.name),
     backUp: () => server.command("backup", "--to", "backup"),
     restore: () =>
-      server.replace(PROGRAMS.vault, async () => {
+      server.restart(async () => {
         await rm(join(realm.folder, name, "data"), { recursive: true });
         await server.command("restore", "--from", "backup");
       }),

@@ -17,7 +17,7 @@ export async function shareWithBen(vault: VaultClient, item: VaultItem, invitati
 
 /** A person who has stored and shared something, and is about to get a new key. */
 export class Owner {
-  private constructor(
+  constructor(
     readonly person: Person,
     readonly holder: RootHolder,
     readonly root: Uint8Array,

@@ -6,16 +6,17 @@ import { SignJWT } from "jose";
 import { afterAll, beforeAll } from "vitest";
 import { CustodianAccount, type FilesOptions, type PublishedFiles } from "../../src/entries/account.js";
 import { PROGRAMS, ROOT } from "./repository.js";
-import { run, serve } from "./servers.js";
+import { run, runCommand, serve } from "./servers.js";
 import { CHEAP, PATIENT, realm } from "./user.js";
 
-const ISSUER = "https://login.vault.example";
 const VAULT_ID = "vault.example";
-const RETIRED = "https://retired.invalid";
 
-/** Serves the data of a commit during the tests of the calling file. Before the first test, `set` and `vault` get today's addresses. */
-export function servedRelease(commit: string) {
-  const stored = join(ROOT, "tests/suites/Custodian.EndToEnd.Tests/Released", commit);
+/** The folder of recorded data with this name. */
+export const storedIn = (name: string): string => join(ROOT, "tests/suites/Custodian.EndToEnd.Tests/Released", name);
+
+/** Serves recorded data during the tests of the calling file. Before the first test, `set` and `vault` get today's addresses. */
+export function servedRelease(name: string, issuer = "https://login.vault.example") {
+  const stored = storedIn(name);
   const text = (name: string): string => readFileSync(join(stored, name), "utf8");
   const bytes = (name: string): Uint8Array => new Uint8Array(readFileSync(join(stored, name)));
   const textsIn = (folder: string) => new Map(readdirSync(join(stored, folder)).map((name) => [name, text(`${folder}/${name}`)]));
@@ -34,47 +35,53 @@ export function servedRelease(commit: string) {
       vault.address = await start(PROGRAMS.vault, "vault");
     }
     for (const node of set.nodes) {
-      node.address = node.retired ? RETIRED : await start(PROGRAMS.node, `nodes/${node.node_id}`);
+      const folder = `nodes/${node.node_id}`;
+      node.address = existsSync(join(stored, folder)) ? await start(PROGRAMS.node, folder) : `https://${node.node_id}.invalid`;
     }
   });
 
   afterAll(() => Promise.all(stops.map((stop) => stop())));
 
-  return { set, vault, text, bytes, textsIn, accountOf, storageOf: (user: string) => storageWith(textsIn(`devices/${user}`)) };
-}
-
-/** Serves a copy of a stored folder with the tests' certificate and issuer key, and without witnesses. */
-async function serveCopy(program: string, stored: string) {
-  const folder = await mkdtemp(join(realm.folder, "released-"));
-  await cp(stored, folder, { recursive: true });
-  // Git keeps no file modes, and the servers refuse secrets that others can read.
-  await run("chmod", ["-R", "go=", folder]);
-  const settings = {
-    ...JSON.parse(readFileSync(join(stored, program === PROGRAMS.vault ? "vault.json" : "node.json"), "utf8")),
-    listen: "127.0.0.1:0",
-    tls: { certificate: "../tls.pem", key: "../tls.key" },
-    issuers: [{ issuer: ISSUER, jwks_file: "../jwks.json" }],
-    limits: { call_wait_s: 120, handshake_s: 120, headers_s: 120 },
-    witness: undefined,
-  };
-  await writeFile(join(folder, "server.json"), JSON.stringify(settings));
-  await writeFile(join(folder, "softhsm2.conf"), `directories.tokendir = ${folder}/tokens\nlog.level = ERROR\n`);
-  return serve(program, folder);
-}
-
-/** The data of a retired node is left out, so its calls fail without reaching the network. */
-const send: typeof fetch = (url, request) =>
-  String(url).startsWith(RETIRED) ? Promise.reject(new TypeError("down")) : fetch(url, request);
-
-function accountOf(user: string, files: PublishedFiles, options: FilesOptions = {}): Promise<CustodianAccount> {
-  const token = (server: string): Promise<string> =>
-    new SignJWT({ iss: ISSUER, sub: user, aud: server, scope: server === VAULT_ID ? "vault" : "custody" })
+  const tokensOf = (user: string) => (server: string) =>
+    new SignJWT({ iss: issuer, sub: user, aud: server, scope: server === VAULT_ID ? "vault" : "custody" })
       .setProtectedHeader({ alg: "ES256", kid: "test" })
       .setIssuedAt()
       .setExpirationTime("50min")
       .sign(realm.issuerKey);
-  return CustodianAccount.fromFiles(files, token, { trust: "browser", stretching: CHEAP, fetch: send, ...PATIENT, ...options });
+
+  const accountOf = (user: string, files: PublishedFiles, options: FilesOptions = {}): Promise<CustodianAccount> =>
+    CustodianAccount.fromFiles(files, tokensOf(user), { trust: "browser", stretching: CHEAP, fetch: send, ...PATIENT, ...options });
+
+  return { set, vault, text, bytes, textsIn, tokensOf, accountOf, storageOf: (user: string) => storageWith(textsIn(`devices/${user}`)) };
 }
+
+/**
+ * Serves a copy of a stored folder with the tests' certificate and issuer key, and without witnesses.
+ * @param more Further settings.
+ */
+export async function serveCopy(program: string, stored: string, more: object = {}) {
+  const folder = await mkdtemp(join(realm.folder, "released-"));
+  await cp(stored, folder, { recursive: true });
+  // Git keeps no file modes, and the servers refuse secrets that others can read.
+  await run("chmod", ["-R", "go=", folder]);
+  const former = JSON.parse(readFileSync(join(stored, program === PROGRAMS.vault ? "vault.json" : "node.json"), "utf8"));
+  const settings = {
+    ...former,
+    listen: "127.0.0.1:0",
+    tls: { certificate: "../tls.pem", key: "../tls.key" },
+    issuers: [{ ...former.issuers[0], jwks_file: "../jwks.json" }],
+    limits: { call_wait_s: 120, handshake_s: 120, headers_s: 120 },
+    witness: undefined,
+    ...more,
+  };
+  await writeFile(join(folder, "server.json"), JSON.stringify(settings));
+  await writeFile(join(folder, "softhsm2.conf"), `directories.tokendir = ${folder}/tokens\nlog.level = ERROR\n`);
+  return { ...(await serve(program, folder)), command: (...words: string[]) => runCommand(program, folder, ...words) };
+}
+
+/** The calls to a node whose data is left out fail without reaching the network. */
+const send: typeof fetch = (url, request) =>
+  new URL(String(url)).hostname.endsWith(".invalid") ? Promise.reject(new TypeError("down")) : fetch(url, request);
 
 /** The option `storage` of a stored device. `unread` has the items that the SDK has not asked for. */
 function storageWith(items: Map<string, string>) {

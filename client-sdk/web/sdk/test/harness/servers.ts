@@ -22,8 +22,8 @@ export interface RunningServer {
   stop(): Promise<void>;
   /** Runs a command of the program with the server's settings, in its folder. */
   command(...words: string[]): Promise<unknown>;
-  /** Stops it. Then another program serves the same folder at the same address. */
-  replace(program: string, meanwhile?: () => Promise<unknown>): Promise<void>;
+  /** Stops it, and then starts it again at the same address. */
+  restart(meanwhile: () => Promise<unknown>): Promise<void>;
 }
 
 /** Writes ca.pem, and one certificate for all servers on loopback: tls.pem and tls.key. */
@@ -39,7 +39,7 @@ export async function makeCertificates(folder: string): Promise<void> {
 }
 
 /** @param settings They are added to the usual ones. Paths in them start at a folder inside `parent`. */
-export async function startNode(parent: string, name: string, settings: object, program = PROGRAMS.node): Promise<RunningServer> {
+export async function startNode(parent: string, name: string, settings: object): Promise<RunningServer> {
   const folder = join(parent, name);
   await mkdir(join(folder, "tokens"), { recursive: true });
   await writeFile(
@@ -48,12 +48,12 @@ export async function startNode(parent: string, name: string, settings: object, 
   );
   await writeFile(join(folder, "pin"), crypto.randomUUID(), { mode: 0o600 });
   const hsm = { module: "/usr/lib/softhsm/libsofthsm2.so", token: "custodian", pin_file: "pin" };
-  return start(program, folder, { node_id: name, hsm, ...settings }, ["--make-token"]);
+  return start(PROGRAMS.node, folder, { node_id: name, hsm, ...settings }, ["--make-token"]);
 }
 
-export async function startVault(parent: string, name: string, settings: object, program = PROGRAMS.vault): Promise<RunningServer> {
+export async function startVault(parent: string, name: string, settings: object): Promise<RunningServer> {
   await mkdir(join(parent, name));
-  return start(program, join(parent, name), { vault_id: name, ...settings }, []);
+  return start(PROGRAMS.vault, join(parent, name), { vault_id: name, ...settings }, []);
 }
 
 /**
@@ -82,18 +82,18 @@ async function stop(server: ChildProcess, ended: Promise<unknown>): Promise<void
 async function start(program: string, folder: string, settings: object, init: string[]): Promise<RunningServer> {
   const usual = { listen: "127.0.0.1:0", data: "data", tls: { certificate: "../tls.pem", key: "../tls.key" } };
   await writeFile(join(folder, "server.json"), JSON.stringify({ ...usual, ...settings }));
-  await run(program, ["init", ...init, ...CONFIG], optionsIn(folder));
-  const logKeys = (await run(program, ["log", "keys", "--json", ...CONFIG], optionsIn(folder))).stdout;
+  await runCommand(program, folder, "init", ...init);
+  const logKeys = (await runCommand(program, folder, "log", "keys", "--json")).stdout;
   let serving = await serve(program, folder);
   return {
     address: serving.address,
     logKeys,
     stop: () => serving.stop(),
-    command: (...words) => run(program, [...words, ...CONFIG], optionsIn(folder)),
-    async replace(other, meanwhile) {
+    command: (...words) => runCommand(program, folder, ...words),
+    async restart(meanwhile) {
       await serving.stop();
-      await meanwhile?.();
-      serving = await serve(other, folder, "--override", `listen=${new URL(serving.address).host}`);
+      await meanwhile();
+      serving = await serve(program, folder, "--override", `listen=${new URL(serving.address).host}`);
     },
   };
 }
@@ -109,6 +109,11 @@ export async function serve(program: string, folder: string, ...flags: string[])
   const ended = once(server, "exit");
   await log.close();
   return { address: await addressOf(server, folder), stop: () => stop(server, ended) };
+}
+
+/** Runs a command of a server whose folder has its data and `server.json`. */
+export function runCommand(program: string, folder: string, ...words: string[]) {
+  return run(program, [...words, ...CONFIG], optionsIn(folder));
 }
 
 function optionsIn(folder: string) {

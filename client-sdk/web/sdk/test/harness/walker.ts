@@ -11,6 +11,8 @@ export const NODES = realm.set.nodes.map(({ node_id }) => node_id);
 /** The calls that change something after a theft at the custodians, in their order. The others go to every node. */
 export const CHANGING = ["EndLogins", "Change 1", "Change 2", "Deposit", "Activate", "Evaluate 2", "Change 3", "Change 4", "Retire"];
 
+export const isDeposited = (point: string): boolean => CHANGING.indexOf(point) > CHANGING.indexOf("Deposit");
+
 /**
  * Tells when a walk has reached a call. From then on, it has reached every call, as if the device had died.
  * @param point A method. A number behind it counts the calls to one server.
