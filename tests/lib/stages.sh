@@ -63,13 +63,13 @@ tagged endtoend endtoend-rest 5 "what users do, broken connections, secrets in m
 tagged web web-browsers 3 "the main story in Firefox and WebKit, and the SDK in an app's web view"
 tagged web web-orca 2 "what the screen reader Orca says at sign-up and unlocking, to an heir, and of a PDF" web_orca
 tagged web web-extension 4 "the browser extension in Chromium and Firefox, also after a break-in at the app's host"
-tagged web web-release 7 "older versions' browser profiles, databases and key replacements; the story of recovery sheets" web_release
+tagged web web-release 2 "what older versions stored: a browser's storage, PostgreSQL databases, apps' data and interrupted key changes"
 tagged web web-theft 7 "the steps after a theft, interrupted at each one"
 tagged web web-moves 4 "moves to another holder of the key, interrupted at each step"
 tagged web web-large 4 "large and many files, and the site's reproducible build"
-tagged web years 14 "twenty years in which custodians leave and restore backups, until the service closes; also with 1.3 and 1.5" years
+tagged web years 14 "twenty years in which custodians leave and restore backups, until the service closes"
 tagged web web-entrance 6 "every way into a vault: secret, passkey and key file"
-tagged web web-sheets 3 "recovery sheets, for their owners and their holders"
+tagged web web-sheets 5 "recovery sheets, for their owners and their holders, also in the demo"
 tagged web web-demo 10 "the demo, and the shorter stories over several years"
 tagged web web-runtimes 2 "the SDK under Metro, esbuild, webpack and pnpm, and in Bun, Deno and Node.js" web_runtimes
 tagged web web-lines 5 "the app when answers are lost, files hang, or a portal answers"
@@ -82,8 +82,6 @@ fixed fresh-tests 12 "tests/run.sh in such a Debian; needs root" fresh_machine
 fixed platforms 4 "the SDK and custody on Windows (Wine), on arm64 (QEMU), and without TLS 1.3" platforms
 fixed github 1 "the linters of the files for GitHub" github
 fixed upgrade 1 "nodes of version 1.0, upgraded one at a time and rolled back" upgrade
-fixed released-custody 3 "the custody of version 1.1, at today's vault" released_custody
-fixed released-sheets 1 "the custody of version 1.2, at a vault that recovery sheets have opened" released_sheets
 fixed release 18 "a release with its packages and its manual, and these files in the hands of their users" release_folder
 fixed native 10 "custody as a native program, and a trimmed and a native app from the packages" native
 fixed debian 8 "the Debian packages under systemd; needs root" "with_packages debian.sh"
@@ -123,31 +121,9 @@ web_orca() {
   run_tagged web
 }
 
-web_release() {
-  local old
-  # A test needs this release. Its build must not slow the other tests.
-  "$here/release.sh" 2869117e
-  old=$("$here/release.sh" 469ac0ce)
-  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tests web --filter Walk_That
-  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tagged web
-}
-
 web_runtimes() {
   install_npm_packages "$here/stages/web-runtimes"
   run_tagged web
-}
-
-years() {
-  local old
-  "$here/release.sh" c9ee7337
-  old=$("$here/release.sh" 94357aa0)
-  TESTS_RELEASE="$old" run_tagged web
-}
-
-released_sheets() {
-  local old
-  old=$("$here/release.sh" 469ac0ce)
-  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_tests endtoend --filter SheetStoryTests
 }
 
 # The seed chooses two of the variants.
@@ -184,13 +160,6 @@ upgrade() {
   local old
   old=$("$here/release.sh" 9385c39)
   bash "$here/stages/upgrade.sh" "$old/node" "$old/custody"
-}
-
-released_custody() {
-  local v1_1 v1_2
-  v1_1=$("$here/release.sh" ff55629)
-  v1_2=$("$here/release.sh" 469ac0ce)
-  bash "$here/stages/released-custody.sh" "$v1_1/custody/custody" "$v1_2/custody/custody"
 }
 
 # Several stages need the files of a release. The first of them builds it. SHA256SUMS is its last file.

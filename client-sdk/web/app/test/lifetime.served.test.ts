@@ -1,4 +1,4 @@
-/** One person's whole way, from the service's key to a lost passkey. The stage released-custody runs it with an old `custody`, too. */
+/** One person's whole way, from the service's key to a lost passkey. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -23,8 +23,7 @@ test("Person_FromTheServiceToCustodiansAndALostPasskey_HasThePassportInAppAndCom
   await tab.sees("The file is stored");
 
   const home = await new User(person.name, realm.provider).home();
-  const command = (words: string[], program?: string) =>
-    custody(home, ["vault", ...words, "--vault", join(realm.folder, "vault.json")], "", program);
+  const command = (words: string[]) => custody(home, ["vault", ...words, "--vault", join(realm.folder, "vault.json")]);
   expect(await command(["list", "--service", join(realm.folder, "service.json")])).toContain("passport.png");
 
   await tab.openTopic("Who keeps my key");
@@ -50,11 +49,11 @@ test("Person_FromTheServiceToCustodiansAndALostPasskey_HasThePassportInAppAndCom
   await open(tab, "passport.png");
   expect((await downloaded(tab, "Download")).content).toEqual(PASSPORT);
 
-  const released = (...words: string[]) => command([...words, "--root", "root"], process.env.TESTS_RELEASED_CUSTODY);
+  const withRoot = (...words: string[]) => command([...words, "--root", "root"]);
   await writeFile(join(home, "root"), (await (await person.custody()).recover(SECRET)).privateKey);
-  await released("get", "passport.png", "--out", "back.png");
+  await withRoot("get", "passport.png", "--out", "back.png");
   expect(await readFile(join(home, "back.png"))).toEqual(PASSPORT);
   // A history that has the last event also has the move and the passkey.
-  await released("put", "back.png", "--name", "Second copy");
-  await eventually(() => released("history", "--keys", join(realm.folder, "vault-keys.json"), "--json")).toContain("Second copy");
+  await withRoot("put", "back.png", "--name", "Second copy");
+  await eventually(() => withRoot("history", "--keys", join(realm.folder, "vault-keys.json"), "--json")).toContain("Second copy");
 });

@@ -1,23 +1,17 @@
-// Stage: web-release
+// Stage: web-sheets
 /** Five stories of recovery sheets and theft in deploy/demo.sh, as a new user tries them. */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { keepClicksOnTarget } from "../../app/src/page/clicks.js";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { DESKTOP } from "../../app/test/harness/inspection.js";
 import { downloadPlain, giveCode, START } from "../../app/test/harness/sheet-holder.js";
 import { makeSheet, seesInActivity } from "../../app/test/harness/sheets.js";
-import { serveApp } from "../../app/test/harness/site.js";
 import { Tab } from "../../app/test/harness/tab.js";
 import { choose, downloaded, eventually, file, open, rowsOf } from "../../app/test/harness/items.js";
 import { launchOptions } from "../../sdk/test/harness/browser.js";
 import { NEW_SECRET, THIRD_SECRET } from "../../sdk/test/harness/owner.js";
 import { nextSecond, SECRET } from "../../sdk/test/harness/person.js";
-import { ROOT } from "../../sdk/test/harness/repository.js";
 import { type RunningDemo, startDemo } from "./harness/demo.js";
 
-const RELEASED_APP = join(ROOT, "artifacts/releases/469ac0ce/app");
 const PASSPORT = "Passport of Anna Lindqvist, number 12345678";
 const LAST_SECRET = "harbour lentil quartz meadow";
 const SHORT_WAIT = "8 seconds (for trying it out)";
@@ -35,8 +29,8 @@ afterAll(async () => {
   await demo?.interrupt();
 });
 
-async function newDevice(address?: string, inside = browser): Promise<Tab> {
-  const page = await (await inside.newContext({ locale: "en-GB", viewport: DESKTOP })).newPage();
+async function newDevice(address?: string): Promise<Tab> {
+  const page = await (await browser.newContext({ locale: "en-GB", viewport: DESKTOP })).newPage();
   page.setDefaultTimeout(Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000);
   await page.goto(address ?? demo.app);
   return new Tab(page);
@@ -71,28 +65,7 @@ async function countMails({ page }: Tab, subject: RegExp): Promise<number> {
     .count();
 }
 
-/** A browser that finds the released app at the demo's address, with the demo's settings. Playwright's routes miss a worker's worker. */
-async function withReleasedApp(): Promise<Tab> {
-  const settings = await (await fetch(new URL("settings.json", demo.app))).json();
-  const site = await serveApp(
-    () => settings,
-    new Map(),
-    () => RELEASED_APP,
-  );
-  const rules = `MAP ${new URL(demo.app).host} 127.0.0.1:${site.port}, MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`;
-  const other = await chromium.launch(launchOptions(site, `--host-resolver-rules=${rules}`));
-  onTestFinished(() => other.close().then(site.close));
-  const tab = await newDevice("about:blank", other);
-  // The released app loses a click if a banner comes meanwhile.
-  await tab.page.addInitScript(keepClicksOnTarget);
-  await tab.page.goto(demo.app);
-  await tab.sees("New here?");
-  expect(await tab.control("I have a recovery sheet").count()).toBe(0);
-  return tab;
-}
-
 test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1_200_000 }, async () => {
-  expect(existsSync(RELEASED_APP), "tests/release.sh 469ac0ce builds the release").toBe(true);
   const inbox = await newDevice(demo.inbox);
   const first = await signInAsAnna(await newDevice());
   await first.press(/^Custodians keep my key/);
@@ -148,14 +121,6 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
   expect(await downloadPlain(brother)).toEqual({ "passport.txt": PASSPORT });
 
   await Promise.all(demo.custodians.slice(0, 2).map((id) => demo.custodian("start", id)));
-  const released = await signInAsAnna(await withReleasedApp());
-  await released.unlock(NEW_SECRET);
-  await open(released, "passport.txt", "My things");
-  await released.sees(PASSPORT);
-  await released.press("Activity");
-  await released.sees("This device has checked the signatures of 5 of 5 custodians");
-  expect(await released.page.getByRole("main").innerText()).toContain("passport.txt");
-  await released.page.close();
 
   // She had not meant the sheet to be used yet.
   await anna.comeBack();

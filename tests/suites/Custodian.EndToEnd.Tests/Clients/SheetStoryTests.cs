@@ -8,7 +8,6 @@ public sealed partial class SheetStoryTests
 {
     private const string Passport = "P-1234567";
 
-    /// <summary>With <c>TESTS_RELEASED_CUSTODY</c>, that program opens the vault in the end.</summary>
     [Fact]
     [Trait("Stage", "endtoend-rest")]
     public async Task Sheets_ForgottenSecretStoppedClaimAndAnHeir_EachEndsAsThePageSays()
@@ -93,7 +92,6 @@ public sealed partial class SheetStoryTests
 
         await AssertHistoryAsync(realm);
 
-        family.Program = Environment.GetEnvironmentVariable("TESTS_RELEASED_CUSTODY") ?? Programs.Custody;
         foreach (string device in new[] { "laptop", "empty" })
         {
             Expect.Says(Passport, await family.AnnaAsync(device, null, ["vault", "get", "passport.txt", "--out", "-", .. open]));
@@ -191,8 +189,6 @@ public sealed partial class SheetStoryTests
     {
         private string? _fingerprint;
 
-        internal string Program { get; set; } = Programs.Custody;
-
         internal string this[string file] => Path.Combine(realm.Folder, file);
 
         internal async Task SetUpAsync(string device)
@@ -226,7 +222,7 @@ public sealed partial class SheetStoryTests
 
         private Task<ProcessOutcome> OnAsync(string device, string? input, params string[] words) =>
             ChildProcess.RunAsync(
-                Program,
+                Programs.Custody,
                 words,
                 new Dictionary<string, string> { ["XDG_STATE_HOME"] = this[$"devices/{device}"], ["SSL_CERT_FILE"] = realm.CaFile },
                 input

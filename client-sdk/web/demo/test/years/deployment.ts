@@ -44,8 +44,6 @@ export class Deployment {
   constructor(
     readonly folder: string,
     private readonly clock: Clock,
-    /** A new node runs this program until its `upgrade`. */
-    private readonly nodeProgram = PROGRAMS.node,
   ) {}
 
   async install(): Promise<void> {
@@ -121,8 +119,6 @@ export class Deployment {
       await this.#handOver(this.#server(event.node));
     } else if (event.kind === "restore") {
       await this.#server(event.node).restore();
-    } else if (event.kind === "upgrade") {
-      this.#server(event.node).program = PROGRAMS.node;
     } else if ("next" in event && event.next) {
       await this.#addNode(event.next, this.#reusable.get(event.node));
     }
@@ -157,7 +153,7 @@ export class Deployment {
   }
 
   async #addNode(name: string, address?: string): Promise<void> {
-    const node = await this.#newMachine(name, this.nodeProgram, address);
+    const node = await this.#newMachine(name, PROGRAMS.node, address);
     await mkdir(join(node.folder, "tokens"));
     await writeFile(join(node.folder, "pin"), crypto.randomUUID(), { mode: 0o600 });
     await this.#write(

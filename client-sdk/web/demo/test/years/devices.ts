@@ -1,4 +1,4 @@
-/** The people's devices: the SDK for browsers, the SDK for .NET, and the clients of a release. */
+/** The people's devices: the SDK for browsers, the SDK for .NET, and `custody`. */
 import { readFileSync } from "node:fs";
 import { cp, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -95,30 +95,13 @@ export async function visitInDotnet(world: World, subject: string, words: string
   }
 }
 
-/** The key, as each client of a release recovers it with today's set. */
-export async function recoverWithRelease(world: World, subject: string, release: string): Promise<Uint8Array[]> {
-  return [await recoverByCommand(world, subject, join(release, "custody/custody")), await recoverBySdkOf(world, subject, release)];
-}
-
-export async function recoverByCommand(world: World, subject: string, custody: string, secret = SECRET): Promise<Uint8Array> {
+export async function recoverByCommand(world: World, subject: string, secret: string): Promise<Uint8Array> {
   const home = await homeOf(world, subject);
-  // Older clients call gone nodes. Their names fail at once, so that no query leaves this machine.
-  const env = { ...world.clock.environment, HOME: home, XDG_STATE_HOME: home, XDG_CONFIG_HOME: home, RES_OPTIONS: "attempts:0" };
+  const env = { ...world.clock.environment, HOME: home, XDG_STATE_HOME: home, XDG_CONFIG_HOME: home };
   const words = "recover --out - --set published/custodians.json --tokens tokens --secret-stdin".split(" ");
-  const command = run(custody, words, { cwd: home, env: { ...env, CUSTODY_TIMEOUT: "120" }, encoding: "buffer" });
+  const command = run(PROGRAMS.custody, words, { cwd: home, env: { ...env, CUSTODY_TIMEOUT: "120" }, encoding: "buffer" });
   command.child.stdin!.end(`${secret}\n`);
   return Uint8Array.from((await command).stdout);
-}
-
-export async function recoverBySdkOf({ deployment }: World, subject: string, release: string, secret = SECRET): Promise<Uint8Array> {
-  const resolving: typeof fetch = (url, request) =>
-    new URL(String(url)).hostname.endsWith(".invalid") ? Promise.reject(new TypeError("no such host")) : fetch(url, request);
-  const folder = join(release, "node_modules/@custodian/client");
-  const sdk = await import(join(folder, readJson(folder, "package.json").exports["./custody"]));
-  const set = sdk.CustodianSet.parse(readJson(deployment.published, "custodians.json"), TRUST);
-  const recovered = await new sdk.CustodianClient(set, { ...PATIENT, token: loginOf(subject), fetch: resolving }).recover(secret);
-  await recovered.settlement;
-  return recovered.privateKey;
 }
 
 /** A person's folder, with today's files in `published/` and today's tokens in `tokens/`. */

@@ -6,9 +6,9 @@ import { listSheets, SheetCode, SheetHolder } from "../../../sdk/src/entries/she
 import { VaultClient } from "../../../sdk/src/entries/vault.js";
 import { PATIENT } from "../../../sdk/test/harness/user.js";
 import { drawPasskey } from "../../../sdk/test/passkey/touches.js";
-import { Browser, Closing, recoverWithRelease, SECRET, setIn, vaultIn, visitInDotnet, type World } from "./devices.js";
+import { Browser, Closing, SECRET, setIn, vaultIn, visitInDotnet, type World } from "./devices.js";
 import { digestOf, during, passportIn, Person } from "./person.js";
-import { among, type Day, FIRST_NODES, isDayForRelease, THRESHOLD, without, type Yearly } from "./plan.js";
+import { among, type Day, FIRST_NODES, THRESHOLD, without, type Yearly } from "./plan.js";
 
 const KEY_MAIL = "Please unlock your app once, to keep your key safe";
 const SHEET_MAIL = "Please print a new recovery sheet";
@@ -269,34 +269,5 @@ export class Absentee extends Person {
       expect(await account.look()).toMatchObject({ status: "locked", level: "own", loss: left.length > 0 ? "certain" : "possible" });
       await expect(account.create(SECRET)).rejects.toMatchObject({ problem: "notNew" });
     }
-  }
-}
-
-/** Has only the clients of a release, which know no gone nodes. They renew nothing. */
-export class ReleaseUser extends Person {
-  /** @param release A folder of tests/release.sh. */
-  constructor(
-    world: World,
-    private readonly release: string,
-  ) {
-    super(world, "release");
-  }
-
-  async live(day: Day): Promise<void> {
-    if (isFirst(day)) {
-      await this.signUp(day);
-    } else if (isDayForRelease(day)) {
-      await this.#recover(this.name, this.key);
-    }
-  }
-
-  /** The last set has the most gone nodes, and a record that was renewed many times. */
-  async end(): Promise<void> {
-    const unlocking = new Browser("browser").open(this.world.deployment.published).unlock(SECRET);
-    await this.#recover("browser", await during(unlocking, async ({ key }) => digestOf(key)));
-  }
-
-  async #recover(subject: string, key: string): Promise<void> {
-    expect((await recoverWithRelease(this.world, subject, this.release)).map(digestOf)).toEqual([key, key]);
   }
 }

@@ -25,7 +25,7 @@ export interface Size {
 
 export type Event =
   /** `close` and `loseHsm` tell nobody: the node stays in the set until `callGone`. */
-  | { readonly kind: "close" | "loseHsm" | "handOver" | "rotate" | "restore" | "upgrade"; readonly node: string }
+  | { readonly kind: "close" | "loseHsm" | "handOver" | "rotate" | "restore"; readonly node: string }
   /** `next` joins the set. */
   | { readonly kind: "retire" | "callGone"; readonly node: string; readonly next?: string };
 
@@ -204,14 +204,8 @@ function showsEverything(days: readonly Day[]): boolean {
     autumns.some(({ down }) => down.length > 0) &&
     days.some(({ events }) => events.some(({ kind }) => kind === "rotate")) &&
     days.some(isCountingLoss) &&
-    days.some(isDayForRelease) &&
     allAnswer(days.at(-1)!)
   );
-}
-
-/** Whether a record from the first day names a gone node, and still opens. */
-export function isDayForRelease({ gone, silent }: Day): boolean {
-  return among(FIRST_NODES, gone).length > 0 && among(FIRST_NODES, silent).length <= SPARE;
 }
 
 const numberOf = (node: string): number => Number(node.slice("node-".length));

@@ -6,12 +6,11 @@ import { expect, onTestFailed, onTestFinished } from "vitest";
 import { Clock } from "./clock.js";
 import { type Counts, type Departure, Deployment } from "./deployment.js";
 import { closeTheService } from "./ending.js";
-import { Absentee, AppUser, Deceased, LaptopOwner, MailReader, PasskeyUser, ReleaseUser, YearlyVisitor } from "./people.js";
+import { Absentee, AppUser, Deceased, LaptopOwner, MailReader, PasskeyUser, YearlyVisitor } from "./people.js";
 import type { Person } from "./person.js";
 import { type Day, planOf, type Size, summaryOf, THRESHOLD, without } from "./plan.js";
 
-/** @param release A folder of tests/release.sh. Its clients take part, too. */
-export async function liveThrough(size: Size, release?: string): Promise<void> {
+export async function liveThrough(size: Size): Promise<void> {
   const [days, clock] = [planOf(size), new Clock()];
   const deployment = new Deployment(await mkdtemp(join(tmpdir(), "custodian-years-")), clock);
   const diary: string[] = [];
@@ -24,7 +23,6 @@ export async function liveThrough(size: Size, release?: string): Promise<void> {
     new YearlyVisitor(world, "browser"),
     new YearlyVisitor(world, "dotnet"),
     ...[PasskeyUser, AppUser, MailReader, LaptopOwner, Deceased, Absentee].map((Kind) => new Kind(world)),
-    ...(release ? [new ReleaseUser(world, release)] : []),
   ];
 
   for (const day of days) {

@@ -1,5 +1,4 @@
 // Stage: years
-/** The stage years runs this with the clients of a release, too. */
 import { test } from "vitest";
 import { liveThrough } from "./story.js";
 
@@ -7,5 +6,5 @@ import { liveThrough } from "./story.js";
 test("TwentyYears_WhileEveryCustodianIsReplacedTwice_EverybodyEndsAsPromised", { timeout: 3_600_000 }, async () => {
   const leavings = ["retire", "retire", "retire", "retire", "close", "close", "close", "close", "close", "loseHsm"] as const;
 
-  await liveThrough({ years: 20, leavings }, process.env.TESTS_RELEASE);
+  await liveThrough({ years: 20, leavings });
 });

@@ -62,9 +62,9 @@ export class User {
 }
 
 /** Runs the command `custody` in a folder of {@link User.home}. Throws unless it succeeds. */
-export async function custody(home: string, command: string[], input = "", program = PROGRAMS.custody): Promise<string> {
+export async function custody(home: string, command: string[], input = ""): Promise<string> {
   const env = { ...process.env, HOME: home, XDG_STATE_HOME: home, XDG_CONFIG_HOME: home, CUSTODY_TIMEOUT: "120" };
-  const running = run(program, [...command, "--tokens", "tokens"], { cwd: home, env });
+  const running = run(PROGRAMS.custody, [...command, "--tokens", "tokens"], { cwd: home, env });
   running.child.stdin!.end(input);
   return (await running).stdout;
 }

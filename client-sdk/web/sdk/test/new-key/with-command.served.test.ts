@@ -1,5 +1,5 @@
 // Stage: web-theft
-/** The walk after a theft is broken off in one client, and goes on in the other. The stage web-release runs this with the released `custody`, too. */
+/** The walk after a theft is broken off in one client, and goes on in the other. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -7,13 +7,9 @@ import { NEW_SECRET, Owner } from "../harness/owner.js";
 import { type Person, SECRET } from "../harness/person.js";
 import { startProxy } from "../harness/proxy.js";
 import { custody, realm } from "../harness/user.js";
-import { breakAt, brokenOff, CHANGING, finish } from "../harness/walker.js";
+import { breakAt, brokenOff, CHANGING, finish, isDeposited } from "../harness/walker.js";
 
 type Detour = (address: string) => Promise<string>;
-
-const RELEASED = process.env.TESTS_RELEASED_CUSTODY;
-
-const isDeposited = (point: string): boolean => CHANGING.indexOf(point) > CHANGING.indexOf("Deposit");
 
 async function runStolen(person: Person, detour: Detour = async (address) => address): Promise<{ resumed: boolean }> {
   const home = await person.home();
@@ -25,7 +21,7 @@ async function runStolen(person: Person, detour: Detour = async (address) => add
   await writeFile(join(home, "vault.json"), JSON.stringify(await rerouted(realm.vault)));
   await writeFile(join(home, "set.json"), JSON.stringify({ ...realm.set, nodes: await Promise.all(realm.set.nodes.map(rerouted)) }));
   const options = ["--set", "set.json", "--vault", "vault.json", "--secret-stdin", "--json"];
-  return JSON.parse(await custody(home, ["stolen", ...options], `${SECRET}\n${NEW_SECRET}\n`, RELEASED));
+  return JSON.parse(await custody(home, ["stolen", ...options], `${SECRET}\n${NEW_SECRET}\n`));
 }
 
 /** Puts a proxy before each server. From a call on, they refuse everything, as if the device had died. */
@@ -40,8 +36,7 @@ function dyingAt(point: string): Detour {
   };
 }
 
-// The released command ends no login.
-test.each(CHANGING.slice(RELEASED ? 1 : 0))("Walk_ThatTheCommandBrokeOffAt %s_IsFinishedInTheBrowsersSdk", async (point) => {
+test.each(CHANGING)("Walk_ThatTheCommandBrokeOffAt %s_IsFinishedInTheBrowsersSdk", async (point) => {
   const owner = await Owner.at("custodians");
   await expect(runStolen(owner.person, dyingAt(point))).rejects.toThrow("Command failed");
 
