@@ -20,7 +20,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-          # Some stages build older releases.
+          # The stage "upgrade" builds version 1.7.
           fetch-depth: 0
       - name: Build the dev container
         run: docker build --tag custodian-dev .devcontainer

@@ -81,7 +81,7 @@ fixed fresh-trials 7 "the quick start and the demo, in a Debian that has only .N
 fixed fresh-tests 12 "tests/run.sh in such a Debian; needs root" fresh_machine
 fixed platforms 4 "the SDK and custody on Windows (Wine), on arm64 (QEMU), and without TLS 1.3" platforms
 fixed github 1 "the linters of the files for GitHub" github
-fixed upgrade 1 "nodes of version 1.0, upgraded one at a time and rolled back" upgrade
+fixed upgrade 2 "servers of version 1.7, upgraded one at a time and downgraded, with the custody of 1.7" upgrade
 fixed release 18 "a release with its packages and its manual, and these files in the hands of their users" release_folder
 fixed native 10 "custody as a native program, and a trimmed and a native app from the packages" native
 fixed debian 8 "the Debian packages under systemd; needs root" "with_packages debian.sh"
@@ -158,8 +158,8 @@ github() {
 
 upgrade() {
   local old
-  old=$("$here/release.sh" 9385c39)
-  bash "$here/stages/upgrade.sh" "$old/node" "$old/custody"
+  old=$("$here/release.sh")
+  bash "$here/stages/upgrade.sh" "$old"
 }
 
 # Several stages need the files of a release. The first of them builds it. SHA256SUMS is its last file.

@@ -1,113 +1,180 @@
 #!/usr/bin/env bash
-# Tests the steps of docs/operators/upgrading.md. Three nodes of version 1.0 keep a user's key. The script upgrades them to this
-# source one at a time, and rolls one of them back with the backup from before the upgrade. If you name two folders with the built
-# programs custodian and custody of version 1.0, it builds nothing.
+# tests/stages/upgrade.sh FOLDER: tests the steps of docs/operators/upgrading.md with the programs of version 1.7 in a folder of
+# tests/release.sh. It upgrades three nodes and a vault to today's programs one at a time, and then downgrades them. Both versions have the
+# same schemas, so no backup is restored. Anna keeps the custody of 1.7, which refuses unknown fields and log events. Ben uses today's.
 set -euo pipefail
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-root=$(cd "$here/../.." && pwd)
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 # shellcheck source=../../deploy/lib/prerequisites.sh
 . "$root/deploy/lib/prerequisites.sh"
+# shellcheck disable=SC2119 # The stage needs no further packages.
 install_prerequisites
-released=9385c39
+
+release=$(realpath "${1:?name the folder that tests/release.sh prints}")
+declare -A pids=()
+declare -A old=([node]="$release/node/custodian" [vault]="$release/vault/custodian-vault" [custody]="$release/custody/custody")
+# shellcheck disable=SC2034 # The functions below get the name of this array as their VERSION.
+declare -A new=(
+  [node]="$root/custodian/Custodian.Node/$binaries/custodian"
+  [vault]="$root/custodian/Custodian.Vault/$binaries/custodian-vault"
+  [custody]="$root/client-sdk/programs/Custodian.Cli/$binaries/custody"
+)
+servers=(node-1 node-2 node-3 vault)
 
 work=$(mktemp -d)
-declare -A pids
 end() {
   [ ${#pids[@]} -eq 0 ] || kill "${pids[@]}" 2>/dev/null || true
   wait
   rm -rf "$work"
 }
 trap end EXIT
-fail() { echo "failed: $*" >&2; exit 1; }
 
-new_node="$root/custodian/Custodian.Node/$binaries/custodian"
-new_client="$root/client-sdk/programs/Custodian.Cli/$binaries/custody"
-if [ $# -eq 2 ]; then
-  old_node="$1/custodian" old_client="$2/custody"
-else
-  old=$("$here/../release.sh" "$released")
-  old_node="$old/node/custodian" old_client="$old/custody/custody"
-  quiet_build "$root/deploy/quickstart.slnf"
-fi
+fail() {
+  echo "failed: $*" >&2
+  exit 1
+}
 
-cd "$work"
-openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 60 -subj /CN=node -addext 'subjectAltName=IP:127.0.1.1' \
-  -keyout tls.key -out tls.pem 2>/dev/null
-"$old_client" dev-issuer --dir issuer --issuer https://login.example >/dev/null
-
-# start NUMBER PROGRAM: starts a node, at the same address each time.
-start() {
-  local node="$work/node-$1"
-  rm -f "$node/ready"
-  SOFTHSM2_CONF="$node/softhsm2.conf" "$2" serve --config "$node/node.json" --ready-file "$node/ready" >>"$node/serve.log" 2>&1 &
-  pids[$1]=$!
-  for _ in $(seq 600); do
-    [ -s "$node/ready" ] && return
-    kill -0 "${pids[$1]}" 2>/dev/null || break
+# eventually COMMAND...: repeats the command until it succeeds.
+eventually() {
+  local deadline=$((SECONDS + 240))
+  until "$@"; do
+    [ $SECONDS -lt $deadline ] || fail "gave up on: $*"
     sleep 0.1
   done
-  tail -n 5 "$node/serve.log" >&2
-  fail "node $1 does not serve with $2"
-}
-stop() { kill "${pids[$1]}" && wait "${pids[$1]}"; unset "pids[$1]"; }
-at() { local number=$1; shift; SOFTHSM2_CONF="$work/node-$number/softhsm2.conf" "$@" --config "$work/node-$number/node.json"; }
-enrol() { printf 'the secret of %s' "$2" | "$1" enroll --set set.json --tokens "$2/{node_id}.jwt" --key "$2.key" --secret-stdin >/dev/null 2>&1; }
-recover() {
-  rm -f back
-  printf 'the secret of %s' "$2" | "$1" recover --set set.json --tokens "$2/{node_id}.jwt" --out back --secret-stdin >recover.log 2>&1 ||
-    { cat recover.log >&2; fail "no key for $2"; }
-  cmp "$2.key" back
 }
 
+# at SERVER VERSION WORD...: runs a command of a server's program. The version is old or new.
+at() {
+  local -n programs=$2
+  SOFTHSM2_CONF="$work/$1/softhsm2.conf" "${programs[${1%-*}]}" "${@:3}" --config "$1/server.json"
+}
+
+is_ready() {
+  kill -0 "${pids[$1]}" 2>/dev/null || fail "$1 has ended: $(tail -n 5 "$1/serve.log")"
+  [ -s "$1/ready" ]
+}
+
+# start SERVER VERSION
+start() {
+  local -n programs=$2
+  rm -f "$1/ready"
+  SOFTHSM2_CONF="$work/$1/softhsm2.conf" "${programs[${1%-*}]}" serve --config "$1/server.json" --ready-file "$1/ready" \
+    >>"$1/serve.log" 2>&1 &
+  pids[$1]=$!
+  eventually is_ready "$1"
+  at "$1" "$2" status >/dev/null
+}
+
+stop() {
+  kill "${pids[$1]}"
+  wait "${pids[$1]}"
+  unset "pids[$1]"
+}
+
+# custody USER VERSION WORD...: runs custody on the user's device, with their secret as its input.
+custody() {
+  local -n programs=$2
+  HOME="$work/$1" XDG_STATE_HOME="$work/$1" CUSTODY_TIMEOUT=120 "${programs[custody]}" "${@:3}" --tokens "$1/tokens" --quiet \
+    <<<"the secret of $1"
+}
+
+vault() { custody "$1" "$2" vault "${@:3}" --vault vault.json --root "$1.key"; }
+
+# field NAME: prints a text of the JSON on the standard input.
+field() { grep -oP "\"$1\":\"\\K[^\"]*"; }
+
+enrol() {
+  openssl rand -out "$1.key" 32
+  "${old[custody]}" dev-token --dir issuer --set set.json --vault vault.json --subject "$1" --out "$1/tokens" >/dev/null
+  custody "$1" "$2" enroll --set set.json --key "$1.key" --secret-stdin >/dev/null
+}
+
+recover() { custody "$1" "$2" recover --set set.json --out - --secret-stdin | cmp - "$1.key"; }
+
+# share USER VERSION NAME READER: stores an item whose text is its name, and shares it.
+share() {
+  local words=(share "$3" --with "$4" --for "a test" --until 30d --json) code
+  vault "$1" "$2" put --text "$3" --name "$3" >/dev/null
+  # Without a terminal, custody first fails with the code that agrees to the consent.
+  code=$({ vault "$1" "$2" "${words[@]}" || true; } | field agree)
+  vault "$1" "$2" "${words[@]}" --agree "$code" >/dev/null
+}
+
+# reads USER VERSION TEXT WORD...: the words choose an item, which must have this text.
+reads() { [ "$(vault "$1" "$2" get "${@:4}" --out -)" = "$3" ] || fail "$1 cannot read $3 with the $2 custody"; }
+
+# has_event USER VERSION TEXT: a history ends at the log's newest checkpoint, so it may lack the latest events.
+has_event() {
+  local history
+  history=$(vault "$1" "$2" history --keys vault-keys.json --json) || fail "the $2 custody refuses the history of $1: $history"
+  [[ $history == *"$3"* ]]
+}
+
+# switch_to VERSION: replaces the servers one at a time. Anna can recover her key throughout.
+switch_to() {
+  local server
+  for server in "${servers[@]}"; do
+    stop "$server"
+    recover anna old
+    start "$server" "$1"
+    at "$server" "$1" verify >/dev/null
+  done
+}
+
+cd "$work"
+umask 077
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 60 -subj /CN=server -addext 'subjectAltName=IP:127.0.1.1' \
+  -keyout tls.key -out tls.pem 2>/dev/null
+"${old[custody]}" dev-issuer --dir issuer --issuer https://login.example >/dev/null
+usual='"data": "data", "tls": { "certificate": "../tls.pem", "key": "../tls.key" },
+  "issuers": [ { "issuer": "https://login.example", "jwks_file": "../issuer/jwks.json" } ]'
 nodes=""
 for i in 1 2 3; do
   mkdir -p "node-$i/tokens"
-  printf 'directories.tokendir = %s/tokens\nobjectstore.backend = file\nlog.level = ERROR\n' "$work/node-$i" >"node-$i/softhsm2.conf"
-  (umask 077 && printf 12345678 >"node-$i/pin")
-  cat >"node-$i/node.json" <<JSON
-{ "node_id": "node-$i.example", "sets": ["set"], "listen": "127.0.1.1:$((18500 + i))", "data": "data",
-  "tls": { "certificate": "../tls.pem", "key": "../tls.key" },
-  "hsm": { "module": "/usr/lib/softhsm/libsofthsm2.so", "token": "custodian", "pin_file": "pin" },
-  "issuers": [ { "issuer": "https://login.example", "jwks_file": "../issuer/jwks.json" } ] }
+  printf 'directories.tokendir = %s/tokens\nlog.level = ERROR\n' "$work/node-$i" >"node-$i/softhsm2.conf"
+  printf 12345678 >"node-$i/pin"
+  cat >"node-$i/server.json" <<JSON
+{ "node_id": "node-$i.example", "sets": ["set"], "listen": "127.0.1.1:1850$i", $usual,
+  "hsm": { "module": "/usr/lib/softhsm/libsofthsm2.so", "token": "custodian", "pin_file": "pin" } }
 JSON
-  at "$i" "$old_node" init --make-token >/dev/null 2>&1
-  start "$i" "$old_node"
+  at "node-$i" old init --make-token >/dev/null
+  at "node-$i" old log keys --json >>log-keys.json
   nodes+="${nodes:+,} { \"node_id\": \"node-$i.example\", \"region\": \"region-$i\", \"operator\": \"operator-$i\",
-    \"address\": \"https://127.0.1.1:$((18500 + i))\", \"ca_file\": \"tls.pem\" }"
+    \"address\": \"https://127.0.1.1:1850$i\", \"ca_file\": \"tls.pem\" }"
 done
 echo "{ \"set_id\": \"set\", \"threshold\": 2, \"nodes\": [ $nodes ] }" >set.json
-for user in before after; do
-  head -c 1000 /dev/urandom >"$user.key"
-  "$old_client" dev-token --dir issuer --set set.json --subject "$user" --out "$user/{node_id}.jwt" >/dev/null
+mkdir vault
+echo "{ \"vault_id\": \"vault.example\", \"listen\": \"127.0.1.1:18504\", \"quota\": { \"reserve_mib\": 0 }, $usual }" >vault/server.json
+echo '{ "vault_id": "vault.example", "address": "https://127.0.1.1:18504", "ca_file": "tls.pem" }' >vault.json
+at vault old init >/dev/null
+at vault old log keys --json >vault-keys.json
+
+for server in "${servers[@]}"; do start "$server" old; done
+enrol anna old
+enrol ben old
+vault anna old contact add Ben "$(vault ben old contact --json | field invitation)" >/dev/null
+vault ben old contact add Anna "$(vault anna old contact --json | field invitation)" >/dev/null
+share anna old Passport Ben
+for server in "${servers[@]}"; do at "$server" old backup --to "$server/backup" >/dev/null; done
+
+switch_to new
+echo "upgraded one server at a time"
+recover ben new
+reads ben new Passport --from Anna
+share ben new Address Anna
+reads anna old Address --from Ben
+enrol clara new
+vault clara new put --text Will --name Will >/dev/null
+vault anna old withdraw Passport >/dev/null
+eventually has_event anna old '"withdrawn"'
+custody anna old history --set set.json --keys log-keys.json >/dev/null
+echo "the custody of 1.7 works at today's servers, and shares with today's custody"
+
+switch_to old
+for user in ben clara; do
+  recover "$user" old
+  custody "$user" old history --set set.json --keys log-keys.json >/dev/null
 done
-enrol "$old_client" before
-
-for i in 1 2 3; do
-  at "$i" "$old_node" backup --to "$work/backup-$i.db" >/dev/null
-  stop "$i"
-  start "$i" "$new_node"
-  recover "$old_client" before
-done
-echo "upgraded one node at a time; the key came back after each step"
-recover "$new_client" before
-enrol "$new_client" after
-
-stop 1
-if at 1 "$old_node" status >refused.log 2>&1; then fail "the older program opens a newer schema"; fi
-grep -q schema refused.log || { cat refused.log >&2; fail "the older program does not say why it refuses"; }
-start 1 "$new_node"
-recover "$new_client" after
-stop 1
-echo "the older program refuses the newer database and changes nothing"
-
-words=$(at 1 "$old_node" restore --from "$work/backup-1.db" --replace </dev/null 2>&1 || true)
-words=$(sed -n 's/.*--accept "\([^"]*\)".*/\1/p' <<<"$words" | head -n 1)
-[ -n "$words" ] || fail "restore does not say what to accept"
-at 1 "$old_node" restore --from "$work/backup-1.db" --replace --accept "$words" >/dev/null
-start 1 "$old_node"
-stop 3
-recover "$old_client" before
-start 3 "$new_node"
-recover "$old_client" after
-at 1 "$old_node" status || true
-echo "rolled one node back with the backup from before the upgrade; it lacks the record of the user who enrolled later"
+reads clara old Will Will
+reads anna old Address --from Ben
+eventually has_event ben old '"what":"Address"'
+echo "downgraded one server at a time; version 1.7 opens all that today's programs have stored"
