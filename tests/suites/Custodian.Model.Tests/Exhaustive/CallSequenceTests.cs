@@ -101,8 +101,16 @@ public sealed class CallSequenceTests
         }
     }
 
-    // A recovery goes on before all nodes have answered Describe, so its next call may overtake a Describe. That is harmless, because
-    // Describe changes nothing. Every other operation waits for all nodes.
-    private static IEnumerable<string> InOrder(IEnumerable<string> calls, Operation operation) =>
-        operation == Operation.Recover ? calls.OrderByDescending(call => call == nameof(CallKind.Describe)) : calls;
+    // A recovery goes on before all nodes have answered Describe, so its next call may overtake that Describe. This is harmless, because
+    // Describe changes nothing. A change and a deletion begin with a recovery. Every other step waits for all nodes.
+    private static List<string> InOrder(IEnumerable<string> calls, Operation operation)
+    {
+        List<string> ordered = [.. calls];
+        if (operation is Operation.Recover or Operation.Change or Operation.Delete && ordered.Remove(nameof(CallKind.Describe)))
+        {
+            ordered.Insert(0, nameof(CallKind.Describe));
+        }
+
+        return ordered;
+    }
 }
