@@ -38,6 +38,7 @@ tagged model model-browser 3 "every state of the browser's client"
 tagged model model-rest 9 "the bound on guesses, and the other states of clients, witnesses, recovery sheets and the store"
 
 fixed proof 2 "z3 proves the compiled field arithmetic of P-256, and finds each dropped carry" proof
+fixed branches 3 "machine code that branches on a secret, from each compiler, on x86-64 and arm64 (QEMU)" branches
 fixed timing 3 "times that depend on a secret; a benchmark, which fails only if it misses its control's leak" evidence
 
 fixed mutation-formats 16 "small changes to Shamir, OPRF, keys, envelope and header, which tests must notice" mutation
@@ -103,6 +104,8 @@ proof() {
   need_packages "${missing[@]}"
   evidence
 }
+
+branches() { bash "$here/stages/branches.sh"; }
 
 mutation() {
   local version=5.1.0 folder

@@ -20,7 +20,7 @@ export class Server {
 
   constructor(
     readonly name: string,
-    public program: string,
+    private readonly program: string,
     readonly folder: string,
     readonly address: string,
     private readonly clock: Clock,
