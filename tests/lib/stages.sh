@@ -96,7 +96,7 @@ run_tagged() { TESTS_STAGE=$stage run_tests "$@"; }
 
 run_tests() { bash "$here/run.sh" --no-build "$@"; }
 
-evidence() { timeout 15m dotnet "$here/tools/Custodian.Evidence/bin/Release/net10.0/Custodian.Evidence.dll" "$stage"; }
+evidence() { timeout 15m dotnet "$here/tools/Custodian.Evidence/$binaries/Custodian.Evidence.dll" "$stage"; }
 
 proof() {
   local missing
