@@ -82,6 +82,7 @@ internal sealed class ExportFiles : IDisposable
         }
         catch (InvalidDataException)
         {
+            // A zip's stream also throws this if the CRC-32 differs.
             size = -1;
         }
 

@@ -71,7 +71,7 @@ internal static class PostgresFaults
     internal static StorageException Found(StorageFault fault, string what, bool isCutOff = false) =>
         new(fault, what) { Driver = new DriverFailure(0, what) { IsCutOff = isCutOff } };
 
-    /// <summary>Npgsql reads the file of authorities during the handshake, whose own exception then wraps that failure.</summary>
+    /// <summary>Npgsql reads ca_file during the TLS handshake, so .NET wraps a failure to read it in an AuthenticationException.</summary>
     private static bool IsUnreadableFile(Exception? failure) =>
         failure is CryptographicException or UnauthorizedAccessException or FileNotFoundException
         || (failure is NpgsqlException or AuthenticationException && IsUnreadableFile(failure.InnerException));
