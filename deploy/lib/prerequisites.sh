@@ -54,6 +54,8 @@ need_sdk() {
 
 need_node() {
   local oldest=26 found
+  # Node.js from nodejs.org needs this library, which a minimal Debian lacks.
+  ! command -v node >/dev/null || node --version >/dev/null 2>&1 || need_packages libatomic1 >&2
   found=$(node --version 2>/dev/null) || found=none
   [[ $found =~ ^v([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge $oldest ] && command -v npm >/dev/null && return
   echo "Node.js $oldest or later with npm is missing (found: $found); install it from https://nodejs.org, because Debian's is too old" >&2
