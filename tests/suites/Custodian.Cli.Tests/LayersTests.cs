@@ -12,6 +12,7 @@ public sealed class LayersTests
             "Custodian.Cli",
             "Reporting",
             "Secrets",
+            "Guarding",
             "Files",
             "Tokens",
             "Development",

@@ -25,6 +25,8 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
     /// <summary>Whether a reset has set the newest account aside.</summary>
     internal bool IsSetAside { get; init; }
 
+    internal DateTimeOffset? ResetTime { get; init; }
+
     /// <exception cref="VaultException">The vault does not answer, or its answer is invalid.</exception>
     internal static async Task<ShownKeyrings> AskAsync(VaultOptions vault, CancellationToken cancellation)
     {
@@ -42,6 +44,7 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
             )
             {
                 IsSetAside = answer.State.ResetMs > 0 && answer.State.ResetMs <= nowMs,
+                ResetTime = answer.State.ResetMs > 0 ? VaultTime.Of(answer.State.ResetMs) : null,
             };
         }
         catch (VaultFormatException wrong)

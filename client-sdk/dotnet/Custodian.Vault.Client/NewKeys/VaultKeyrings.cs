@@ -10,6 +10,9 @@ public sealed class VaultKeyrings
     /// <summary>Whether the vault shows an account of this login that no reset has set aside.</summary>
     public bool HasAccount => Shown is { Present.Length: > 0, IsSetAside: false };
 
+    /// <summary>When a reset sets the login's newest account aside, or has done so; null if nobody has asked for one.</summary>
+    public DateTimeOffset? ResetTime => Shown.ResetTime;
+
     internal ShownKeyrings Shown { get; }
 
     /// <summary>Whether a key opens the login's newest account.</summary>

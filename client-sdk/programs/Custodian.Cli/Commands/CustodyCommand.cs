@@ -59,6 +59,7 @@ internal static class CustodyCommand
         root.Add(DevTokenCommand.Build(environment));
         OutputOptions.AddTo(root);
         NetworkOptions.AddTo(root);
+        root.Add(Caller.AllowOption());
         CommandBody.Attach(root, environment, (_, reporter, _) =>
         {
             string text = NextStep.Text(environment);

@@ -16,8 +16,8 @@ internal static class MistakenKey
         };
 
     /// <summary>
-    /// The same for the files that every released version refuses: it knows only PEM and SSH texts, by their first line. Any other file may
-    /// be the root of a vault, or the input of a script.
+    /// The same for the files that never were the root of a vault: owner keys, and public PEM and SSH texts, known by their first line.
+    /// A stored vault may have any other file as its root.
     /// </summary>
     internal static string? Find(ReadOnlySpan<byte> content)
     {

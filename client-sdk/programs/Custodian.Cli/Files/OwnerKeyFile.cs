@@ -47,8 +47,8 @@ internal static class OwnerKeyFile
     }
 
     /// <summary>
-    /// Writes the owner key of a record that is stored already. A failure is only a warning, because the record is in effect even if the
-    /// disk fails.
+    /// Writes the owner key of a record that is stored already. After a failure the command goes on, because the record is in
+    /// effect even if the disk fails.
     /// </summary>
     /// <param name="file">The place that was claimed; null for none.</param>
     /// <param name="ownerKey">The owner key.</param>
@@ -62,7 +62,7 @@ internal static class OwnerKeyFile
         }
         catch (CommandFailedException failure)
         {
-            reporter.Warn(
+            reporter.LeaveUndone(
                 $"the owner key is not written: {failure.Message}",
                 "the key is enrolled, and its secret recovers it; custody recover --owner-key FILE gets the owner key again"
             );

@@ -59,7 +59,7 @@ internal static class KitPage
     private static string Setup(RecoveryKit kit) =>
         $"""
             <li>Tell the device who your custodians are{(kit.Content.Source is null ? ". kit.html is the file of this page" : "")}.
-            {ToType($"custody setup {kit.Content.Source ?? "kit.html"}")}
+            {ToType($"custody setup {Wording.Argument(kit.Content.Source ?? "kit.html")}")}
             It asks for this fingerprint: <code class="fingerprint">{Text(kit.Fingerprint)}</code></li>
             """;
 

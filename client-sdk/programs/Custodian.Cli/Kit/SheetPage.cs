@@ -45,7 +45,8 @@ internal static class SheetPage
             """;
 
     /// <summary>The command for somebody who has only the page.</summary>
-    internal static string ClaimCommand(KitContent content) => $"custody sheet claim recovered --from {content.Source ?? "scan.txt"}";
+    internal static string ClaimCommand(KitContent content) =>
+        $"custody sheet claim recovered --from {Wording.Argument(content.Source ?? "scan.txt")}";
 
     internal static string Wait(PrintedSheet sheet) => Wording.Duration(sheet.Wait);
 

@@ -32,12 +32,15 @@ internal static class ExitCode
 
     /// <summary>
     /// The output file exists or cannot be written. Before the secret is asked for, no attempt was spent; a recovered key that could not be
-    /// written is still kept. An owner key that could not be written is a warning beside the result: the record stands.
+    /// written is still kept.
     /// </summary>
     internal const int Output = 9;
 
     /// <summary><c>custody status --check</c> found something that the person should do.</summary>
     internal const int NeedsYou = 10;
+
+    /// <summary>The command has done only a part of its work. Its result says which, and its warnings say what is missing.</summary>
+    internal const int Partial = 11;
 
     /// <summary>Interrupted from the keyboard or by SIGTERM; the number is the shell's for SIGINT.</summary>
     internal const int Interrupted = 130;
@@ -53,9 +56,10 @@ internal static class ExitCode
             5  too few custodians answered, or the vault did not; the message says why
             6  tokens were missing or rejected
             7  no key is enrolled for this account, or the vault has no such item
-            8  conflict: a key is enrolled already, another device is changing it now, or a key or a vault would be lost
-            9  the output file exists or cannot be written; nothing was changed, and the key is still kept. An owner key that could not be written after a success is a warning, with exit status 0
+            8  conflict: a key is enrolled already, another device is changing it now, or something would be lost or leaked
+            9  the output file exists or cannot be written; nothing was changed, and the key is still kept
            10  custody status --check: you should do something; the warnings say what
+           11  only a part of the work is done; the result says which, and the warnings say what is missing
           130  interrupted
         """;
 }

@@ -13,7 +13,7 @@ internal sealed class Reporter(CommandEnvironment environment, bool json, bool q
     /// <summary>Whether the result is JSON.</summary>
     internal bool Json => json;
 
-    /// <summary>Whether a person reads along, who may be asked something that earlier versions did not ask.</summary>
+    /// <summary>Whether a person reads along.</summary>
     internal bool IsForPerson => !json && !quiet;
 
     /// <summary>The exit status of the command, unless it fails.</summary>
@@ -61,6 +61,13 @@ internal sealed class Reporter(CommandEnvironment environment, bool json, bool q
             WriteMessage($"custody: warning: {message}");
             WriteHint(hint);
         }
+    }
+
+    /// <summary>Warns of a part of the command's work that is not done. The command goes on, but does not end with 0.</summary>
+    internal void LeaveUndone(string message, string? hint = null)
+    {
+        ExitStatus = ExitCode.Partial;
+        Warn(message, hint);
     }
 
     /// <summary>Warns of a new file whose folder could not be synced.</summary>

@@ -58,6 +58,16 @@ internal static class Wording
     /// </summary>
     internal static string Line(string text) => ForeignText.Line(text);
 
+    /// <summary>A file's name or an address as one word of a command that people paste into a shell.</summary>
+    internal static string Argument(string text)
+    {
+        bool isWindows = OperatingSystem.IsWindows();
+        string word = text.StartsWith('-') && text != "-" ? $".{Path.DirectorySeparatorChar}{text}" : text;
+        return word.All(c => char.IsLetterOrDigit(c) || "._-+:/".Contains(c) || (isWindows && c == '\\')) ? word
+            : isWindows ? $"\"{word}\""
+            : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    }
+
     /// <summary>A number with its noun: <c>1 attempt</c>, <c>2 attempts</c>.</summary>
     internal static string Count(long number, string noun) =>
         string.Create(CultureInfo.InvariantCulture, $"{number} {noun}{(number == 1 ? "" : "s")}");

@@ -19,6 +19,9 @@ internal sealed class SecretInput(CommandEnvironment environment, bool fromStand
     /// <summary>Runs before a question and after its answer, because a login may end while a person types.</summary>
     internal Func<CancellationToken, Task> Renew { get; init; } = _ => Task.CompletedTask;
 
+    /// <summary>Whether a weak new secret is accepted.</summary>
+    internal bool AllowsWeak { get; init; }
+
     /// <summary>Hints about the secret of an enrolled key. People see them if the secret is wrong.</summary>
     internal ImmutableArray<string> Remarks { get; private set; } = [];
 
@@ -36,18 +39,17 @@ internal sealed class SecretInput(CommandEnvironment environment, bool fromStand
     }
 
     /// <summary>A new secret: asked twice on a terminal, once on standard input.</summary>
-    /// <param name="allowWeak">Whether a weak one is taken. Null if nobody said: then one from standard input is.</param>
     /// <exception cref="CommandFailedException">It cannot be read, is empty, or the two differ.</exception>
     /// <exception cref="UnsupportedSecretException">It is weak.</exception>
-    internal async Task<SecretText> AskNewAsync(string question, bool? allowWeak, CancellationToken cancellation)
+    internal async Task<SecretText> AskNewAsync(string question, CancellationToken cancellation)
     {
         if (fromStandardInput)
         {
-            return Accepted((await SecretLines.ReadAsync(environment.Input, 1, cancellation))[0], allowWeak);
+            return Accepted((await SecretLines.ReadAsync(environment.Input, 1, cancellation))[0], old: null);
         }
 
         using Terminal terminal = await OpenAsync(cancellation);
-        return await RenewedAsync(await AskTwiceAsync(terminal, question, allowWeak, cancellation), cancellation);
+        return await RenewedAsync(await AskTwiceAsync(terminal, question, old: null, cancellation), cancellation);
     }
 
     /// <summary>The old secret and the new one: on standard input the lines 1 and 2.</summary>
@@ -56,20 +58,26 @@ internal sealed class SecretInput(CommandEnvironment environment, bool fromStand
     internal async Task<(SecretText Old, SecretText New)> AskOldAndNewAsync(
         string oldQuestion,
         string newQuestion,
-        bool? allowWeak,
         CancellationToken cancellation
     )
     {
         if (fromStandardInput)
         {
-            ImmutableArray<SecretText> lines = await SecretLines.ReadAsync(environment.Input, 2, cancellation);
-            return await BothAsync(lines[0], () => Task.FromResult(Accepted(lines[1], allowWeak)));
+            (SecretText first, SecretText second) = await ReadTwoAsync(cancellation);
+            return await BothAsync(first, old => Task.FromResult(Accepted(second, old)));
         }
 
         using Terminal terminal = await OpenAsync(cancellation);
-        return await BothAsync(await terminal.AskSecretAsync(oldQuestion, cancellation), async () =>
-            await RenewedAsync(await AskTwiceAsync(terminal, newQuestion, allowWeak, cancellation), cancellation)
+        return await BothAsync(await terminal.AskSecretAsync(oldQuestion, cancellation), async old =>
+            await RenewedAsync(await AskTwiceAsync(terminal, newQuestion, old, cancellation), cancellation)
         );
+    }
+
+    /// <summary>The old secret and the new one from standard input. The new one is not <see cref="Accepted"/> yet.</summary>
+    internal async Task<(SecretText Old, SecretText New)> ReadTwoAsync(CancellationToken cancellation)
+    {
+        ImmutableArray<SecretText> lines = await SecretLines.ReadAsync(environment.Input, 2, cancellation);
+        return (Remarked(lines[0]), lines[1]);
     }
 
     private async Task<Terminal> OpenAsync(CancellationToken cancellation)
@@ -92,11 +100,11 @@ internal sealed class SecretInput(CommandEnvironment environment, bool fromStand
         }
     }
 
-    private async Task<(SecretText Old, SecretText New)> BothAsync(SecretText old, Func<Task<SecretText>> getNew)
+    private async Task<(SecretText Old, SecretText New)> BothAsync(SecretText old, Func<SecretText, Task<SecretText>> getNew)
     {
         try
         {
-            return (Remarked(old), await getNew());
+            return (Remarked(old), await getNew(old));
         }
         catch
         {
@@ -111,16 +119,17 @@ internal sealed class SecretInput(CommandEnvironment environment, bool fromStand
         return secret;
     }
 
-    private SecretText Accepted(SecretText secret, bool? allowWeak)
+    /// <summary>Returns a new secret. A weak one is disposed and refused.</summary>
+    /// <param name="old">The present secret, which is never refused, also not for another key; null if there is none.</param>
+    internal SecretText Accepted(SecretText secret, SecretText? old)
     {
-        if (allowWeak ?? fromStandardInput)
-        {
-            return secret;
-        }
-
         try
         {
-            SecretAdvice.ThrowIfWeak(secret.Span);
+            if (!AllowsWeak && old?.FixedTimeEquals(secret) != true)
+            {
+                SecretAdvice.ThrowIfWeak(secret.Span);
+            }
+
             return secret;
         }
         catch
@@ -131,9 +140,9 @@ internal sealed class SecretInput(CommandEnvironment environment, bool fromStand
     }
 
     /// <summary>A weak secret is refused before the person types it again.</summary>
-    private async Task<SecretText> AskTwiceAsync(Terminal terminal, string question, bool? allowWeak, CancellationToken cancellation)
+    private async Task<SecretText> AskTwiceAsync(Terminal terminal, string question, SecretText? old, CancellationToken cancellation)
     {
-        SecretText secret = await ChooseAsync(terminal, question, allowWeak, cancellation);
+        SecretText secret = await ChooseAsync(terminal, question, old, cancellation);
         try
         {
             using SecretText again = await terminal.AskSecretAsync("once more", cancellation);
@@ -148,7 +157,7 @@ internal sealed class SecretInput(CommandEnvironment environment, bool fromStand
         }
     }
 
-    private async Task<SecretText> ChooseAsync(Terminal terminal, string question, bool? allowWeak, CancellationToken cancellation)
+    private async Task<SecretText> ChooseAsync(Terminal terminal, string question, SecretText? old, CancellationToken cancellation)
     {
         if (isForPerson)
         {
@@ -160,7 +169,7 @@ internal sealed class SecretInput(CommandEnvironment environment, bool fromStand
             SecretText secret = await terminal.AskSecretAsync(question, cancellation);
             try
             {
-                return Accepted(secret, allowWeak);
+                return Accepted(secret, old);
             }
             catch (UnsupportedSecretException weak) when (isForPerson && choice < Choices)
             {

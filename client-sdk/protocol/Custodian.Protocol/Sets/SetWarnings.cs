@@ -23,7 +23,8 @@ internal static class SetWarnings
             yield return new Warning(
                 $"{closed} of {present} nodes are gone at once, and a recovery needs {former.Threshold}: with this set, "
                     + "no secret and no sheet gives a key back",
-                $"if one of them still runs, retire it instead; see {Page}"
+                $"if one of them still runs, retire it instead; see {Page}",
+                IsGrave: true
             );
         }
 
@@ -57,7 +58,11 @@ internal static class SetWarnings
         string passes = $"{leaver.Id} passes from {leaver.Operator} to {successor.Operator}";
         bool runsAnother = set.Nodes.Any(node => !node.IsGone && node.Id != successor.Id && node.Operator == successor.Operator);
         return runsAnother
-            ? new Warning($"{passes}, who runs another node of the set, and so gets a further share of each key", "find another successor")
+            ? new Warning(
+                $"{passes}, who runs another node of the set, and so gets a further share of each key",
+                "find another successor",
+                IsGrave: true
+            )
             : new Warning($"{passes}, and {leaver.Operator} may keep a copy", $"the successor must rotate its keys; see {Page}");
     }
 

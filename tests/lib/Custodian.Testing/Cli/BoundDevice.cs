@@ -106,7 +106,7 @@ internal sealed class BoundDevice : IAsyncDisposable
 
     /// <summary>Runs a command without a terminal.</summary>
     internal Task<(int Status, string Output, string Messages)> ScriptAsync(string secrets, params string[] arguments) =>
-        RunAsync(secrets.Length == 0 ? arguments : [.. arguments, "--secret-stdin"], "/nonexistent", secrets);
+        RunAsync(secrets.Length == 0 ? arguments : ShortSecrets.Allowed([.. arguments, "--secret-stdin"]), "/nonexistent", secrets);
 
     /// <summary>Runs a command at a terminal.</summary>
     /// <param name="answers">The end of each question, and what the person types after seeing the screen.</param>

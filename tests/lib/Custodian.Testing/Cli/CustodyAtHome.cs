@@ -13,6 +13,9 @@ internal sealed class CustodyAtHome : IDisposable
 
     internal TemporaryFolder Folder { get; } = new();
 
+    /// <summary>Whether a script's commands get the waiver of <see cref="ShortSecrets"/>.</summary>
+    internal bool AllowsShortSecrets { get; set; } = true;
+
     /// <summary>The set file. A test may write a <c>login.json</c> next to it.</summary>
     internal string SetFile => Folder["custodians.json"];
 
@@ -86,7 +89,7 @@ internal sealed class CustodyAtHome : IDisposable
     {
         using Console console = new();
         int status = await CustodyCommand.RunAsync(
-            arguments,
+            AllowsShortSecrets && arguments.Contains("--secret-stdin") ? ShortSecrets.Allowed(arguments) : arguments,
             console.CommandEnvironment(input, terminal, web: web, variables: [("XDG_STATE_HOME", Folder["state"]), .. variables])
         );
         return (status, console.Output, console.Messages);

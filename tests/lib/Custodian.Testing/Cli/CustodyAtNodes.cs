@@ -82,7 +82,7 @@ internal sealed class CustodyAtNodes : IAsyncDisposable
         );
         string[] secret = command == "status" ? [] : ["--secret-stdin"];
         int status = await CustodyCommand.RunAsync(
-            [command, "--set", Folder["set.json"], "--tokens-env", "TOKENS", .. secret, .. arguments],
+            ShortSecrets.Allowed([command, "--set", Folder["set.json"], "--tokens-env", "TOKENS", .. secret, .. arguments]),
             environment,
             interruption
         );

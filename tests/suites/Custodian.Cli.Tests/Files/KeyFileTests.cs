@@ -89,20 +89,19 @@ public sealed class KeyFileTests
     public void Recognise_BareText_GoesByItsName(string path, string kind) =>
         Assert.Equal(Enum.Parse<KeyKind>(kind), KeyFile.Recognise(path, File.ReadAllBytes(Path.Combine(Folder, "Unknown", "wireguard"))));
 
-    /// <summary>Released versions took these files, so a script is only warned.</summary>
     [Theory]
     [InlineData("age")]
     [InlineData("gnupg")]
-    public async Task Enroll_PublicKeyFile_StopsAPersonAndWarnsAScript(string sample)
+    public async Task Enroll_PublicKeyFile_StopsAPersonAndAScript(string sample)
     {
         await using DeviceWithVault device = await DeviceWithVault.StartAsync();
         string file = Path.Combine(Folder, "Public", sample);
 
         var person = await device.PersonAsync(["enroll", file]);
         var script = await device.ScriptAsync("secret\n", "enroll", file);
-        var meant = await device.ScriptAsync("secret\n", "start-over", file, "--allow-public-key");
+        var meant = await device.ScriptAsync("secret\n", "enroll", file, "--allow-public-key");
 
-        Assert.Equal((ExitCode.Usage, ExitCode.Done, ExitCode.Done), (person.Status, script.Status, meant.Status));
+        Assert.Equal((ExitCode.Usage, ExitCode.Usage, ExitCode.Done), (person.Status, script.Status, meant.Status));
         Assert.All([person, script], ran => Assert.Contains($"{sample} holds a public key", ran.Messages, StringComparison.Ordinal));
         Assert.DoesNotContain("holds a public key", meant.Messages, StringComparison.Ordinal);
     }
@@ -134,7 +133,7 @@ public sealed class KeyFileTests
 
     [Theory]
     [InlineData("id.pub", "name the private key, which is probably ")]
-    [InlineData("other.pub", "name the private key. If you mean this file")]
+    [InlineData("other.pub", "name the private key; if you mean this file")]
     public async Task Enroll_PublicKeyOfSsh_NamesThePrivateKeyIfItIsBeside(string name, string hint)
     {
         await using CustodyAtNodes custody = await CustodyAtNodes.StartAsync();
@@ -145,6 +144,18 @@ public sealed class KeyFileTests
         Assert.Contains(hint, refused.Result.GetProperty("hint").GetString(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("openssh-ed25519")]
+    [InlineData("gnupg")]
+    public async Task Enroll_KeyInHardware_IsRefused(string sample)
+    {
+        await using CustodyAtNodes custody = await CustodyAtNodes.StartAsync();
+
+        var refused = await custody.RunAsync("secret\n", "enroll", Path.Combine(Folder, "Hardware", sample));
+
+        Assert.Equal("hardware_key", refused.Result.GetProperty("error").GetString());
+    }
+
     /// <summary>There is no terminal here, so a person is only warned before the secret would be asked for.</summary>
     [Theory]
     [Trait("Stage", "client")]
@@ -153,8 +164,6 @@ public sealed class KeyFileTests
     [InlineData("Sealed/age", "", "encrypted to another key")]
     [InlineData("Private/openssh", "", null)]
     [InlineData("Unknown/wireguard", "", null)]
-    [InlineData("Hardware/openssh-ed25519", "", "only points to a key in hardware")]
-    [InlineData("Hardware/gnupg", "secret\n", "only points to a key in hardware")]
     public async Task Enroll_KeyThatNeedsMoreThanTheSecret_Warns(string sample, string input, string? warning)
     {
         await using LoggedInDevice device = await LoggedInDevice.StartAsync();

@@ -23,11 +23,14 @@ public sealed class SecretFileTests : CustodyTests
     [Theory]
     [InlineData("four\u200B words make sense\n", "the secret has a zero width space (U+200B), which cannot be seen or typed")]
     [InlineData("four words make sense \n", "a blank at the end is easily forgotten")]
-    public async Task Enroll_WeakSecretFromStandardInput_IsRefusedOnRequest(string file, string message)
+    public async Task Enroll_WeakSecretFromStandardInput_IsRefusedUnlessItIsAllowed(string file, string message)
     {
         var refused = await RunEnrollAsync(file, "--allow-weak-secret=false");
 
-        Assert.Equal((ExitCode.Usage, message), (refused.Status, refused.Result.GetProperty("message").GetString()));
+        Assert.Equal(
+            (ExitCode.Usage, $"nothing was changed: the new secret is weak: {message}"),
+            (refused.Status, refused.Result.GetProperty("message").GetString())
+        );
         Assert.Equal(ExitCode.Done, (await RunEnrollAsync(file)).Status);
         Assert.Equal(ExitCode.Done, (await RunAsync(file, "check")).Status);
     }

@@ -20,6 +20,9 @@ internal sealed class DeviceWithVault : IAsyncDisposable
 
     internal bool HasVaultToken { get; set; } = true;
 
+    /// <summary>Makes the way to web servers. By default it is the system's.</summary>
+    internal Func<HttpMessageHandler>? Web { get; set; }
+
     internal TemporaryFolder Folder => _home.Folder;
 
     /// <summary>The file that names the vault.</summary>
@@ -37,6 +40,17 @@ internal sealed class DeviceWithVault : IAsyncDisposable
     /// <summary>The files of the state folder that match.</summary>
     internal string[] State(string pattern) => Directory.GetFiles(Folder["state"], pattern, SearchOption.AllDirectories);
 
+    /// <summary>Writes a set file in which the first node has a further pin, and returns its path.</summary>
+    internal string PublishSetWithNewPin()
+    {
+        JsonNode set = JsonNode.Parse(File.ReadAllText(Custodians.Folder["set.json"]))!;
+        set["nodes"]![0]!["spki_sha256"]!.AsArray().Add(Convert.ToBase64String(new byte[32]));
+        return Custodians.Folder.Write("next.json", set.ToJsonString());
+    }
+
+    /// <summary>From now on, a script's commands get no waiver for a weak secret.</summary>
+    internal void RefuseShortSecrets() => _home.AllowsShortSecrets = false;
+
     /// <summary>Leaves what a version before the MACs of keys has written.</summary>
     internal void ForgetMarks() => Array.ForEach([.. State("*.key-mark"), .. State("vault-roots.json")], File.Delete);
 
@@ -47,7 +61,7 @@ internal sealed class DeviceWithVault : IAsyncDisposable
         string key = Key("private");
         await DoAsync("secret\n", "enroll", key);
         await DoAsync("", "vault", "setup", VaultFile, "--root", key);
-        await DoAsync("", "vault", "list");
+        await DoAsync("", "vault", "contact");
         return key;
     }
 
@@ -113,9 +127,9 @@ internal sealed class DeviceWithVault : IAsyncDisposable
             tokens["test-vault"] = TestTokens.For("test-vault", "anna");
         }
 
-        string[] options = arguments is ["setup" or "set", ..] or ["kit", "--out", _] or ["vault", "setup", ..]
+        string[] options = arguments is ["setup" or "set" or "deployment", ..] or ["kit", "--out", _] or ["vault", "setup", ..]
             ? []
             : ["--tokens-env", "TOKENS"];
-        return _home.RunAsync([.. arguments, .. options], terminal, input, variables: ("TOKENS", tokens.ToJsonString()));
+        return _home.RunAsync([.. arguments, .. options], terminal, input, Web, variables: ("TOKENS", tokens.ToJsonString()));
     }
 }

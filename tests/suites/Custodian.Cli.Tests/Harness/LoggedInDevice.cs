@@ -58,7 +58,7 @@ internal sealed class LoggedInDevice : IAsyncDisposable
             OpenBrowser = OpenBrowser,
         };
         string[] secret = input.Length > 0 ? ["--secret-stdin"] : [];
-        int status = await CustodyCommand.RunAsync([.. arguments, .. secret], environment, interruption);
+        int status = await CustodyCommand.RunAsync(ShortSecrets.Allowed([.. arguments, .. secret]), environment, interruption);
         return (status, console.Output, console.Messages);
     }
 

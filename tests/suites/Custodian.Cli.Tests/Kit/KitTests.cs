@@ -224,7 +224,12 @@ public sealed class KitTests : IDisposable
         string page = KitPage.Html(kit);
 
         Assert.DoesNotContain("<script", page, StringComparison.Ordinal);
-        Assert.Equal(5, Regex.Count(page, Regex.Escape("&lt;script&gt;alert(&#39;&amp;&#39;)&lt;/script&gt;")));
+        Assert.Equal(4, Regex.Count(page, Regex.Escape("&lt;script&gt;alert(&#39;&amp;&#39;)&lt;/script&gt;")));
+        Assert.Contains(
+            @"custody setup 'https://<script>alert('\''&'\'')</script>'",
+            System.Net.WebUtility.HtmlDecode(page),
+            StringComparison.Ordinal
+        );
         Assert.Contains("custody recover private.pem --started-over 2<", page, StringComparison.Ordinal);
         Assert.Contains("--tokens FOLDER<", KitPage.Html(kit with { Issuer = null }), StringComparison.Ordinal);
     }

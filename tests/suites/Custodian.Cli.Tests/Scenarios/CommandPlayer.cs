@@ -8,13 +8,13 @@ namespace Custodian.Cli.Tests.Scenarios;
 
 /// <summary>
 /// Plays the steps of account-v1.json with the commands that the manual names for them. Like an account, it goes on while a custodian is
-/// missing, refuses weak secrets, and renews the key when a recovery says so.
+/// missing, and renews the key when a recovery says so.
 /// </summary>
 internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians custodians, TestVault vault) : IDisposable
 {
     private const string Birthday = "1990-04-17";
 
-    private static readonly string[] s_asAnAccount = ["--allow-missing", "--allow-weak-secret=false"];
+    private static readonly string[] s_asAnAccount = ["--allow-missing"];
 
     private readonly ScenarioServers _servers = new(custodians, vault);
     private readonly List<ScenarioDevice> _devices = [];
@@ -50,7 +50,7 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
         }
 
         int status = await ActAsync(step);
-        if (status != ExitCode.Done)
+        if (!HasWorked(status))
         {
             string error = ErrorOf(status);
             return AccountFailures.Matches((string?)step["fails"], error) ? null : error;
@@ -67,6 +67,9 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
 
     /// <summary>Makes the step's key the user's key for the later steps, without any command.</summary>
     internal void NameKeyFile(JsonNode step) => _device.Enter(_device.Write(KeyNamed((string)step["key"]!)));
+
+    /// <summary>An account reports an unfinished part in its result, and the command does so in its exit status too.</summary>
+    private static bool HasWorked(int status) => status is ExitCode.Done or ExitCode.Partial;
 
     /// <summary>The error's code, with the numbers of the fresh starts that it points to.</summary>
     private string ErrorOf(int status)
@@ -208,7 +211,7 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
 
     private int Remember(string secret, int status)
     {
-        _device.Secret = status == ExitCode.Done ? secret : _device.Secret;
+        _device.Secret = HasWorked(status) ? secret : _device.Secret;
         return status;
     }
 
@@ -221,7 +224,7 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
 
     private int Entered(string file, int status)
     {
-        if (status == ExitCode.Done)
+        if (HasWorked(status))
         {
             _device.Enter(file);
         }
@@ -242,12 +245,6 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
         if (_device.FreshStart is not [] && key is null)
         {
             await File.WriteAllBytesAsync(file, AppRoots.OfCustodians);
-        }
-
-        // Only a person is stopped from enrolling a key that does not open their vault.
-        if (key is not null && !vault.Script.IsOverloaded && await HasVaultAccountAsync())
-        {
-            return Entered(file, Remember(secret, await _device.AskAsync(secret, _ => "no", [.. command, .. OfNewRecord])));
         }
 
         return await BeginVaultAsync(await EnterAsync(file, secret, [.. command, .. OfNewRecord]));
@@ -343,7 +340,7 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
 
         static string? ObstacleIn(string screen) =>
             screen.Contains("do not answer, so their parts stay", StringComparison.Ordinal) ? "silent_nodes"
-            : screen.Contains("has left another version", StringComparison.Ordinal) ? "other_record"
+            : screen.Contains("would also destroy another version", StringComparison.Ordinal) ? "other_record"
             : null;
     }
 
@@ -358,7 +355,7 @@ internal sealed partial class CommandPlayer(JsonNode scenario, TestCustodians cu
     private async Task<int> MakeSheetAsync()
     {
         string page = _device.NewPath();
-        int status = await _device.CallAsync("sheet", "make", page, "--key", _device.KeyFile);
+        int status = await _device.CallAsync("sheet", "make", page, "--key", _device.KeyFile, "--allow", "silent_sheet");
         _sheetCode = status == ExitCode.Done ? Encoding.ASCII.GetBytes(SheetCode().Match(await File.ReadAllTextAsync(page)).Value) : [];
         return status;
     }

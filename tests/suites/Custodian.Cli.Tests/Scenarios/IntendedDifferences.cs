@@ -9,11 +9,11 @@ internal static class IntendedDifferences
     private const string MissedNode = "it warns of a missed node at each recovery on every device, and leaves the renewal to the person";
     private const string OnRequest = "each renewal is the person's request, so the rule for automatic renewals is not asked";
     private const string TooFewLeft =
-        "it succeeds once too few shares are left to recover the key, and names the custodians that keep them";
+        "it reports a partial result once too few shares are left to recover the key, and names the custodians that keep them";
     private const string BlockedByRemains = "it refuses too, and names the custodians that keep the remains";
     private const string NoStore = "it has no store of owner keys: a new device needs the vault, an owner key's file, or a fresh start";
     private const string CannotTell = "without a store of owner keys it cannot tell, so it warns; the former record stays";
-    private const string AnyFile = "start-over enrols whichever file the person names, after a warning, because the former record stays";
+    private const string AnyFile = "start-over destroys nothing, so it enrols any file unless it knows that this is another key";
 
     internal static readonly (string Scenario, string Results, string Why)[] All =
     [
@@ -49,7 +49,7 @@ internal static class IntendedDifferences
         ("a key that too few nodes still have is lost, and a key file helps", "10: key_lost", "it refuses too, and advises start-over"),
         // Fresh starts
         ("without a vault, a key that another device has replaced gets no fresh start", "7: warned", CannotTell),
-        ("the stored text shows that this is another key", "7: warned, 10: not_confirmed", CannotTell),
+        ("the stored text shows that this is another key", "7: warned, 10: not_the_kept_key", CannotTell),
         ("an app with its own keys begins again only with a key", "2: done, 5: wrong_secret 1", AnyFile),
         ("no owner key is sealed under a key that could be guessed", "5: done, 7: warned, 8: wrong_secret", AnyFile),
         // Enrolments and key files
@@ -61,8 +61,8 @@ internal static class IntendedDifferences
         ),
         (
             "a weak secret and a short key store nothing",
-            "1: enrolled, but the vault says usage, 2: locked custodians, 3: already_enrolled",
-            "it keeps any file, and refuses a short one only as a vault's root"
+            "1: enrolled, but the vault says usage, 2: locked custodians, 3: already_enrolled, 5: key_unchecked",
+            "it keeps any file, and refuses a short one only as a vault's root; it saves no MAC of a key that could be guessed"
         ),
         ("a key file works in another spelling, and another key does not", "5: usage", "it refuses too, because the file is too short"),
         ("a key file works in another spelling, and another key does not", "7: false", "it accepts the file, and leaves its line ends"),

@@ -16,8 +16,11 @@ internal sealed class ScenarioDevice(CustodianSet set, VaultOptions? vault, stri
     /// <summary>At a terminal, a command prints no JSON. These phrases stand for its error codes there.</summary>
     private static readonly (string Phrase, string Code)[] s_errors =
     [
-        ("does not open with this key", "vault_needs_key"),
-        ("opens your vault", "vault_needs_key"),
+        ("does not open with this key", "not_the_vaults_key"),
+        ("this key, and your custodians may have its only copy", "vault_needs_key"),
+        ("at your custodians holds another key", "not_the_kept_key"),
+        ("cannot check whether", "key_unchecked"),
+        ("would also destroy", "other_records"),
         ("does not have the owner key", "no_owner_key"),
         ("is not the key that your custodians keep", "another_key"),
         ("has only zeros", "usage"),

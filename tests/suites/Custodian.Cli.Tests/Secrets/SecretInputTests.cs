@@ -9,6 +9,9 @@ public sealed class SecretInputTests : IDisposable
 
     private SecretInput Input => new(_console.CommandEnvironment(terminal: _terminal.Path), fromStandardInput: false);
 
+    private SecretInput Lenient =>
+        new(_console.CommandEnvironment(terminal: _terminal.Path), fromStandardInput: false) { AllowsWeak = true };
+
     public void Dispose()
     {
         _terminal.Dispose();
@@ -84,7 +87,7 @@ public sealed class SecretInputTests : IDisposable
     [Fact]
     public async Task AskNewAsync_TheSameTwice_IsTaken()
     {
-        Task<SecretText> asking = Input.AskNewAsync("new secret", allowWeak: true, default);
+        Task<SecretText> asking = Lenient.AskNewAsync("new secret", default);
         await TypeAtAsync("new secret: ", "one\n");
         await TypeAtAsync("once more: ", "one\n");
 
@@ -98,19 +101,17 @@ public sealed class SecretInputTests : IDisposable
     [InlineData("one", "")]
     public async Task AskNewAsync_TwoThatDiffer_IsAUsageFailure(string first, string second)
     {
-        Task<SecretText> asking = Input.AskNewAsync("new secret", allowWeak: true, default);
+        Task<SecretText> asking = Lenient.AskNewAsync("new secret", default);
         await TypeAtAsync("new secret: ", first + "\n");
         await TypeAtAsync("once more: ", second + "\n");
 
         Assert.Equal(ExitCode.Usage, (await Assert.ThrowsAsync<CommandFailedException>(() => asking)).ExitCode);
     }
 
-    [Theory]
-    [InlineData(null)]
-    [InlineData(false)]
-    public async Task AskNewAsync_WeakSecretTyped_IsRefusedBeforeItIsAskedAgain(bool? allowWeak)
+    [Fact]
+    public async Task AskNewAsync_WeakSecretTyped_IsRefusedBeforeItIsAskedAgain()
     {
-        Task<SecretText> asking = Input.AskNewAsync("new secret", allowWeak, default);
+        Task<SecretText> asking = Input.AskNewAsync("new secret", default);
         await TypeAtAsync("new secret: ", "four words make sense \n");
 
         var refused = await Assert.ThrowsAsync<UnsupportedSecretException>(() => asking);
@@ -122,7 +123,7 @@ public sealed class SecretInputTests : IDisposable
     public async Task AskNewAsync_PersonTypesWeakSecrets_ChoosesThreeTimesAtMost()
     {
         SecretInput input = new(_console.CommandEnvironment(terminal: _terminal.Path), fromStandardInput: false, isForPerson: true);
-        Task<SecretText> asking = input.AskNewAsync("new secret", allowWeak: null, default);
+        Task<SecretText> asking = input.AskNewAsync("new secret", default);
         string advice = await _terminal.SeeAsync("new secret: ");
         _terminal.Type("123456\n");
         await TypeAtAsync("choose another one\r\nnew secret: ", "password\n");
@@ -137,7 +138,7 @@ public sealed class SecretInputTests : IDisposable
     public async Task AskOldAndNewAsync_WeakOldSecret_IsTakenAndRemarkedOn()
     {
         SecretInput input = Input;
-        var asking = input.AskOldAndNewAsync("old secret", "new secret", allowWeak: null, default);
+        var asking = input.AskOldAndNewAsync("old secret", "new secret", default);
         await TypeAtAsync("old secret: ", "1234 \n");
         await TypeAtAsync("new secret: ", "four words make sense\n");
         await TypeAtAsync("once more: ", "four words make sense\n");

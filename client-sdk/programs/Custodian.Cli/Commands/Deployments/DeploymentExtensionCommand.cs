@@ -76,6 +76,7 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
     private async Task ConfirmAsync(ParseResult parsed, Reporter reporter, SetCopy found, CancellationToken cancellation)
     {
         SetCopy? former = parsed.GetValue(_from) is { } path ? await ReadFormerAsync(reporter, path, cancellation) : null;
+        Caller caller = new(parsed, environment, reporter);
         string? given = parsed.GetValue(_fingerprint);
         bool onlyCompares = parsed.GetValue(_compare) is not null && parsed.GetValue(_out) is null;
         if (onlyCompares && former is not null)
@@ -86,14 +87,11 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
 
         if (former is not null || given is not null)
         {
-            _ = await new SetConfirmation(environment, reporter).RequireAsync(former, found, given, cancellation);
+            _ = await new SetConfirmation(caller).RequireAsync(former, found, given, cancellation);
         }
-        else if (!onlyCompares)
+        else if (parsed.GetValue(_out) is not null)
         {
-            reporter.Warn(
-                "nothing confirms these custodians, and the extension would move everybody's key to them",
-                "add --from with the package that people have now; for the first version, add --fingerprint"
-            );
+            caller.Object(Objections.UnconfirmedExtension);
         }
     }
 

@@ -1,4 +1,5 @@
 using Custodian.Cli.Commands.Deployments.Making;
+using Custodian.Cli.Commands.Sets;
 
 namespace Custodian.Cli.Commands.Deployments;
 
@@ -32,12 +33,13 @@ internal sealed class DeploymentMakeCommand
             make._out,
             make._app,
         };
-        CommandBody.Attach(command, environment, (parsed, reporter, _) => make.RunAsync(parsed, reporter));
+        CommandBody.Attach(command, environment, (parsed, reporter, _) => make.RunAsync(new Caller(parsed, environment, reporter)));
         return command;
     }
 
-    private async Task RunAsync(ParseResult parsed, Reporter reporter)
+    private async Task RunAsync(Caller caller)
     {
+        (ParseResult parsed, _, Reporter reporter) = caller;
         var description = Description.Read(parsed.GetRequiredValue(_file), InputFile.Read);
         var output = OutputFolder.Find(parsed.GetRequiredValue(_out));
         FormerDeployment? former = (output.FormerSetFile ?? description.From) is { } file
@@ -55,6 +57,7 @@ internal sealed class DeploymentMakeCommand
             app = await MadeApp.AddToAsync(files, description, package, output);
         }
 
+        SetCommand.Weigh(caller, [.. deployment.Warnings, .. ofMove]);
         output.Write(files);
         reporter.Step(
             former is null
@@ -62,10 +65,6 @@ internal sealed class DeploymentMakeCommand
                 : $"this continues {former.File}"
         );
         reporter.Step(deployment.Custodians.Promise);
-        foreach (Warning warning in deployment.Warnings.Concat(ofMove))
-        {
-            reporter.Warn(warning.Message, warning.Hint);
-        }
 
         if (app is not null)
         {
@@ -109,7 +108,7 @@ internal sealed class DeploymentMakeCommand
         string serve = address is null
             ? $"publish the files of {output.Current}/{Deployment.Published} in one folder of a web server with https"
             : $"include {output.Current}/{ServerBlock.FileName} in nginx's configuration, and reload nginx";
-        string setup = address is null ? "" : $"; those who use custody run: custody setup {address}";
+        string setup = address is null ? "" : $"; those who use custody run: custody setup {Wording.Argument(address)}";
         reporter.Result(
             new JsonObject
             {
@@ -121,7 +120,7 @@ internal sealed class DeploymentMakeCommand
             wrote {output.Next}, with the fingerprint {fingerprint}
             1. give {output.Current}/{Deployment.ServersName} to each server, check it with doctor, and start or restart it
             2. {serve}
-            3. run custody deployment check {Path.GetDirectoryName(output.Current)}
+            3. run custody deployment check {Wording.Argument(Path.GetDirectoryName(output.Current)!)}
             4. have the custodians give people the fingerprint{setup}
 
             """

@@ -91,12 +91,12 @@ internal static class LogoutCommand
             }
 
             SavedLogin.Forget(folder);
-            reporter.Warn("the login server was not told, because this device does not know it any more", SignOut);
+            reporter.LeaveUndone("the login server was not told, because this device does not know it any more", SignOut);
             return false;
         }
         catch (Exception error) when (isForgotten && error is LoginException or CommandFailedException or CustodianSetException)
         {
-            reporter.Warn($"the login server was not told: {Wording.Of(error)}", SignOut);
+            reporter.LeaveUndone($"the login server was not told: {Wording.Of(error)}", SignOut);
             return false;
         }
     }

@@ -47,7 +47,12 @@ internal static class SetupCommand
             (CustodianSet set, CustodianLogin? login) = found.Copy.Parse();
             Show(set, reporter);
             SetupChange change = new(former, found);
-            var (typed, isVoted) = await AskAsync(environment, reporter, change, parsed.GetValue(fingerprint), cancellation);
+            var (typed, isVoted) = await AskAsync(
+                new Caller(parsed, environment, reporter),
+                change,
+                parsed.GetValue(fingerprint),
+                cancellation
+            );
             bool isLoggedIn = SavedLogin.User(folder, login) is not null;
             if (!isLoggedIn)
             {
@@ -78,18 +83,22 @@ internal static class SetupCommand
     }
 
     private static async Task<(FingerprintCoverage Typed, bool IsVoted)> AskAsync(
-        CommandEnvironment environment,
-        Reporter reporter,
+        Caller caller,
         SetupChange change,
         string? given,
         CancellationToken cancellation
     )
     {
-        SetConfirmation confirmation = new(environment, reporter) { IsOfDevice = true };
+        SetConfirmation confirmation = new(caller) { IsOfDevice = true };
         var (typed, isVoted) = await confirmation.RequireAsync(change.Former?.Confirmed, change.Found.Copy, given, cancellation);
         if (typed == FingerprintCoverage.Nothing && change.HasNewCompanions)
         {
-            FingerprintQuestion question = new(environment, change.Found.Copy.Fingerprint(), isFirst: false, reporter.IsForPerson);
+            FingerprintQuestion question = new(
+                caller.Environment,
+                change.Found.Copy.Fingerprint(),
+                isFirst: false,
+                caller.Reporter.IsForPerson
+            );
             typed = await question.OfferAsync(cancellation);
         }
 
@@ -121,7 +130,10 @@ internal static class SetupCommand
             )
         : SetSource.IsAddress(source) ? source
         : !File.Exists(source) && SetSource.IsBareAddress(source)
-            ? throw CommandFailedException.Usage($"there is no file {source}", $"if it is an address, type custody setup https://{source}")
+            ? throw CommandFailedException.Usage(
+                $"there is no file {source}",
+                $"if it is an address, type custody setup {Wording.Argument($"https://{source}")}"
+            )
         : Path.GetFullPath(source);
 
     private static void Show(CustodianSet set, Reporter reporter)

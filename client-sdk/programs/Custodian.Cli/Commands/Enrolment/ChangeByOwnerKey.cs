@@ -2,6 +2,7 @@ using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State.Keys;
+using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
@@ -9,11 +10,8 @@ namespace Custodian.Cli.Commands.Enrolment;
 /// <c>custody change-secret</c> with an owner key in place of the old secret. The stored key cannot be read without that secret. So if the
 /// person names the wrong key file, the change destroys the stored key without a copy.
 /// </summary>
-/// <param name="mayReplace">Whether the person means to give the custodians another key.</param>
-internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions options, bool mayReplace)
+internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions options)
 {
-    internal const string ReplaceKeyName = "--replace-key";
-
     private string File => options.NameOf(call.Parsed);
 
     /// <summary>Changes the secret with the owner key that this device or the vault has stored (<c>--forgotten</c>).</summary>
@@ -21,7 +19,7 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
     {
         (SecretBytes? found, AccountDescription held) = await StoredOwnerKey.FindAsync(call, cancellation);
         using SecretBytes? stored = found;
-        using SecretBytes key = options.ReadKey(call);
+        using SecretBytes key = await options.ReadKeyAsync(call, cancellation);
         using SecretBytes? ofVault = stored is null ? await VaultForKeyCommand.FindOwnerKeyAsync(call, key, cancellation) : null;
         SecretBytes ownerKey = stored ?? ofVault ?? throw Failures.NoOwnerKeyHere();
 
@@ -36,62 +34,54 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
     internal async Task<EnrollResult> WithOwnerKeyFileAsync(string path, CancellationToken cancellation)
     {
         using SecretBytes ownerKey = OwnerKeyFile.Read(path);
-        using SecretBytes key = options.ReadKey(call);
-
-        // A script that uses --set skips this query. It has no saved state to compare the key with, and cannot be asked to confirm.
-        AccountDescription? held =
-            call.State is null && call.Caller.IsScript ? null : await call.Client.DescribeAsync(call.Progress, cancellation);
-        Tristate isSame = await CheckAsync(key, held, cancellation);
-        if (isSame == Tristate.Unknown && !mayReplace && !call.Caller.IsScript)
-        {
-            call.Reporter.Warn(CannotBeChecked, "if you are not sure of the file, press Ctrl-C");
-        }
-
+        using SecretBytes key = await options.ReadKeyAsync(call, cancellation);
+        await CheckAsync(key, await call.Client.DescribeAsync(call.Progress, cancellation), cancellation);
         return await ReplaceAsync(ownerKey, key, cancellation);
     }
 
-    private string CannotBeChecked =>
-        $"this device cannot check whether {File} is the key that your custodians keep: if it is another one, they destroy theirs";
-
-    /// <summary>
-    /// Checks that the change loses no key and no vault by mistake. Returns whether the custodians already keep the given key.
-    /// </summary>
-    /// <exception cref="CommandFailedException">A key or a vault would be lost by mistake.</exception>
-    private async Task<Tristate> CheckAsync(SecretBytes key, AccountDescription? held, CancellationToken cancellation)
+    /// <summary>Checks that the change loses no key and no vault by mistake. Returns whether the custodians already keep the key.</summary>
+    /// <exception cref="CommandFailedException">A key or a vault could be lost.</exception>
+    private async Task<Tristate> CheckAsync(SecretBytes key, AccountDescription held, CancellationToken cancellation)
     {
-        RecordId? present = held?.Record?.Id;
-        Tristate isSame = present is not null && call.State is not null ? call.State.Holds(present.Value, key) : Tristate.Unknown;
-        if (isSame == Tristate.No)
-        {
-            options.RequirePrivate(call, key);
-        }
-
-        if (isSame == Tristate.No && !mayReplace)
-        {
-            call.Caller.Object(
-                "another_key",
-                $"{File} is not the key that your custodians keep, and nobody could get that one back afterwards",
-                "name the file of your present key, such as new-key.pem after custody stolen; only if you want your custodians to destroy "
-                    + $"that key and keep this one, add {ReplaceKeyName}"
-            );
-        }
-
+        Tristate isSame = held.Record is { } record ? await CompareAsync(record.Id, key, cancellation) : Tristate.Unknown;
         using KnownKeys known = new(call.State, call.Environment);
-        SecretBytes? former = isSame == Tristate.No ? known.Of(present!.Value) : null;
-        LeftoverRecord[] unread = LeftoverRemoval.Unread(call, held?.Leftovers ?? [], key);
-        await options.Vaults.BeforeChangeAsync(call, key, isSame, former is null ? [] : [former], unread, cancellation);
-        await LeftoverRemoval.ConfirmAsync(call, unread, cancellation);
+        SecretBytes? former = isSame == Tristate.No ? known.Of(held.Record!.Id) : null;
+        LeftoverRecord[] unread = LeftoverRemoval.Unread(call, held.Leftovers, key);
+
+        // If the custodians certainly keep no key, the change cannot destroy one.
+        bool isPresentUnknown = isSame != Tristate.Yes && former is null && held.Absence is not RecordNotFoundException;
+        KeyDestruction change = new(former is null ? [] : [former], isPresentUnknown || unread is not [], [key]);
+        Objection[] ofKey =
+            isSame == Tristate.No ? [Objections.AnotherKey.About(File)]
+            : !isPresentUnknown ? []
+            : held.Record is null && !call.Caller.Has(Objections.ReplaceKey) ? throw held.Absence!
+            : [Objections.KeyUnchecked.About(File, Wording.Argument(call.Parsed.GetRequiredValue(options.File)))];
+        Objection[] ofVaults = await VaultGuard.OfChangeAsync(call, change, unread is not [], cancellation);
+        await call.ObjectAsync([.. ofKey, .. ofVaults, .. LeftoverRemoval.ObjectionTo(unread)], cancellation);
         return isSame;
+    }
+
+    /// <summary>A device that has never seen the record asks the vault, which keeps the record's owner key under the record's key.</summary>
+    private async Task<Tristate> CompareAsync(RecordId record, SecretBytes key, CancellationToken cancellation)
+    {
+        Tristate isSame = call.Holds(record, key);
+        if (isSame == Tristate.Unknown && key.WithBytes(VaultRoots.MadeFor) == RootHolder.Custodians)
+        {
+            await VaultForKeyCommand.TryAsync(call, AskAsync, cancellation, VaultForKeyCommand.FindToProtect);
+        }
+
+        return isSame;
+
+        async Task AskAsync(UserServers servers, CancellationToken either) =>
+            isSame = servers.Vault is not null && await servers.CanChangeForgottenSecretAsync(key, either) ? Tristate.Yes : isSame;
     }
 
     private Task RequireConfirmationAsync(Tristate isSame, CancellationToken cancellation)
     {
-        string effect = isSame switch
-        {
-            Tristate.Yes => $"{File} is the key that your custodians keep",
-            Tristate.No => $"your custodians will destroy the key that they have, and keep {File}",
-            _ => CannotBeChecked,
-        };
+        string effect =
+            isSame == Tristate.Yes
+                ? $"{File} is the key that your custodians keep"
+                : $"your custodians will destroy the key that they have, and keep {File}";
         call.Progress.Pause();
         return TypedConfirmation.RequireAsync(
             call.Environment,
@@ -105,7 +95,7 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
     private async Task<EnrollResult> ReplaceAsync(SecretBytes ownerKey, SecretBytes key, CancellationToken cancellation)
     {
         call.Progress.Pause();
-        using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
+        using SecretText secret = await call.Secrets.AskNewAsync("new secret", cancellation);
         return await OwnerKeyInVault.ReplaceAsync(
             call,
             key,

@@ -1,6 +1,7 @@
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
+using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
@@ -21,7 +22,8 @@ internal static class ChangeSecretCommand
 
         With another private key, your custodians destroy the one that they kept. With the old secret, this command first writes that one
         beside the new key's file, such as new.pem.2. With --forgotten or --owner-key it cannot: without the old secret, nobody can read
-        it. So custody refuses a file that it knows to be another key then, unless you add --replace-key. If you have a vault, begin with
+        it. So custody refuses unless it knows that the file is the present key, or you add --replace-key. It knows that on a device that has
+        enrolled, checked or recovered the key since the last change. Elsewhere, custody start-over is safe, because it destroys nothing. If you have a vault, begin with
         custody vault change-root: otherwise the vault does not open with the new key. So custody asks the vault, and refuses if it may need
         the present key or does not answer.
 
@@ -48,9 +50,9 @@ internal static class ChangeSecretCommand
         Option<string> newOwnerKey = new("--new-owner-key") { Description = "write the new owner key there, mode 0600", HelpName = "FILE" };
         Option<bool> force = new("--force") { Description = "replace the --new-owner-key file if it is there" };
         Option<bool> forgotten = StoredOwnerKey.NewOption();
-        Option<bool> replaceKey = new(ChangeByOwnerKey.ReplaceKeyName)
+        Option<bool> replaceKey = new(Objections.ReplaceKey)
         {
-            Description = "with --forgotten or --owner-key: --key names another key, and your custodians shall destroy the present one",
+            Description = "with --forgotten or --owner-key: your custodians shall destroy the present key, even if --key names another",
         };
         DocumentedCommand command = new("change-secret", "give the key a new secret", Details)
         {
@@ -75,7 +77,7 @@ internal static class ChangeSecretCommand
             await call.AllowDepositAsync(cancellation);
             using PrivateFile? newOwner = call.ClaimForOwnerKey(newOwnerKey, call.Parsed.GetValue(force));
             await call.RequireLoginAsync(cancellation);
-            ChangeByOwnerKey blind = new(call, key, call.Parsed.GetValue(replaceKey));
+            ChangeByOwnerKey blind = new(call, key);
             using EnrollResult changed =
                 call.Parsed.GetValue(forgotten) ? await blind.WithStoredOwnerKeyAsync(cancellation)
                 : call.Parsed.GetValue(ownerKey) is { } path ? await blind.WithOwnerKeyFileAsync(path, cancellation)
@@ -102,13 +104,8 @@ internal static class ChangeSecretCommand
         CancellationToken cancellation
     )
     {
-        using SecretBytes? newKey = options.IsGiven(call.Parsed.CommandResult) ? options.ReadKey(call) : null;
-        (SecretText old, SecretText next) = await call.Secrets.AskOldAndNewAsync(
-            "old secret",
-            "new secret",
-            options.AllowsWeakSecret(call.Parsed),
-            cancellation
-        );
+        using SecretBytes? newKey = options.IsGiven(call.Parsed.CommandResult) ? await options.ReadKeyAsync(call, cancellation) : null;
+        (SecretText old, SecretText next) = await call.Secrets.AskOldAndNewAsync("old secret", "new secret", cancellation);
         using (old)
         using (next)
         {
@@ -155,7 +152,7 @@ internal static class ChangeSecretCommand
     /// <summary>
     /// Before a change to another key: checks that no vault needs the keys that the custodians will destroy, and saves those keys as files.
     /// </summary>
-    /// <returns>The files that were written; empty unless <see cref="KeyCommandContext.KeepsCopies"/> is true.</returns>
+    /// <returns>The files that were written.</returns>
     private static async Task<string[]> KeepFormerAsync(
         KeyCommandContext call,
         KeyOptions options,
@@ -169,13 +166,9 @@ internal static class ChangeSecretCommand
             .. recovered.OtherKeys.Select(other => other.PrivateKey).Prepend(recovered.PrivateKey).Where(key => !key.FixedTimeEquals(next)),
         ];
         LeftoverRecord[] unread = LeftoverRemoval.Unread(call, (await recovered.Settlement).Leftovers, next);
-        if (former.Length > 0)
-        {
-            options.RequirePrivate(call, next);
-        }
-
-        await options.Vaults.BeforeChangeAsync(call, next, isSame: former is [] ? Tristate.Yes : Tristate.No, former, unread, cancellation);
-        await LeftoverRemoval.ConfirmAsync(call, unread, cancellation);
-        return call.KeepsCopies ? FormerKey.Write(call, options.PathBeside(call.Parsed), former) : [];
+        KeyDestruction change = new([.. former], HasUnknownKey: unread is not [], [next]);
+        Objection[] ofVaults = await VaultGuard.OfChangeAsync(call, change, unread is not [], cancellation);
+        await call.ObjectAsync([.. ofVaults, .. LeftoverRemoval.ObjectionTo(unread)], cancellation);
+        return FormerKey.Write(call, options.PathBeside(call.Parsed), former);
     }
 }

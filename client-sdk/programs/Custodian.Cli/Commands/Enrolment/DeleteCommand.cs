@@ -11,12 +11,12 @@ internal static class DeleteCommand
         give the owner key, the file that --owner-key of custody enroll wrote.
 
         If this key opens your vault, the vault is lost with the last file that has the key. So custody asks the vault, and refuses if it
-        may need the key or does not answer, unless you add --without-vault. After a fresh start, you can delete one copy if this device
-        knows that another copy opens the vault. Without a token for the vault, a person is asked even with --yes, and a script is warned.
+        may need the key or cannot be asked, unless you add --without-vault. After a fresh start, you can delete one copy if this device
+        knows that another copy opens the vault.
 
         With the secret, the recovery sheets that hold this key are deleted too, unless you go on using another copy. If a custodian does
         not answer, run the command again on this device when it is back. That needs no secret, if too few parts are left to give the key
-        back. With --json, complete is false while a part is left.
+        back. While a part is left, the exit status is 11, and with --json, complete is false.
         """;
 
     private static readonly InterruptionHint Interrupted = new(
@@ -34,8 +34,7 @@ internal static class DeleteCommand
         };
         Option<bool> forgotten = StoredOwnerKey.NewOption();
         DocumentedCommand command = new("delete", "remove the key from the custodians, for good", Details) { yes, forgotten, ownerKey };
-        VaultGuard vaults = new();
-        vaults.AddTo(command);
+        command.Add(VaultGuard.NewOption());
         command.Check(result =>
         {
             StoredOwnerKey.RefuseBeside(result, forgotten, ownerKey);
@@ -48,7 +47,7 @@ internal static class DeleteCommand
                 TypedConfirmation.RequireTerminal(call.Environment);
             }
 
-            using Deletion deletion = new(call, vaults, call.Parsed.GetValue(yes));
+            using Deletion deletion = new(call, call.Parsed.GetValue(yes));
             DeleteResult deleted =
                 call.Parsed.GetValue(forgotten) ? await deletion.WithForgottenSecretAsync(cancellation)
                 : call.Parsed.GetValue(ownerKey) is { } path ? await deletion.WithOwnerKeyAsync(path, cancellation)
@@ -87,7 +86,7 @@ internal static class DeleteCommand
             string again = call.State is null
                 ? "custody delete --owner-key FILE"
                 : $"custody delete{call.State.Options} again on this device";
-            call.Reporter.Warn(
+            call.Reporter.LeaveUndone(
                 $"not reached: {remaining}",
                 $"their parts are too few to give the key back, but they store no new key until you run {again}, or their operators "
                     + "remove these parts"

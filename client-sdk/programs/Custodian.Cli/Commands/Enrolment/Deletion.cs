@@ -9,10 +9,8 @@ namespace Custodian.Cli.Commands.Enrolment;
 /// the first question, so that nobody types a secret in vain, and again just before it deletes.
 /// </summary>
 /// <param name="isConfirmed">Whether the command line has <c>--yes</c>.</param>
-internal sealed class Deletion(KeyCommandContext call, VaultGuard vaults, bool isConfirmed) : IDisposable
+internal sealed class Deletion(KeyCommandContext call, bool isConfirmed) : IDisposable
 {
-    private const string OnlyCopy = "no other copy is known to hold this key, so your custodians may have it nowhere else";
-
     private readonly KnownKeys _known = new(call.State, call.Environment);
     private readonly HashSet<string> _told = [];
     private AccountDescription _held = null!;
@@ -103,62 +101,57 @@ internal sealed class Deletion(KeyCommandContext call, VaultGuard vaults, bool i
         }
     }
 
-    /// <summary>Refuses if a vault needs the key. Otherwise it tells the person what they have not heard yet.</summary>
+    /// <summary>Raises the objections that the person has not answered yet, and then has them confirm the deletion.</summary>
     /// <returns>Whether the person was asked.</returns>
     private async Task<bool> CheckAsync(RecoverResult? recovered, bool isSecretToCome, CancellationToken cancellation)
     {
         DeletionRule rule = new(call.Set, _held, recovered);
         KeyDestruction keys = rule.Keys(OtherCopies.Values, record => _known.Of(record, recovered?.PrivateKey));
-        (string[] questions, string[] warnings) = keys is { Destroyed: [], HasUnknownKey: false }
-            ? ([], [])
-            : await vaults.BeforeDeletionAsync(call, keys, isSecretToCome, cancellation);
-        bool isInUse = call.State?.IsKeyInUse != false;
+
+        // With --set, the device does not remember which copy is in use, so the latest one counts as that.
+        bool isInUse = call.State?.IsKeyInUse ?? !OtherCopies.Any(copy => copy.Key > call.CopyNumber && copy.Value.Record is not null);
+        List<Objection> found = [.. await VaultGuard.OfDeletionAsync(call, keys, isInUse, isSecretToCome, cancellation)];
         bool doesVaultUseOtherCopy = call.Keyrings is { } vault && keys.Staying.Any(vault.OpensWith);
         if (isInUse && doesVaultUseOtherCopy)
         {
-            questions = [.. questions, "your vault then depends on another copy of the key: make sure that you know that copy's secret"];
+            found.Add(Objections.OtherCopy);
         }
+
+        if (!isInUse && !isSecretToCome && keys.MayLoseKey)
+        {
+            found.Add(Objections.OnlyCopy.About(call.CopyNumber));
+        }
+
+        if (rule.HasOtherRecord)
+        {
+            found.Add(Objections.OtherRecords.About("another version of your key"));
+        }
+
+        bool wasAsked = await call.ObjectAsync([.. found.Where(objection => _told.Add(objection.Message))], cancellation);
 
         // The sheets stay if the person goes on using the key: they delete a former copy, or their vault opens with a copy that stays.
         bool isLastInUse = call.CopyNumber == 0 ? OtherCopies.Count == 0 : call.State?.IsKeyInUse == true;
         _sheets ??= await SheetsAtDeletion.FindAsync(call, cancellation);
         _sheets.AreDeleted = (isSecretToCome || recovered is not null) && isLastInUse && !doesVaultUseOtherCopy;
-
-        // If the vault cannot be asked, a person must not miss that the copies differ.
-        bool mayBeOnlyCopy = !isSecretToCome && !isInUse && keys.MayLoseKey;
-        questions = mayBeOnlyCopy && questions is not [] ? [.. questions, OnlyCopy] : questions;
-        return await ConfirmAsync(questions, [.. Doubts(rule, mayBeOnlyCopy), .. warnings, .. _sheets.Plan], cancellation);
+        string[] silent = rule.SilentNodes.IsEmpty
+            ? []
+            : [$"these custodians do not answer, so their parts stay: {NodeReport.Join(rule.SilentNodes)}"];
+        return await ConfirmAsync(
+                [.. silent, .. keys.MayLoseKey ? VaultGuard.RemarksOnOtherVaults(call) : [], .. _sheets.Plan],
+                cancellation
+            ) || wasAsked;
     }
 
-    private static IEnumerable<string> Doubts(DeletionRule rule, bool mayBeOnlyCopy)
-    {
-        if (!rule.SilentNodes.IsEmpty)
-        {
-            yield return $"these custodians do not answer, so their parts stay: {NodeReport.Join(rule.SilentNodes)}";
-        }
-
-        if (rule.HasOtherRecord)
-        {
-            yield return "an interrupted change has left another version, which may hold another key: it is deleted too";
-        }
-
-        if (mayBeOnlyCopy)
-        {
-            yield return OnlyCopy;
-        }
-    }
-
-    /// <summary>With <c>--yes</c>, this prints warnings instead of asking, unless the vault's guard has a question for a person.</summary>
-    private async Task<bool> ConfirmAsync(string[] questions, string[] warnings, CancellationToken cancellation)
+    /// <summary>Asks if there is something that the person has not heard yet. With <c>--yes</c>, the remarks become warnings.</summary>
+    private async Task<bool> ConfirmAsync(string[] remarks, CancellationToken cancellation)
     {
         string key = OtherCopies.Count == 0 ? "your key" : $"copy {call.CopyNumber} of your key";
         SetId set = call.Set.Id.FreshStartOf ?? call.Set.Id;
         string what = $"this removes {key} from all {Wording.Count(call.Set.Nodes.Length, "custodian")} of {set}, for good";
-        string[] untold = [.. questions.Prepend(what).Concat(warnings).Where(_told.Add)];
-        bool mustAsk = isConfirmed ? call.Caller.CanBeAsked && untold.Intersect(questions).Any() : untold.Length > 0;
-        if (!mustAsk)
+        string[] untold = [.. remarks.Prepend(what).Where(_told.Add)];
+        if (isConfirmed || untold is [])
         {
-            Array.ForEach([.. untold.Except([what])], doubt => call.Reporter.Warn(doubt));
+            Array.ForEach([.. untold.Except([what])], remark => call.Reporter.Warn(remark));
             return false;
         }
 

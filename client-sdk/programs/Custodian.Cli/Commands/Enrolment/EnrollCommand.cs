@@ -62,7 +62,7 @@ internal static class EnrollCommand
                 using PrivateFile? ownerKeyFile = call.ClaimForOwnerKey(ownerKey, overwrite: false);
                 EnrollOptions how = key.Beside(call.Parsed) with { ReplacePending = call.Parsed.GetValue(replacePending) };
                 using EnrollResult enrolled = call.Parsed.GetValue(key.File) is null
-                    ? await EnrolNewKeyAsync(call, call.Parsed.GetValue(newKey), key, how, cancellation)
+                    ? await EnrolNewKeyAsync(call, call.Parsed.GetValue(newKey), how, cancellation)
                     : await EnrolAsync(call, call.Client, freshStart: null, key, how, cancellation);
                 call.Report(enrolled, NewRecordCause.Enrolment, ownerKeyFile);
                 await OfferFilesAsync(call, enrolled, cancellation);
@@ -91,15 +91,15 @@ internal static class EnrollCommand
         CancellationToken cancellation
     )
     {
-        using SecretBytes key = options.ReadKey(call);
+        using SecretBytes key = await options.ReadKeyAsync(call, cancellation);
         await call.RequireLoginAsync(cancellation);
         if (IsPersonThere(call))
         {
             await RefuseSecondAsync(call, client, cancellation);
         }
 
-        await options.Vaults.BeforeEnrolmentAsync(call, key, freshStart?.Beside, cancellation);
-        EnrollResult enrolled = await KeepAsync(call, client, freshStart?.Number, key, options, how, cancellation);
+        await call.ObjectAsync(await VaultGuard.OfEnrolmentAsync(call, key, freshStart?.Beside, cancellation), cancellation);
+        EnrollResult enrolled = await KeepAsync(call, client, freshStart?.Number, key, how, cancellation);
         RememberFile(call, call.Parsed.GetRequiredValue(options.File));
         return enrolled;
     }
@@ -112,7 +112,6 @@ internal static class EnrollCommand
     private static async Task<EnrollResult> EnrolNewKeyAsync(
         KeyCommandContext call,
         string? path,
-        KeyOptions options,
         EnrollOptions how,
         CancellationToken cancellation
     )
@@ -120,15 +119,15 @@ internal static class EnrollCommand
         await call.RequireLoginAsync(cancellation);
         await RefuseSecondAsync(call, call.Client, cancellation);
         SheetWarnings.BeforeNewBeginning(call.Reporter, await BackgroundSheetQuery.AskAsync(call, cancellation));
-        if (!options.Vaults.IsWaived(call.Parsed))
+        if (!VaultGuard.IsWaived(call))
         {
             await FirstKey.RefuseVaultAsync(call, cancellation);
         }
 
         using PrivateFile file = FirstKey.Claim(path ?? await FirstKey.AskAsync(call, cancellation));
         using SecretBytes key = NewKey.Make();
-        await options.Vaults.BeforeEnrolmentAsync(call, key, beside: null, cancellation);
-        EnrollResult enrolled = await KeepAsync(call, call.Client, freshStart: null, key, options, how, cancellation);
+        await call.ObjectAsync(await VaultGuard.OfEnrolmentAsync(call, key, beside: null, cancellation), cancellation);
+        EnrollResult enrolled = await KeepAsync(call, call.Client, freshStart: null, key, how, cancellation);
         try
         {
             FirstKey.Write(call, file, key);
@@ -163,7 +162,6 @@ internal static class EnrollCommand
         CustodianClient client,
         int? freshStart,
         SecretBytes key,
-        KeyOptions options,
         EnrollOptions how,
         CancellationToken cancellation
     )
@@ -174,10 +172,11 @@ internal static class EnrollCommand
             await SpareLoginQuestion.AskAsync(call.Environment, call.Reporter, user, call.Login!.Issuer, account, cancellation);
         }
 
-        using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
+        using SecretText secret = await call.Secrets.AskNewAsync("new secret", cancellation);
         call.State?.Keeper.NextKey = key;
         EnrollResult enrolled = await key.WithBytes(bytes => client.EnrollAsync(bytes, secret.Span, how, call.Progress, cancellation));
         call.State?.KeepFreshStart(call.Reporter, freshStart);
+        call.Remember(enrolled.Record.Id, key);
         call.Roots.NoteKey(enrolled.Record.Id, key, call.Keyrings);
         return enrolled;
     }

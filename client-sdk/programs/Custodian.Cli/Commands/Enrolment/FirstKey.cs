@@ -35,7 +35,7 @@ internal static class FirstKey
                 ExitCode.Output,
                 "output",
                 $"nothing was changed: {path} is there already",
-                $"if it is your key, run custody enroll {path}; else name another file with {OptionName}"
+                $"if it is your key, run custody enroll {Wording.Argument(path)}; else name another file with {OptionName}"
             )
         : PrivateFile.Claim(path, overwrite: false);
 
@@ -46,22 +46,14 @@ internal static class FirstKey
     /// <exception cref="CommandFailedException">The person has a vault, or may have one.</exception>
     internal static async Task RefuseVaultAsync(KeyCommandContext call, CancellationToken cancellation)
     {
-        if (call.State is null || SavedVault.Find(call.Environment)?.IsOwnRoot == true)
+        await using VaultForKeyCommand? vault =
+            call.SavedVault?.HasOwnRoot == true ? null : VaultForKeyCommand.FindToProtect(call, new VaultAccess());
+        if (vault is not null && await vault.AskAsync(cancellation) is { } cause)
         {
-            return;
+            call.Caller.Object(Objections.VaultUnknown.Because(cause));
         }
 
-        await using VaultForKeyCommand? vault = VaultForKeyCommand.Find(call, new VaultAccess());
-        if (vault is not null && await HasAccountAsync(vault, cancellation))
-        {
-            throw new CommandFailedException(
-                ExitCode.Conflict,
-                "vault_exists",
-                "nothing was changed: you have a vault, and a new key would not open it",
-                "get your key back with custody recover FILE, or name its file: custody enroll FILE. If the key is lost for good, add "
-                    + "--without-vault, and see custody vault reset --help"
-            );
-        }
+        call.Caller.Object(call.Keyrings is { HasAccount: true } ? [Objections.VaultExists] : []);
     }
 
     /// <summary>
@@ -81,24 +73,6 @@ internal static class FirstKey
                 failure.Code,
                 $"your custodians keep the new key, but it is not written: {failure.Message}",
                 "custody recover FILE writes it"
-            );
-        }
-    }
-
-    private static async Task<bool> HasAccountAsync(VaultForKeyCommand vault, CancellationToken cancellation)
-    {
-        try
-        {
-            return await vault.HasAccountAsync(cancellation);
-        }
-        catch (Exception error) when (error is VaultException or CommandFailedException)
-        {
-            CommandFailedException failure = Failures.Of(error);
-            throw new CommandFailedException(
-                failure.ExitCode,
-                failure.Code,
-                $"no key was made, because you may have a vault already: {failure.Message}",
-                $"{failure.Hint}. If you are sure that you have no vault, add --without-vault"
             );
         }
     }

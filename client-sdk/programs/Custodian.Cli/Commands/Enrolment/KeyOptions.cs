@@ -31,16 +31,14 @@ internal sealed class KeyOptions
         Description = "accept that some custodians do not store the key, if at least one more stores it than a recovery needs",
     };
 
-    private readonly Option<bool> _allowPublicKey = new("--allow-public-key")
+    private readonly Option<bool> _allowPublicKey = new(Objections.AllowPublicKey)
     {
         Description = "keep the file even if it looks like a public key, which opens nothing",
     };
 
-    private readonly Option<bool?> _allowWeakSecret = new("--allow-weak-secret")
+    private readonly Option<bool> _allowWeakSecret = new(Objections.AllowWeakSecret)
     {
-        Description =
-            "take a new secret that is easy to guess or hard to type again. With --secret-stdin this is the default, and "
-            + "--allow-weak-secret=false refuses such a secret",
+        Description = "take a new secret that is easy to guess or hard to type again",
     };
 
     private readonly bool _isFirst;
@@ -55,9 +53,6 @@ internal sealed class KeyOptions
         _maxAttempts.CustomParser = OptionRules.Number(1, 100, "--max-attempts must be 1 to 100");
     }
 
-    /// <summary>The checks that refuse a change after which the custodians would keep no key to the person's vault.</summary>
-    internal VaultGuard Vaults { get; } = new();
-
     /// <param name="mayLackKey">Tells whether a first enrolment may run without a key file; null if the file is always required.</param>
     internal void AddTo(Command command, Func<CommandResult, bool>? mayLackKey = null)
     {
@@ -67,7 +62,7 @@ internal sealed class KeyOptions
         command.Add(_allowMissing);
         command.Add(_allowWeakSecret);
         command.Add(_allowPublicKey);
-        Vaults.AddTo(command);
+        command.Add(VaultGuard.NewOption());
         if (_isFirst)
         {
             FileArgument.AddTo(command, _key, "the private key; the same as --key", mayLackKey);
@@ -92,9 +87,6 @@ internal sealed class KeyOptions
 
     /// <summary>Whether a key was given.</summary>
     internal bool IsGiven(SymbolResult parsed) => parsed.GetResult(_key) is not null;
-
-    /// <summary>Whether a weak new secret is accepted; null if the command line does not say.</summary>
-    internal bool? AllowsWeakSecret(ParseResult parsed) => parsed.GetValue(_allowWeakSecret);
 
     /// <summary>
     /// The label and the number of attempts from the command line. If one is not given, it stays unset, so that a record keeps its value.
@@ -140,20 +132,36 @@ internal sealed class KeyOptions
         }
     }
 
-    /// <summary>Reads the key, for the caller to dispose.</summary>
+    /// <summary>Reads the key, and raises the objections to its file. The caller disposes the key.</summary>
+    /// <exception cref="CommandFailedException">The file cannot be used, or is no private key.</exception>
+    internal async Task<SecretBytes> ReadKeyAsync(KeyCommandContext call, CancellationToken cancellation)
+    {
+        SecretBytes key = ReadUnchecked(call);
+        try
+        {
+            await call.ObjectAsync(Inspect(call, key), cancellation);
+            return key;
+        }
+        catch
+        {
+            key.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Reads the key, for the caller to <see cref="Inspect"/> and to dispose.</summary>
     /// <exception cref="CommandFailedException">
-    /// The file cannot be read, is empty or too large, or is not a private key. Or both key and secret are to come from standard input.
+    /// The file cannot be read, or is empty or too large. Or both key and secret are to come from standard input.
     /// </exception>
-    internal SecretBytes ReadKey(KeyCommandContext call)
+    internal SecretBytes ReadUnchecked(KeyCommandContext call)
     {
         string name = call.Parsed.GetRequiredValue(_key);
-        (SecretBytes key, KeyKind kind) =
+        SecretBytes key =
             name == StandardInput
-                ? SecretFile.Read("the key on standard input", InputFor(call), content => Copy(call, name, content))
-                : SecretFile.Read(name, content => Copy(call, name, content));
+                ? SecretFile.Read("the key on standard input", InputFor(call), content => new SecretBytes(content))
+                : SecretFile.Read(name, content => new SecretBytes(content));
         if (key.Length is > 0 and <= Limits.MaxPayloadSize && !key.FixedTimeEquals(new byte[key.Length]))
         {
-            Warn(call, kind, key);
             return key;
         }
 
@@ -166,87 +174,49 @@ internal sealed class KeyOptions
     }
 
     /// <summary>
-    /// Warns if the recovered file would be useless by itself, or does not look like a key. A person can then stop before they type a
-    /// secret. A script is warned only if the file points to a key in hardware: a passphrase or an encryption is assumed to be its own
-    /// choice.
+    /// Objects to files that people confuse with their private key, such as the public key. Other doubts are only advice, so that a person
+    /// can stop before they type a secret.
     /// </summary>
-    private static void Warn(KeyCommandContext call, KeyKind kind, SecretBytes key)
+    internal Objection[] Inspect(KeyCommandContext call, SecretBytes key)
     {
-        bool isForPerson = call.Reporter.IsForPerson && !call.Secrets.IsStandardInput;
-        if (kind == KeyKind.Hardware)
+        string name = call.Parsed.GetRequiredValue(_key);
+        KeyKind kind = key.WithBytes(content => KeyFile.Recognise(name, content));
+        if (call.Reporter.IsForPerson && !call.Secrets.IsStandardInput)
         {
-            call.Reporter.Warn(
-                "this file only points to a key in hardware, such as a security key, a smartcard or a TPM: without that very hardware, the file "
-                    + "opens nothing",
-                "your custodians cannot replace the hardware; have them keep a private key that is a file"
-            );
+            Advise(call, kind, key);
         }
-        else if (kind == KeyKind.Locked && isForPerson)
+
+        return kind switch
+        {
+            KeyKind.OwnerKey => [Objections.OwnerKey.About(name)],
+            KeyKind.Hardware => [Objections.HardwareKey.About(name)],
+            _ => MistakenKey.Name(kind) is { } content ? [Objections.PublicKey.About(name, content, PrivateKeyBeside(name))] : [],
+        };
+    }
+
+    private static void Advise(KeyCommandContext call, KeyKind kind, SecretBytes key)
+    {
+        if (kind == KeyKind.Locked)
         {
             call.Reporter.Warn(
                 "this key has a passphrase of its own: on a new device, you need your secret and the passphrase",
                 "keep the passphrase where you find it without this device"
             );
         }
-        else if (kind == KeyKind.Sealed && isForPerson)
+        else if (kind == KeyKind.Sealed)
         {
             call.Reporter.Warn(
                 "this file is encrypted to another key: on a new device, you need your secret and that key",
                 "have your custodians keep the other key, or the file before it was encrypted"
             );
         }
-        else if (kind == KeyKind.Unknown && isForPerson && key.WithBytes(PlainText.IsIn))
+        else if (kind == KeyKind.Unknown && key.WithBytes(PlainText.IsIn))
         {
             call.Reporter.Warn(
                 "this file is plain text and does not look like a private key",
                 "if you mean another file, press Ctrl-C and name that one"
             );
         }
-    }
-
-    /// <summary>
-    /// Refuses a file that is recognisably not a private key, even in a script. Call it when storing the file would certainly destroy
-    /// another key.
-    /// </summary>
-    /// <exception cref="CommandFailedException">The file is not a private key.</exception>
-    internal void RequirePrivate(KeyCommandContext call, SecretBytes key)
-    {
-        string name = call.Parsed.GetRequiredValue(_key);
-        if (FindMistake(call, name, key.WithBytes(content => KeyFile.Recognise(name, content))) is var (message, hint))
-        {
-            throw CommandFailedException.Usage(message, $"nothing was changed; {hint}");
-        }
-    }
-
-    /// <summary>
-    /// Copies the key from the file's content. Refuses files that people confuse with their private key, such as the public key. Existing
-    /// scripts must keep working, so they get only a warning, unless every released version refuses the file too.
-    /// </summary>
-    private (SecretBytes Key, KeyKind Kind) Copy(KeyCommandContext call, string name, ReadOnlySpan<byte> content)
-    {
-        KeyKind kind = KeyFile.Recognise(name, content);
-        if (FindMistake(call, name, kind) is var (message, hint))
-        {
-            if (!call.Caller.IsScript || MistakenKey.Find(content) is not null)
-            {
-                throw CommandFailedException.Usage(message, $"nothing was changed; {hint}");
-            }
-
-            call.Reporter.Warn(message, hint);
-        }
-
-        return (new SecretBytes(content), kind);
-    }
-
-    private (string Message, string Hint)? FindMistake(KeyCommandContext call, string name, KeyKind kind)
-    {
-        bool mayBeMeant = kind != KeyKind.OwnerKey;
-        return MistakenKey.Name(kind) is not { } mistake || (mayBeMeant && call.Parsed.GetValue(_allowPublicKey))
-            ? null
-            : (
-                $"{name} holds {mistake}, which is not the private key to be kept",
-                $"name the private key{PrivateKeyBeside(name)}{(mayBeMeant ? ". If you mean this file, add --allow-public-key" : "")}"
-            );
     }
 
     /// <summary>SSH keeps the private key beside the public one, under the same name without <c>.pub</c>.</summary>

@@ -8,8 +8,8 @@ internal static class StartOverCommand
         that your custodians keep. So this command enrols the private key again, beside the old copy, under a new secret. You can do this
         nine times. If you have a vault, first try custody change-secret --forgotten --key FILE: the vault may keep the owner key.
 
-        Name your present key, which is the new one if you have replaced it. If your vault does not open with the file, custody stops a
-        person and warns a script. If the vault cannot be asked, both are only warned.
+        Name your present key, which is the new one if you have replaced it. If your vault does not open with the file, custody
+        refuses. If the vault cannot be asked, it only warns, because a fresh start destroys nothing.
 
         From then on, all commands on this device use the new copy. On another device, begin with
         custody recover FILE --started-over 1, or the number that is shown.

@@ -39,7 +39,7 @@ internal static class CheckCommand
         }
 
         sheets.Tell();
-        call.Note(recovered);
+        call.NoteAndWarn(recovered);
         call.WarnOfKeptRecords(!session.Account.Leftovers.IsEmpty);
         WarnOfBareRoot(call, recovered.PrivateKey);
         await SheetPassRepair.AfterAsync(call, sheets, recovered, cancellation);

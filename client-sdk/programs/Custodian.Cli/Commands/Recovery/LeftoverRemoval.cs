@@ -38,7 +38,7 @@ internal static class LeftoverRemoval
             return null;
         }
 
-        KnownVault? saved = call.State is null ? null : KnownVault.SetUp(call.Environment);
+        KnownVault? saved = call.SavedVault;
         using SecretBytes? ownRoot = saved?.ReadOwnRoot();
         KeyDestruction removal = new([], HasUnknownKey: true, ownRoot is null ? [recovered.PrivateKey] : [recovered.PrivateKey, ownRoot]);
         VaultKeyrings? answer = saved is null ? null : await VaultForKeyCommand.TryKeyringsAsync(call, cancellation);
@@ -104,23 +104,9 @@ internal static class LeftoverRemoval
         return false;
     }
 
-    /// <summary>Asks the person to confirm that a change destroys records whose keys are unknown. A script gets only a warning.</summary>
-    /// <exception cref="CommandFailedException">The person did not agree.</exception>
-    internal static async Task ConfirmAsync(KeyCommandContext call, LeftoverRecord[] unread, CancellationToken cancellation)
-    {
-        if (unread.Length > 0 && call.Caller.CanBeAsked)
-        {
-            call.Progress.Pause();
-            string what = $"{Describe(unread)}this change destroys it, and keeps only the key that you named";
-            await TypedConfirmation.RequireAsync(call.Environment, what, Word, "run it in a terminal", cancellation);
-            return;
-        }
-
-        foreach (LeftoverRecord leftover in unread)
-        {
-            call.Reporter.Warn($"this change also destroys {LeftoverReport.Name(leftover)}, which may hold another key");
-        }
-    }
+    /// <summary>The objection to a change that destroys these records, whose keys are unknown; empty if there are none.</summary>
+    internal static Objection[] ObjectionTo(LeftoverRecord[] unread) =>
+        unread is [] ? [] : [Objections.OtherRecords.About(string.Join(", and ", unread.Select(LeftoverReport.Name)))];
 
     /// <summary>
     /// The records that an interrupted change has left, and whose keys are unknown: no secret has revealed them, and this device's saved
@@ -130,7 +116,7 @@ internal static class LeftoverRemoval
         [
             .. from leftover in leftovers
             where leftover.Reason is not (LeftoverReason.SameKey or LeftoverReason.OtherKey)
-            where call.State?.Holds(leftover.Record.Id, staying) != Tristate.Yes
+            where call.Holds(leftover.Record.Id, staying) != Tristate.Yes
             select leftover,
         ];
 

@@ -22,10 +22,8 @@ internal static class OtherKeys
         {
             string files = string.Join(", ", written.Select(k => (string?)k!["out"]).OfType<string>());
             string where = files.Length == 0 ? "only the newest is written" : $"the newest is in {path}, the others in {files}";
-            call.Reporter.Warn(
-                $"{SeveralKeys.Cause(1 + written.Count)}: {where}",
-                files.Length == 0 ? SeveralKeys.Writing : SeveralKeys.Ending
-            );
+            Action<string, string> warn = files.Length == 0 ? call.Reporter.LeaveUndone : call.Reporter.Warn;
+            warn($"{SeveralKeys.Cause(1 + written.Count)}: {where}", files.Length == 0 ? SeveralKeys.Writing : SeveralKeys.Ending);
         }
 
         return written;
@@ -41,7 +39,10 @@ internal static class OtherKeys
         }
         catch (CommandFailedException failure)
         {
-            call.Reporter.Warn($"an older key is not written: {failure.Message}", "the custodians keep it; run custody recover again");
+            call.Reporter.LeaveUndone(
+                $"an older key is not written: {failure.Message}",
+                "the custodians keep it; run custody recover again"
+            );
             return null;
         }
     }

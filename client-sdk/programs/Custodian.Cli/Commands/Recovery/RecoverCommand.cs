@@ -23,7 +23,7 @@ internal static class RecoverCommand
         };
         Option<bool> force = new("--force")
         {
-            Description = "replace a file that is there; another key in it gets a name such as private.pem.2, unless a script names --set",
+            Description = "replace a file that is there; another key in it gets a name such as private.pem.2",
         };
         Option<string> ownerKey = new("--owner-key")
         {
@@ -92,7 +92,7 @@ internal static class RecoverCommand
         // them.
         JsonArray others = OtherKeys.Write(call, output.Path, recovered);
         call.State?.Keep(call.Reporter, recovered);
-        call.Note(recovered);
+        call.NoteAndWarn(recovered);
         call.WarnOfKeptRecords(!session.Account.Leftovers.IsEmpty);
         if (call.State is not null && output.Path is { } file && recovered is { IsOlderRecord: false, OtherKeys.IsEmpty: true })
         {
@@ -126,7 +126,7 @@ internal static class RecoverCommand
 
     private static void WriteKey(KeyCommandContext call, KeyOutput output, RecoverResult recovered)
     {
-        string? former = call.KeepsCopies ? output.NameForFormer(recovered.PrivateKey) : null;
+        string? former = output.NameForFormer(recovered.PrivateKey);
         try
         {
             call.Reporter.WarnIfUnsynced(output.Write(recovered.PrivateKey, former));

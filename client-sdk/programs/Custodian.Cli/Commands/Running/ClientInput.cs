@@ -30,7 +30,8 @@ internal sealed record ClientInput(
             TimeProvider = environment.Time,
             TryByteOrderMark = new ByteOrderMarkQuestion(environment, reporter).AskAsync,
             IsSetUnconfirmed = Setup?.IsConfirmed() == false,
-            OutageTimeout = TimeSpan.FromMinutes(reporter.IsForPerson && !environment.AreMessagesRedirected ? 1 : 0),
+            // SecretInput has checked a new secret already.
+            AllowWeakSecret = true,
         };
         Login?.ApplyTo(options);
         environment.Timeouts.ApplyTo(options);

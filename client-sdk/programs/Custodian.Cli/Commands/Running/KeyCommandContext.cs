@@ -1,4 +1,5 @@
 using Custodian.Cli.Secrets;
+using Custodian.Cli.State;
 using Custodian.Cli.State.Keys;
 using Custodian.Cli.State.Logins;
 using Custodian.Cli.State.Setup;
@@ -23,6 +24,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
         Secrets = new SecretInput(caller.Environment, caller.PassesSecret, caller.Reporter.IsForPerson)
         {
             Renew = cancellation => input.Tokens.RenewAsync(key.Client, cancellation),
+            AllowsWeak = caller.Has(Objections.AllowWeakSecret),
         };
     }
 
@@ -49,7 +51,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
             .. Environment.Redirected.Where(f => Secrets.IsStandardInput && f.Use == CommandEnvironment.InputName),
         ];
 
-    /// <summary>The state folder. Null with <c>--set</c>: the command then keeps only its own attempts in the folder.</summary>
+    /// <summary>The state folder. Null with <c>--set</c>: the command then keeps only its attempts and the MACs of keys.</summary>
     internal CommandState? State => _key.State;
 
     /// <summary>Where the access tokens come from.</summary>
@@ -76,10 +78,19 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     /// <summary>The saved vault's last answer in this command; null if it has given none.</summary>
     internal VaultKeyrings? Keyrings { get; set; }
 
-    /// <summary>
-    /// Whether a key that would be lost is copied beside its file. Under a script with <c>--set</c>, such copies would pile up.
-    /// </summary>
-    internal bool KeepsCopies => State is not null || !Caller.IsScript;
+    /// <summary>False if <c>--set</c> names other custodians than those of <c>custody setup</c>. The key is then another app's.</summary>
+    internal bool UsesOwnCustodians => State is not null || SavedSetup.SetOf(Environment) is not { } saved || saved == _input.Set.Id;
+
+    /// <summary>The vault that is set up on this device; null if there is none, or if the key is another app's.</summary>
+    internal KnownVault? SavedVault => KnownVault.SetUp(Environment) is { } vault && UsesOwnCustodians ? vault : null;
+
+    /// <summary>The objection to storing a key or a sheet with a set that nobody has confirmed; null if it is confirmed.</summary>
+    internal Objection? UnconfirmedSet =>
+        _input.Setup is not { } setup || setup.IsConfirmed()
+            ? null
+            : Objections.UnconfirmedSet.About(
+                setup.Unconfirmed() is [_, ..] nodes ? $"; these would get a part of your key: {NodeReport.WithOperators(nodes)}" : ""
+            );
 
     /// <summary>
     /// Makes a client of the custodians, for the caller to dispose before the input. Renews the login if it is about to end.
@@ -118,18 +129,24 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     internal Task<Dictionary<int, AccountDescription>> DescribeOtherCopiesAsync(CancellationToken cancellation) =>
         _key.DescribeOthersAsync(cancellation);
 
-    /// <summary>Asks a person whether to go on despite these doubts. A script is only warned.</summary>
-    /// <exception cref="CommandFailedException">The person does not agree.</exception>
-    internal async Task ConfirmAsync(string[] doubts, CancellationToken cancellation)
+    /// <inheritdoc cref="Caller.ObjectAsync"/>
+    internal Task<bool> ObjectAsync(IEnumerable<Objection> found, CancellationToken cancellation)
     {
-        if (doubts.Length > 0 && Caller.CanBeAsked)
-        {
-            Progress.Pause();
-            await TypedConfirmation.RequireAsync(Environment, string.Join('\n', doubts), "anyway", "run it in a terminal", cancellation);
-            return;
-        }
+        Progress.Pause();
+        return Caller.ObjectAsync(found, cancellation);
+    }
 
-        Array.ForEach(doubts, doubt => Reporter.Warn(doubt));
+    /// <inheritdoc cref="KeptKey.Is"/>
+    internal Tristate Holds(RecordId record, SecretBytes key) =>
+        StateFolder.Of(Environment) is { } folder ? key.WithBytes(new KeptKey(folder, record).Is) : Tristate.Unknown;
+
+    /// <summary>Has this device remember which key a record holds, also with <c>--set</c>.</summary>
+    internal void Remember(RecordId record, SecretBytes key)
+    {
+        if (StateFolder.Of(Environment) is { } folder && Holds(record, key) != Tristate.Yes)
+        {
+            new KeptKey(folder, record).Keep(State?.Account, key);
+        }
     }
 
     /// <summary>Makes a record in the place of the present one, and has this device remember which key it holds.</summary>
@@ -138,6 +155,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     {
         State?.Keeper.NextKey = key;
         EnrollResult made = await key.WithBytes(replace);
+        Remember(made.Record.Id, key);
         if (State?.IsKeyInUse == true)
         {
             Roots.NoteKey(made.Record.Id, key, Keyrings);
@@ -147,17 +165,27 @@ internal sealed class KeyCommandContext : IAsyncDisposable
         return made;
     }
 
-    /// <summary>Has this device remember which key the custodians gave back, and warns of vaults that it does not open.</summary>
+    /// <summary>Has this device remember which key the custodians gave back, and compares the key in use with its vaults' roots.</summary>
     internal void Note(RecoverResult recovered)
     {
-        State?.Note(Environment, recovered);
+        Remember(recovered.Record.Id, recovered.PrivateKey);
+        if (State?.IsKeyInUse == true && !recovered.IsOlderRecord)
+        {
+            Roots.NoteKey(recovered.Record.Id, recovered.PrivateKey);
+        }
+    }
+
+    /// <summary>The same, and warns of vaults that the key does not open.</summary>
+    internal void NoteAndWarn(RecoverResult recovered)
+    {
+        Note(recovered);
         if (!recovered.IsOlderRecord)
         {
             WarnOfVaults(recovered.Record.Id);
         }
     }
 
-    /// <summary>Warns of vaults that the key in this record does not open, or may not. Returns whether the person must act.</summary>
+    /// <summary>Warns of vaults that the key in this record does not open, or may not. Returns whether there are any.</summary>
     internal bool WarnOfVaults(RecordId record) =>
         State is { IsKeyInUse: true, Account: not null }
         && RootReport.Warn(Reporter, KnownVault.All(Environment), Roots.Comparisons, record.ToString());
@@ -170,29 +198,19 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     /// <summary>Warns if nobody has confirmed the set, and names its new nodes. Returns whether it did.</summary>
     internal bool WarnOfUnconfirmedSet()
     {
-        if (_input.Setup is not { } setup || setup.IsConfirmed())
+        if (UnconfirmedSet is not { } objection)
         {
             return false;
         }
 
-        string added = setup.Unconfirmed() is [_, ..] nodes
-            ? $"; these would get a part of your key: {NodeReport.WithOperators(nodes)}"
-            : "";
-        Reporter.Warn($"nobody has confirmed the last change of your custodians{added}", SavedSetup.HowToConfirm);
+        Reporter.Warn(objection.Message, objection.SafeWay);
         return true;
     }
 
-    /// <summary>The same, and asks a person. A command that stores a key or a sheet calls this first.</summary>
-    /// <exception cref="CommandFailedException">The person does not agree.</exception>
-    internal async Task AllowDepositAsync(CancellationToken cancellation)
-    {
-        if (WarnOfUnconfirmedSet() && Caller.CanBeAsked)
-        {
-            const string Question = "store your key with this list anyway? type yes, or press Enter for no: ";
-            Progress.Pause();
-            await SetConfirmation.RequireYesAsync(Environment, Question, SavedSetup.HowToConfirm, cancellation);
-        }
-    }
+    /// <summary>A command that stores a key or a sheet calls this first.</summary>
+    /// <exception cref="CommandFailedException">Nobody has confirmed the set.</exception>
+    internal Task AllowDepositAsync(CancellationToken cancellation) =>
+        ObjectAsync(UnconfirmedSet is { } objection ? [objection] : [], cancellation);
 
     /// <summary>Warns that the command destroys no former record, if nobody has confirmed the set.</summary>
     internal void WarnOfKeptRecords(bool hasFormerRecords)
@@ -201,7 +219,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
         {
             Reporter.Warn(
                 "former versions of your key stay, and their secrets still work, until the last change of your custodians is confirmed",
-                $"{SavedSetup.HowToConfirm}; then run custody check"
+                $"{Objections.HowToConfirmSet}; then run custody check"
             );
         }
     }

@@ -75,6 +75,10 @@ internal static class KeyCommandRunner
         {
             throw Failures.Interrupted("this try may have cost an attempt; wait until custody status shows that your custodians answer");
         }
+        catch (UnsupportedSecretException weak) when (weak.IsWeak)
+        {
+            throw Objections.WeakSecret.About(weak.Message).Refusal();
+        }
         catch (EnrollmentRefusedException refused) when (ForeignRecords.Explain(call.Set, refused) is { } explained)
         {
             throw explained;

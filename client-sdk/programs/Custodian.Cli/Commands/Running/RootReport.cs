@@ -5,21 +5,16 @@ namespace Custodian.Cli.Commands.Running;
 /// <summary>Tells a person whether their custodians' key opens their vault.</summary>
 internal static class RootReport
 {
-    /// <summary>This device learns of such a change only when it opens the vault with the new key.</summary>
-    internal const string ChangedElsewhere =
-        "if you changed the vault's root on another device, run custody vault setup FILE --root KEY with the new key, and then "
-        + "custody vault list";
-
     private const string Compare = "run custody check: it compares them";
 
     private const string Repair =
         "if you replaced your key on another device, run custody recover FILE and custody vault list: if it shows your items, all is well; "
-        + $"{ChangedElsewhere}; if not, run custody recover kept.pem, custody vault change-root kept.pem, and the same with --finish; "
+        + $"{Objections.RootChangedElsewhere}; if not, run custody recover kept.pem, custody vault change-root kept.pem, and the same with --finish; "
         + "if you keep the root yourself, run custody vault setup FILE --root KEY --own-root";
 
     /// <summary>Warns of each vault that the key does not open, or may not.</summary>
     /// <param name="record">The record that the custodians hold now.</param>
-    /// <returns>Whether the person must act: the key once opened a vault, and is not known to do so now.</returns>
+    /// <returns>Whether there is any.</returns>
     internal static bool Warn(Reporter reporter, IEnumerable<KnownVault> vaults, RootComparisons ties, string? record)
     {
         bool mustAct = false;
@@ -29,7 +24,7 @@ internal static class RootReport
             if (Finding(vault, tie, record) is var (message, hint))
             {
                 reporter.Warn(message, hint);
-                mustAct |= tie is { State: not RootMatch.Apart };
+                mustAct = true;
             }
         }
 

@@ -40,7 +40,13 @@ internal static class SetCheckCommand
 
             if (parsed.GetValue(from) is not null || parsed.GetValue(fingerprint) is not null)
             {
-                await ConfirmAsync(environment, reporter, path, parsed.GetValue(from), parsed.GetValue(fingerprint), cancellation);
+                await ConfirmAsync(
+                    new Caller(parsed, environment, reporter),
+                    path,
+                    parsed.GetValue(from),
+                    parsed.GetValue(fingerprint),
+                    cancellation
+                );
             }
 
             CustodianClientOptions options = new() { TimeProvider = environment.Time };
@@ -52,18 +58,17 @@ internal static class SetCheckCommand
     }
 
     private static async Task ConfirmAsync(
-        CommandEnvironment environment,
-        Reporter reporter,
+        Caller caller,
         string path,
         string? formerPath,
         string? fingerprint,
         CancellationToken cancellation
     )
     {
-        SetSource files = new(environment, reporter);
+        SetSource files = new(caller.Environment, caller.Reporter);
         SetCopy? former = formerPath is null ? null : await files.ReadFormerAsync(formerPath, cancellation);
         FoundSet found = await files.ReadAsync(path, cancellation);
-        _ = await new SetConfirmation(environment, reporter).RequireAsync(former, found.Copy, fingerprint, cancellation);
+        _ = await new SetConfirmation(caller).RequireAsync(former, found.Copy, fingerprint, cancellation);
     }
 
     private static void Report(Reporter reporter, string path, ImmutableArray<NodeProbe> probes)

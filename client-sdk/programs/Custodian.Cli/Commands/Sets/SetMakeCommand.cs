@@ -90,14 +90,15 @@ internal sealed class SetMakeCommand
         );
         CommandBody.Attach(command, environment, (parsed, reporter, _) =>
         {
-            make.Run(parsed, reporter);
+            make.Run(new Caller(parsed, environment, reporter));
             return Task.CompletedTask;
         });
         return command;
     }
 
-    private void Run(ParseResult parsed, Reporter reporter)
+    private void Run(Caller caller)
     {
+        (ParseResult parsed, _, Reporter reporter) = caller;
         string? path = parsed.GetValue(_out);
         string folder = path is null ? Directory.GetCurrentDirectory() : Path.GetDirectoryName(Path.GetFullPath(path))!;
         ImmutableArray<NodeCard> cards = [.. (parsed.GetValue(_cards) ?? []).Select(NodeCard.Read)];
@@ -127,10 +128,7 @@ internal sealed class SetMakeCommand
         bool force = parsed.GetValue(_force);
         string text = json.ToJsonString(s_readable) + "\n";
         reporter.Step(SetFileBuilder.Promise(set, _threshold.Name));
-        foreach (Warning warning in former is null ? [] : SetWarnings.Of(former.ToDraft(), set.ToDraft()))
-        {
-            reporter.Warn(warning.Message, warning.Hint);
-        }
+        SetCommand.Weigh(caller, former is null ? [] : [.. SetWarnings.Of(former.ToDraft(), set.ToDraft())]);
 
         if (path is not null)
         {
@@ -147,7 +145,8 @@ internal sealed class SetMakeCommand
             }
 
             reporter.WarnIfUnsynced(file.Commit(Encoding.UTF8.GetBytes(text)));
-            text = $"wrote {path}; custody set check {path} asks its nodes, custody set fingerprint {path} shows what to compare\n";
+            string word = Wording.Argument(path);
+            text = $"wrote {path}; custody set check {word} asks its nodes, custody set fingerprint {word} shows what to compare\n";
         }
 
         reporter.Result(

@@ -102,7 +102,7 @@ internal static class SheetChangeCommand
                 UserSheetChange[] changes = await ApplyAsync(call, sheets, sheet => change(servers, sheet, key, cancellation));
                 if (key is null && vault is not null && done == Resumed)
                 {
-                    call.Reporter.Warn(
+                    call.Reporter.LeaveUndone(
                         "the sheet may not open your vault yet",
                         "run custody check: it needs your secret, and tells your vault"
                     );
@@ -181,7 +181,11 @@ internal static class SheetChangeCommand
             ? ""
             : $" but {NodeReport.Join(partial.SelectMany(change => change.Missing).Distinct())}, which is enough";
 
-        SheetPassRepair.WarnOfVault(call.Reporter, changes.Select(change => change.VaultError).FirstOrDefault(error => error is not null));
+        if (changes.Select(change => change.VaultError).FirstOrDefault(error => error is not null) is { } silent)
+        {
+            SheetPassRepair.WarnOfVault(call.Reporter, silent);
+            call.Reporter.ExitStatus = ExitCode.Partial;
+        }
         call.Reporter.Result(
             new JsonObject { ["number"] = number, [done] = true },
             $"recovery sheet {number} is {done} at all custodians{rest}\n"

@@ -13,27 +13,18 @@ internal sealed class SheetDialogue(KeyCommandContext call, UserSheetDraft draft
     /// <summary>Whether a person types from the paper, so that nobody needs the page's file afterwards.</summary>
     internal bool IsPrinted { get; } = call.Caller.CanBeAsked;
 
-    /// <summary>Warns unless every custodian will tell the owner of a claim. A person must agree to that.</summary>
-    /// <exception cref="CommandFailedException">The person does not agree.</exception>
-    internal async Task WarnOfSilenceAsync(CancellationToken cancellation)
+    /// <summary>Objects if a claim could do without all custodians that tell the owner of it. If fewer stay silent, it warns.</summary>
+    /// <exception cref="CommandFailedException">The sheet must not be made.</exception>
+    internal async Task CheckNoticesAsync(CancellationToken cancellation)
     {
-        if (draft.NotTelling.IsEmpty)
+        string silent = NodeReport.Join(draft.NotTelling);
+        if (draft.NotTelling.Length >= call.Set.Threshold)
         {
-            return;
+            await call.ObjectAsync([Objections.SilentSheet.About(silent)], cancellation);
         }
-
-        bool lacksAddress = draft.Notices.Servers.Any(server =>
-            server.SendsMail && draft.NotTelling.Any(node => node.Value == server.Name)
-        );
-        call.Reporter.Warn(
-            $"if somebody claims this sheet, you get no message from {NodeReport.Join(draft.NotTelling)}",
-            lacksAddress
-                ? "run custody notices add ADDRESS: then they send you a mail"
-                : "they send no mail; have your system run custody status --check every day"
-        );
-        if (IsPrinted && !Wording.IsYes(await AskAsync("make the sheet anyway? type yes or no: ", cancellation)))
+        else if (!draft.NotTelling.IsEmpty)
         {
-            throw NotConfirmed();
+            call.Reporter.Warn($"if somebody claims this sheet, you get no message from {silent}", "custody notices shows why");
         }
     }
 

@@ -39,7 +39,7 @@ internal sealed class SheetMaking
         HelpName = "ADDRESS",
     };
 
-    private readonly Option<bool> _randomKey = new("--random-key")
+    private readonly Option<bool> _randomKey = new(Objections.RandomKey)
     {
         Description = "the key was not made by custody or the app, but it has 32 random bytes or more, as keys of OpenSSL, SSH and age do",
     };
@@ -106,7 +106,7 @@ internal sealed class SheetMaking
         await using UserSheetDraft draft = await BeginAsync(call, SheetOwner.Servers(call, vault), key, kind, former, cancellation);
         key.Dispose();
         SheetDialogue dialogue = new(call, draft);
-        await dialogue.WarnOfSilenceAsync(cancellation);
+        await dialogue.CheckNoticesAsync(cancellation);
         byte[] html = Encoding.UTF8.GetBytes(page(new PrintedSheet(draft.Code, draft.Kind, draft.Wait, App(call))));
         SheetSummary? made = null;
         try
@@ -142,7 +142,7 @@ internal sealed class SheetMaking
             SheetLabel = call.Parsed.GetValue(_label) ?? await LabelOfAsync(former, servers, key, cancellation),
             KeyIsRandom = call.Parsed.GetValue(_randomKey),
         };
-        RequireRandom(key, options.KeyIsRandom);
+        call.Caller.Object(OfGuessable(key));
         using IDisposable wait = call.Reporter.Wait("your servers");
         return await servers.BeginSheetAsync(key, options, addresses: null, cancellation);
     }
@@ -159,28 +159,16 @@ internal sealed class SheetMaking
             : (await servers.SheetsAsync(key, cancellation)).Sheets.FirstOrDefault(sheet => sheet.Record == former.Record)?.SheetLabel;
 
     /// <summary>With a sheet, each custodian can test guesses at the key (sheets.md section 2).</summary>
-    private void RequireRandom(SecretBytes key, bool isDeclared)
+    private static Objection[] OfGuessable(SecretBytes key)
     {
         using RootSpellings spellings = key.WithBytes(RootSpellings.Of);
         if (spellings.All.Any(spelling => VaultRoots.MadeFor(spelling) is not null))
         {
-            return;
+            return [];
         }
 
-        string? unfit = key.WithBytes(bytes =>
-            NewRoot.PublicContent("", bytes) ?? (KeyFile.Recognise(bytes) == KeyKind.Unknown && PlainText.AreWords(bytes) ? "words" : null)
-        );
-        if (unfit is not null || !isDeclared)
-        {
-            throw new CommandFailedException(
-                ExitCode.Usage,
-                "key_not_random",
-                $"no sheet was made: {(unfit is null ? "custody did not make this key" : $"the key holds {unfit}")}, and a sheet lets each custodian test guesses at it",
-                unfit is null
-                    ? $"if a program such as OpenSSL, SSH or age has made the key at random, add {_randomKey.Name}"
-                    : "a sheet takes only a private key with 32 random bytes or more"
-            );
-        }
+        string? content = key.WithBytes(bytes => NewRoot.PublicContent("", bytes) ?? (NewRoot.AreWords(bytes) ? "words" : null));
+        return [content is null ? Objections.KeyNotRandom : Objections.KeyGuessable.About(content)];
     }
 
     private static Uri? ParseApp(string? text) =>
@@ -213,7 +201,7 @@ internal sealed class SheetMaking
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            reporter.Warn($"{path} has the code, and cannot be removed: {Wording.OfFile(error)}", "delete it yourself");
+            reporter.LeaveUndone($"{path} has the code, and cannot be removed: {Wording.OfFile(error)}", "delete it yourself");
         }
     }
 

@@ -169,8 +169,10 @@ internal sealed class SheetOutput
             );
         }
 
-        return held.Absence is RecordNotFoundException ? $"custody enroll {KeyPath}{tokens}"
-            : hasOwnerKey ? $"custody change-secret --forgotten --key {KeyPath}{tokens}"
-            : $"custody start-over {KeyPath}{tokens}";
+        string command =
+            held.Absence is RecordNotFoundException ? "enroll"
+            : hasOwnerKey ? "change-secret --forgotten --key"
+            : "start-over";
+        return $"custody {command} {Wording.Argument(KeyPath)}{tokens}";
     }
 }

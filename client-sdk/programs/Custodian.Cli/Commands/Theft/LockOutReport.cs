@@ -60,7 +60,7 @@ internal sealed class LockOutReport(KeyCommandContext call)
         if (Servers(safe, LoginsEnded.Unsupported) is { Length: > 0 } early)
         {
             string life = call.Tokens.IsBound ? "usually an hour at custodians, and 12 hours at a vault" : "until its access token expires";
-            call.Reporter.Warn(
+            call.Reporter.LeaveUndone(
                 $"logins cannot be ended at {early}, so a thief's login may last there: {life}",
                 "these servers are too old for that; tell the makers of the app"
             );
@@ -68,7 +68,7 @@ internal sealed class LockOutReport(KeyCommandContext call)
 
         if (Servers(safe, LoginsEnded.Failed) is { Length: > 0 } failed)
         {
-            call.Reporter.Warn($"a thief's login may still work at {failed}: the call to end it failed there");
+            call.Reporter.LeaveUndone($"a thief's login may still work at {failed}: the call to end it failed there");
         }
     }
 }

@@ -29,7 +29,8 @@ internal static class StolenCommand
 
         A script needs tokens from after the change of the password. With --json, the result has key_file, former_key_files, vault, resumed
         and logins. For the vault and each custodian, logins says ended, failed, or unsupported at an old server. If custodians are missing,
-        the failure has logins and sharing_ended. After the errors former_record and logins_not_ended, run it again. To go on after
+        the failure has logins and sharing_ended. After the errors former_record and logins_not_ended, run it again. The exit status is 11
+        if the key is replaced, but a server has not ended the logins, or a sheet of the stolen key is left. To go on after
         other_records, add --remove-others; after former_key_needed, --discard-former-key; after vault_needs_key, --without-vault.
         """;
 
@@ -42,7 +43,7 @@ internal static class StolenCommand
     {
         KeyOptions key = new(isFirst: false);
         Option<string> newKey = new(FirstKey.OptionName) { Description = "where the new key is written, mode 0600", HelpName = "FILE" };
-        Option<bool> removeOthers = new(TheftChoices.RemoveOthersName)
+        Option<bool> removeOthers = new(Objections.RemoveOthers)
         {
             Description = "also destroy other versions of your key that your secret does not open, without asking",
         };
@@ -70,18 +71,13 @@ internal static class StolenCommand
         {
             ParseResult parsed = call.Parsed;
             call.RequireDistinctFiles([newKey], key.File);
-            if (!parsed.GetValue(loginsOnly))
-            {
-                call.WarnOfKeptRecords(hasFormerRecords: true);
-                await call.AllowDepositAsync(cancellation);
-            }
 
             TheftFiles? files = parsed.GetValue(loginsOnly)
                 ? null
                 : new(call, key.IsGiven(parsed.CommandResult) ? key.PathBeside(parsed) : parsed.GetValue(newKey));
             await call.RequireLoginAsync(cancellation);
-            await using VaultForKeyCommand? vault = key.Vaults.IsWaived(parsed) ? null : VaultForKeyCommand.Find(call, access);
-            TheftReport.Prepare(call.Reporter, isVaultUnknown: vault is null && !key.Vaults.IsWaived(parsed));
+            await using VaultForKeyCommand? vault = VaultGuard.IsWaived(call) ? null : VaultForKeyCommand.FindToProtect(call, access);
+            TheftReport.Prepare(call.Reporter, isVaultUnknown: vault is null && !VaultGuard.IsWaived(call));
             await LogInAgainAsync(call, cancellation);
             UserServers servers = new()
             {
@@ -96,7 +92,7 @@ internal static class StolenCommand
             }
 
             bool usesSaved = vault is not null && !access.NamesVault(parsed);
-            TheftChoices choices = new(key, parsed.GetValue(removeOthers), parsed.GetValue(discardFormer), usesSaved);
+            TheftChoices choices = new(key, parsed.GetValue(discardFormer), usesSaved);
             using TheftDialogue dialogue = new(call, choices, files);
             await dialogue.RunAsync(servers, cancellation);
         });

@@ -1,3 +1,4 @@
+using Custodian.Cli.Commands.Enrolment;
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
@@ -15,7 +16,7 @@ namespace Custodian.Cli.Commands.Theft;
 /// </summary>
 internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices, TheftFiles files) : IDisposable
 {
-    private readonly TheftSecrets _secrets = new(call, choices.Key.AllowsWeakSecret(call.Parsed));
+    private readonly TheftSecrets _secrets = new(call);
     private readonly LockOutReport _lockOut = new(call);
     private readonly bool _isKeyGiven = choices.Key.IsGiven(call.Parsed.CommandResult);
 
@@ -28,7 +29,7 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
 
     internal async Task RunAsync(UserServers servers, CancellationToken cancellation)
     {
-        using SecretBytes newKey = _isKeyGiven ? choices.Key.ReadKey(call) : NewKey.Make();
+        using SecretBytes newKey = _isKeyGiven ? choices.Key.ReadUnchecked(call) : NewKey.Make();
         using SecretBytes? root = files.ReadRoot();
 
         // The device saves a MAC of the new key, to recognise it later. The SDK may still append lines to a generated key, so the MAC of
@@ -41,11 +42,11 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
             NewKey = newKey,
             MayExtendNewKey = !_isKeyGiven,
             Enroll = choices.Key.Beside(call.Parsed),
-            LeavesVaultOut = choices.Key.Vaults.IsWaived(call.Parsed),
+            LeavesVaultOut = VaultGuard.IsWaived(call),
             Ask = new NewKeyQuestions
             {
                 Recover = RecoverAsync,
-                Secret = _secrets.AskAsync,
+                Secret = (which, stop) => AskSecretAsync(which, newKey, stop),
                 IsOwnWalk = async (record, stop) => _isResumed = await _secrets.IsPresentNewAsync(record, stop),
                 GiveUpOthers = GiveUpAsync,
                 DeleteSheets = TellOfSheets,
@@ -90,6 +91,11 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
                 );
             }
 
+            if (error is UnsupportedSecretException { IsWeak: true })
+            {
+                throw (Objections.WeakSecret.About(error.Message) with { Outcome = TheftFailures.AfterLockOut }).Refusal();
+            }
+
             if (error is NewKeyException stop)
             {
                 throw TheftFailures.Of(stop, _lockOut.Safe!, hasOthers: _present?.Leftovers.Any(other => other.IsHeld) == true);
@@ -97,6 +103,25 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
 
             throw;
         }
+    }
+
+    /// <summary>
+    /// The SDK asks for the new secret after it has locked the thief out, and before it changes the key. The objections come here, so that
+    /// none of them delays the lock-out.
+    /// </summary>
+    private async Task<ReadOnlyMemory<char>> AskSecretAsync(WhichSecret which, SecretBytes newKey, CancellationToken cancellation)
+    {
+        if (which == WhichSecret.New)
+        {
+            using VaultRoot? root =
+                _isKeyGiven && _steps.Contains(NewKeyStep.AddRoot) ? VaultRoot.Of(choices.Key.NameOf(call.Parsed), newKey) : null;
+            await ObjectAsync(_isKeyGiven ? choices.Key.Inspect(call, newKey) : [], cancellation);
+            await ObjectAsync(root is null ? [] : NewRoot.OfContent(root), cancellation);
+            await ObjectAsync(call.UnconfirmedSet is { } unconfirmed ? [unconfirmed] : [], cancellation);
+            call.WarnOfKeptRecords(hasFormerRecords: true);
+        }
+
+        return await _secrets.AskAsync(which, cancellation);
     }
 
     private async Task<RecoverResult> RecoverAsync(CancellationToken cancellation)
@@ -111,18 +136,19 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
     {
         await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.AdviceBeforeNewSecret, cancellation);
         call.State?.Keep(call.Reporter, recovered);
-        call.State?.Note(call.Environment, recovered);
+        call.Note(recovered);
     }
 
-    /// <exception cref="CommandFailedException">
-    /// The person does not agree to destroy the other records, or a script lacks <c>--remove-others</c>.
-    /// </exception>
+    private Task<bool> ObjectAsync(Objection[] found, CancellationToken cancellation) =>
+        call.ObjectAsync(found.Select(objection => objection with { Outcome = TheftFailures.AfterLockOut }), cancellation);
+
+    /// <exception cref="CommandFailedException">Records with unknown keys would be destroyed, and nobody has accepted that.</exception>
     private async Task<bool> GiveUpAsync(ImmutableArray<LeftoverRecord> others, CancellationToken cancellation)
     {
-        if (!choices.MayRemoveOthers && LeftoverRemoval.Unread(call, others, Present.PrivateKey) is { Length: > 0 } unread)
+        if (LeftoverRemoval.Unread(call, others, Present.PrivateKey) is { Length: > 0 } unread)
         {
-            call.Progress.Pause();
-            await TheftFailures.RequireRemovalAsync(call, unread, cancellation);
+            Objection objection = Objections.OtherRecordsAfterTheft.About(string.Join(", and ", unread.Select(LeftoverReport.Name)));
+            await ObjectAsync([objection with { Details = [new("leftovers", LeftoverReport.ToJson(unread))] }], cancellation);
         }
 
         return true;
@@ -207,7 +233,7 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
     }
 
     /// <summary>
-    /// Checks that a new key from <c>--key</c> is a private key, and differs from the stolen key. With a vault, it also refuses a former or
+    /// Checks that a new key from <c>--key</c> differs from the stolen key. With a vault, it also refuses a former or
     /// new key that was made for the service, because only the app can change those.
     /// </summary>
     private void RequireUsableKey(SecretBytes key, bool isRoot)
@@ -229,7 +255,6 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
             throw TheftFailures.SameKey(name);
         }
 
-        choices.Key.RequirePrivate(call, key);
         if (isRoot)
         {
             using var root = VaultRoot.Of(name, key);
@@ -237,8 +262,6 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
             {
                 throw ServiceOpening.OnlyInTheApp();
             }
-
-            NewRoot.RequireSecret(call.Caller, name, root.Bytes);
         }
     }
 
@@ -268,7 +291,7 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         )
         {
             SavedVault next = key.WithBytes(root => saved.WithRoot(file, root));
-            (next with { NewRootPath = null, IsOwnRoot = false }).Write(StateFolder.Required(environment));
+            (next with { IsOwnRoot = false }).Write(StateFolder.Required(environment));
         }
     }
 

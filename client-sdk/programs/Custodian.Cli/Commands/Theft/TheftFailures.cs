@@ -6,6 +6,9 @@ namespace Custodian.Cli.Commands.Theft;
 /// <summary>The errors of <c>custody stolen</c>, each with a hint on how to continue.</summary>
 internal static class TheftFailures
 {
+    /// <summary>What holds when an objection stops the command.</summary>
+    internal const string AfterLockOut = "the lock-out is done, but your key was not changed";
+
     private const string Again = "run custody stolen again";
     private const string WithoutVault = "--without-vault replaces only the key at your custodians";
 
@@ -46,23 +49,6 @@ internal static class TheftFailures
             ),
             _ => Failures.Of(stop),
         };
-
-    /// <summary>Asks the person to confirm that records are destroyed whose keys are unknown.</summary>
-    /// <exception cref="CommandFailedException">The person does not agree, or cannot be asked.</exception>
-    internal static Task RequireRemovalAsync(KeyCommandContext call, LeftoverRecord[] unread, CancellationToken cancellation)
-    {
-        string kept = $"your custodians also keep {string.Join(", and ", unread.Select(LeftoverReport.Name))}";
-        string danger = "this command must destroy it, and any key in it";
-        string resume = $"if an interrupted custody stolen made it, {Again} with the new secret that you chose then";
-        const string Save = "custody recover FILE, with its secret, saves its key first";
-        string hint = $"{resume}; else {Save}, and {TheftChoices.RemoveOthersName} agrees";
-        return call.Caller.CanBeAsked
-            ? TypedConfirmation.RequireAsync(call.Environment, $"{kept}\n{danger}\n{resume}\n{Save}", "remove", hint, cancellation)
-            : throw new CommandFailedException(ExitCode.Conflict, "other_records", $"your key was not changed: {kept}; {danger}", hint)
-            {
-                Details = [new("leftovers", LeftoverReport.ToJson(unread))],
-            };
-    }
 
     internal static CommandFailedException FormerKeyNeeded(string cause) =>
         new(

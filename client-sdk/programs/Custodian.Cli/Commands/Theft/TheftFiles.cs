@@ -19,7 +19,10 @@ internal sealed class TheftFiles
     internal TheftFiles(KeyCommandContext call, string? named)
     {
         _call = call;
-        _root = call.State is null ? null : SavedKeyFile.Find(call.Environment) ?? SavedVault.Find(call.Environment)?.RootPath;
+        _root =
+            call.State is null && call.SavedVault is null
+                ? null
+                : SavedKeyFile.Find(call.Environment) ?? SavedVault.Find(call.Environment)?.RootPath;
         string path = named ?? Path.Combine(File.Exists(_root) ? Path.GetDirectoryName(_root)! : "", NewName);
 
         // This only tests that the folder is writable, before a secret is typed. The file is never committed, so nothing is overwritten.

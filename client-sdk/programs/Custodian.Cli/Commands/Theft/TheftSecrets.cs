@@ -8,7 +8,7 @@ namespace Custodian.Cli.Commands.Theft;
 /// The secret from before the theft, and the new one. A person is asked for each when it is needed. A script passes the same two lines to
 /// every run.
 /// </summary>
-internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : IDisposable
+internal sealed class TheftSecrets(KeyCommandContext call) : IDisposable
 {
     private const string Unfinished =
         "your custodians keep several versions of your key. If custody stolen was interrupted, type the new secret that you chose then";
@@ -39,7 +39,7 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
             return await session.RecoverAsync(_present.Span, cancellation);
         }
 
-        (SecretText former, SecretText next) = await call.Secrets.AskOldAndNewAsync("secret", "new secret", allowWeak, cancellation);
+        (SecretText former, SecretText next) = await call.Secrets.ReadTwoAsync(cancellation);
         _lines = (Own(former), Own(next));
         try
         {
@@ -62,7 +62,9 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
         {
             WhichSecret.Present => Present,
             WhichSecret.Former => _lines?.Former ?? Own(await call.Secrets.AskAsync("secret from before the theft", cancellation)),
-            _ => _lines?.Next ?? Own(await call.Secrets.AskNewAsync("new secret", allowWeak, cancellation)),
+            _ => _lines is { } lines
+                ? call.Secrets.Accepted(lines.Next, Present)
+                : Own(await call.Secrets.AskNewAsync("new secret", cancellation)),
         };
         return which == WhichSecret.New && secret.FixedTimeEquals(Present)
             ? throw CommandFailedException.Usage(

@@ -174,12 +174,7 @@ internal static class Failures
                 "the owner key is an old one: the secret or the key was changed since, on this or another device",
                 "use the owner key that the last change wrote, or the secret"
             ),
-            UnsupportedSecretException { IsWeak: true } => (
-                ExitCode.Usage,
-                "unsupported_secret",
-                error.Message,
-                "nothing was sent; choose another one, such as five random words. --allow-weak-secret takes this one"
-            ),
+
             UnsupportedSecretException => (ExitCode.Usage, "unsupported_secret", error.Message, "no attempt was spent"),
             TooLittleMemoryException => (
                 ExitCode.Failed,

@@ -91,7 +91,7 @@ internal static class RecordReport
 
         if (!enrolled.IsInEffect)
         {
-            reporter.Warn(
+            reporter.LeaveUndone(
                 "the change is stored, but not active yet",
                 "run custody check with the new secret as soon as the custodians answer"
             );
@@ -105,7 +105,9 @@ internal static class RecordReport
 
         if (!enrolled.StillHoldingOld.IsEmpty)
         {
-            reporter.Warn(
+            Action<string, string> warn =
+                enrolled.StillHoldingOld.Length >= enrolled.Record.Threshold ? reporter.LeaveUndone : reporter.Warn;
+            warn(
                 $"the old version is still kept at {NodeReport.Join(enrolled.StillHoldingOld)}",
                 "the old secret may still work until a custody check has reached them"
             );

@@ -46,6 +46,33 @@ internal static class SheetWarnings
         return true;
     }
 
+    /// <summary>Warns of each sheet on which the owner cannot rely, unless they have stopped it or printed its successor.</summary>
+    /// <returns>Whether there is any.</returns>
+    internal static bool OfUnreliable(Reporter reporter, SheetOverview? overview)
+    {
+        bool mustAct = false;
+        foreach (
+            SheetSummary sheet in SheetReport.Live(overview).Where(sheet => sheet is { State: not SheetState.Stopped, Successor: null })
+        )
+        {
+            string? fault =
+                sheet.CannotBeHeld ? "does not work, because too few custodians have it"
+                : sheet.HoldsKey == false ? "holds another key than your custodians keep"
+                : sheet.ShouldBeReplaced ? "is losing custodians"
+                : null;
+            if (fault is not null)
+            {
+                mustAct = true;
+                reporter.Warn(
+                    $"your recovery sheet {sheet.Number} {fault}",
+                    $"print a new one with custody sheet make sheet.html --like {sheet.Number}; then delete or stop sheet {sheet.Number}"
+                );
+            }
+        }
+
+        return mustAct;
+    }
+
     /// <summary>Warns of sheets whose holder would wait, and then get no vault.</summary>
     internal static void OfMissingPasses(Reporter reporter, IEnumerable<SheetSummary> sheets, VaultException? error) =>
         reporter.Warn(
@@ -70,7 +97,7 @@ internal static class SheetWarnings
 
         if (removal is { Left.IsEmpty: false })
         {
-            reporter.Warn(
+            reporter.LeaveUndone(
                 $"{SheetReport.Names(removal.Left)} may be left at {NodeReport.Join(removal.Missing)}",
                 "when they answer, run custody sheet delete NUMBER --key FILE with the former key, or custody sheet stop NUMBER"
             );

@@ -3,7 +3,7 @@ using Custodian.Cli.Secrets;
 namespace Custodian.Cli.State.Keys;
 
 /// <summary>
-/// The part of the state folder that a command uses. A command with <c>--set</c> has none, and keeps only its own attempts in the folder.
+/// The part of the state folder that a command uses. A command with <c>--set</c> has none.
 /// </summary>
 /// <param name="User">The user who has logged in with <c>custody login</c>, or whom the tokens name; null if they name nobody.</param>
 /// <param name="IsLoggedIn">Whether the tokens come from <c>custody login</c>.</param>
@@ -36,9 +36,6 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
     /// <inheritdoc cref="SavedAccount.OwnerKey"/>
     internal SecretBytes? OwnerKeyOf(RecordId record) => SavedAccount.OwnerKey(Folder, record);
 
-    /// <inheritdoc cref="KeptKey.Is"/>
-    internal Tristate Holds(RecordId record, SecretBytes key) => key.WithBytes(new KeptKey(Folder, record).Is);
-
     /// <summary>The same for a fresh start, which is another account.</summary>
     internal CommandState ForRestart(int number, SetId freshStart) => this with { Set = freshStart, ChosenFreshStart = number };
 
@@ -55,24 +52,6 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
                 $"this device cannot save which key you use: {failure.Message}",
                 $"add --started-over {number ?? 0} to each command"
             );
-        }
-    }
-
-    /// <summary>
-    /// Remembers which key a record holds. If it is the key in use, and no newer record is beside it, compares it with the roots of this
-    /// device's vaults.
-    /// </summary>
-    internal void Note(CommandEnvironment environment, RecoverResult recovered)
-    {
-        (RecordId record, SecretBytes key) = (recovered.Record.Id, recovered.PrivateKey);
-        if (Account is { } account)
-        {
-            new KeptKey(Folder, record).Keep(account, key);
-        }
-
-        if (IsKeyInUse && !recovered.IsOlderRecord)
-        {
-            Roots(environment).NoteKey(record, key);
         }
     }
 

@@ -62,14 +62,16 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
     /// Saves a MAC of the key, unless the MAC would help somebody to guess the key. Without a MAC, commands say that they cannot check the
     /// key.
     /// </summary>
-    internal void Keep(SavedAccount account, SecretBytes key)
+    /// <param name="account">Null if the command has no saved account, as with <c>--set</c>.</param>
+    internal void Keep(SavedAccount? account, SecretBytes key)
     {
         try
         {
             if (key.WithBytes(KeyMac.IsSafeFor))
             {
                 using SecretBytes? ownerKey = OwnerKey();
-                account.KeepMac(record, key.WithBytes(bytes => KeyMac.Of(record, ownerKey, bytes)));
+                string mac = key.WithBytes(bytes => KeyMac.Of(record, account is null ? null : ownerKey, bytes)).ToText();
+                folder.Write($"{account?.Name ?? "accounts/other"}/{record}{MacSuffix}", Encoding.ASCII.GetBytes(mac));
             }
         }
         catch (Exception error) when (error is CommandFailedException or IOException or UnauthorizedAccessException)

@@ -32,9 +32,9 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
         return new RootWatch(environment, set is null ? null : SavedAccount.Last(StateFolder.Required(environment), set.Id, login));
     }
 
-    /// <summary>Notes that the custodians keep this key now.</summary>
+    /// <summary>Notes that the custodians keep this key now, and returns the new comparisons.</summary>
     /// <param name="answer">The saved vault's answer, if the command has asked it.</param>
-    internal void NoteKey(RecordId record, SecretBytes key, VaultKeyrings? answer = null) =>
+    internal RootComparisons NoteKey(RecordId record, SecretBytes key, VaultKeyrings? answer = null) =>
         Keep(
             KnownVault
                 .All(environment)
@@ -63,7 +63,7 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
     /// </summary>
     internal void Forget(VaultId vault) => Keep(Comparisons.Without(vault));
 
-    private void Keep(RootComparisons comparisons)
+    private RootComparisons Keep(RootComparisons comparisons)
     {
         try
         {
@@ -74,5 +74,7 @@ internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? ac
             // A failure to save is ignored. After a change, the old results name a former record, so custody status reports that it cannot
             // check the vault.
         }
+
+        return comparisons;
     }
 }

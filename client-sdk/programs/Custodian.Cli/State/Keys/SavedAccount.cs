@@ -17,7 +17,8 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
     internal const string KeyFileNote = "key-file.txt";
     internal const string RootsNote = "vault-roots.json";
 
-    private string Name => $"accounts/{account}";
+    /// <summary>The account's folder, within the state folder.</summary>
+    internal string Name => $"accounts/{account}";
 
     private string ToldName => $"{Name}/history-told.txt";
 
@@ -122,11 +123,6 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
         using PrivateFile file = folder.Claim($"{Name}/{record}{KeySuffix}");
         _ = OwnerKeyFile.Write(file, ownerKey);
     }
-
-    /// <summary>Keeps the MAC of the key that a record holds.</summary>
-    /// <exception cref="CommandFailedException">It cannot be written.</exception>
-    internal void KeepMac(RecordId record, KeyMac mac) =>
-        folder.Write($"{Name}/{record}{KeptKey.MacSuffix}", Encoding.ASCII.GetBytes(mac.ToText()));
 
     /// <summary>Keeps how the roots of vaults stand to the user's key, unless the file says so already.</summary>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>

@@ -15,10 +15,6 @@ internal sealed record SavedSetup(string Source, SetCopy Current, SetCopy Confir
     /// <summary>The name in the state folder.</summary>
     internal const string FileName = "setup.json";
 
-    /// <summary>How a person confirms the current set.</summary>
-    internal const string HowToConfirm =
-        "get the fingerprint from a custodian whom you had before, and run custody setup --fingerprint TEXT";
-
     internal bool IsConfirmed() => Current.Parse().Set.Digest == Confirmed.Parse().Set.Digest;
 
     /// <summary>The present nodes that nobody has confirmed.</summary>
@@ -38,7 +34,7 @@ internal sealed record SavedSetup(string Source, SetCopy Current, SetCopy Confir
 
         reporter.Warn(
             "the page has your former custodians, because nobody has confirmed the present ones",
-            $"{HowToConfirm}; then print again"
+            $"{Objections.HowToConfirmSet}; then print again"
         );
         return new FoundSet(Source, Confirmed);
     }
@@ -46,6 +42,19 @@ internal sealed record SavedSetup(string Source, SetCopy Current, SetCopy Confir
     /// <summary>Reads it; null if there is none.</summary>
     /// <exception cref="CommandFailedException">The file is damaged or cannot be read.</exception>
     internal static SavedSetup? Find(CommandEnvironment environment) => StateFolder.Of(environment) is { } folder ? Read(folder) : null;
+
+    /// <summary>The name of the saved set; null if there is none, or if the file is damaged.</summary>
+    internal static SetId? SetOf(CommandEnvironment environment)
+    {
+        try
+        {
+            return Find(environment)?.Current.Parse().Set.Id;
+        }
+        catch (Exception damaged) when (damaged is CommandFailedException or CustodianSetException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>Reads it.</summary>
     /// <exception cref="CommandFailedException">There is none, or it is damaged.</exception>

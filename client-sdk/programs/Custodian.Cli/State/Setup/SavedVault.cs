@@ -8,9 +8,8 @@ namespace Custodian.Cli.State.Setup;
 /// <param name="Text">The text of the vault's file.</param>
 /// <param name="Certificates">The text of its <c>ca_file</c>; null if it names none.</param>
 /// <param name="RootPath">The full name of the file with the root, which stays where it is; null to ask the custodians.</param>
-/// <param name="NewRootPath">The same for the secret that the person made to replace it; null if the root is not being changed.</param>
 /// <param name="IsOwnRoot">Whether the person keeps the root themselves, and not with their custodians.</param>
-internal sealed record SavedVault(string Text, string? Certificates, string? RootPath, string? NewRootPath = null, bool IsOwnRoot = false)
+internal sealed record SavedVault(string Text, string? Certificates, string? RootPath, bool IsOwnRoot = false)
 {
     private const string FileName = "vault.json";
 

@@ -6,13 +6,10 @@ namespace Custodian.Cli.State.Setup;
 /// <summary>
 /// The step from a confirmed set to a new one. It asks the former custodians, and the person if these do not agree (sets.md section 2).
 /// </summary>
-internal sealed class SetConfirmation(CommandEnvironment environment, Reporter reporter)
+internal sealed class SetConfirmation(Caller caller)
 {
-    private const string AskCustodian = "a change may be under way: try again in a few days, or ask one of these custodians";
-
-    private const string Overrule =
-        "the former custodians have not agreed to this set. If it is false, its nodes can guess secrets, and take the keys\n"
-        + "go on only if one of these custodians gave you the fingerprint; type yes, or press Enter for no: ";
+    private readonly CommandEnvironment _environment = caller.Environment;
+    private readonly Reporter _reporter = caller.Reporter;
 
     /// <summary>A device can keep a small change unconfirmed, and can keep its former vault and log keys. An app's build cannot.</summary>
     internal bool IsOfDevice { get; init; }
@@ -40,7 +37,7 @@ internal sealed class SetConfirmation(CommandEnvironment environment, Reporter r
         CancellationToken cancellation
     )
     {
-        FingerprintQuestion question = new(environment, found.Fingerprint(), isFirst: confirmed is null, reporter.IsForPerson);
+        FingerprintQuestion question = new(_environment, found.Fingerprint(), isFirst: confirmed is null, _reporter.IsForPerson);
         FingerprintCoverage typed = given is null ? FingerprintCoverage.Nothing : question.Check(given);
         SetVote? vote = confirmed is null ? null : await AskCustodiansAsync(confirmed.Parse().Set, found.Parse().Set, cancellation);
         if (given is null && (confirmed is null || NeedsFingerprint(confirmed, found, vote)))
@@ -48,35 +45,21 @@ internal sealed class SetConfirmation(CommandEnvironment environment, Reporter r
             bool isOnlyLoginInDoubt = confirmed is not null && (vote is null || vote.Result == SetVoteResult.Confirmed);
             if (isOnlyLoginInDoubt)
             {
-                reporter.Warn($"the {CustodianLogin.FileName} beside the set differs from the former one, or one of them is missing");
+                _reporter.Warn($"the {CustodianLogin.FileName} beside the set differs from the former one, or one of them is missing");
             }
 
             typed = await question.RequireAsync(cancellation);
         }
 
-        if (vote?.Result == SetVoteResult.Rejected && reporter.IsForPerson)
-        {
-            await RequireYesAsync(environment, Overrule, AskCustodian, cancellation);
-        }
+        await caller.ObjectAsync(vote?.Result == SetVoteResult.Rejected ? [Objections.SetRejected] : [], cancellation);
 
         if (!IsOfDevice && typed != FingerprintCoverage.All && found.CompanionsOrNone != CompanionFiles.None)
         {
             string files = string.Join(", ", found.CompanionsOrNone.Names);
-            reporter.Warn($"no vote covers {files}", "before you use these files, compare their fingerprint with a custodian");
+            _reporter.Warn($"no vote covers {files}", "before you use these files, compare their fingerprint with a custodian");
         }
 
         return (typed, vote?.Result == SetVoteResult.Confirmed);
-    }
-
-    /// <summary>Asks whether to go on with nodes that are not confirmed. Without a terminal, the command goes on.</summary>
-    /// <exception cref="CommandFailedException">The person does not agree.</exception>
-    internal static async Task RequireYesAsync(CommandEnvironment environment, string question, string hint, CancellationToken cancellation)
-    {
-        using Terminal? terminal = Terminal.TryOpen(environment.TerminalPath);
-        if (terminal is not null && !Wording.IsYes(await terminal.AskAsync(question, cancellation)))
-        {
-            throw new CommandFailedException(ExitCode.Failed, "unconfirmed_set", "nothing was changed", hint);
-        }
     }
 
     private bool NeedsFingerprint(SetCopy confirmed, SetCopy found, SetVote? vote)
@@ -93,15 +76,15 @@ internal sealed class SetConfirmation(CommandEnvironment environment, Reporter r
     {
         if (former.Digest == set.Digest)
         {
-            reporter.Step("these are the same custodians as before");
+            _reporter.Step("these are the same custodians as before");
             return null;
         }
 
-        Show(reporter, former, set);
-        CustodianClientOptions options = new() { TimeProvider = environment.Time };
-        environment.Timeouts.ApplyTo(options);
+        Show(_reporter, former, set);
+        CustodianClientOptions options = new() { TimeProvider = _environment.Time };
+        _environment.Timeouts.ApplyTo(options);
         SetVote vote;
-        using (reporter.Wait("the former custodians"))
+        using (_reporter.Wait("the former custodians"))
         {
             vote = await SetVote.TakeAsync(former, set, options, cancellation);
         }
@@ -121,16 +104,19 @@ internal sealed class SetConfirmation(CommandEnvironment environment, Reporter r
         switch (vote.Result)
         {
             case SetVoteResult.Confirmed:
-                reporter.Step($"the former custodians confirm this set; {votes}");
+                _reporter.Step($"the former custodians confirm this set; {votes}");
                 break;
             case SetVoteResult.Rejected:
-                reporter.Warn($"the former custodians follow another set, so this one may be false; {votes}", AskCustodian);
+                _reporter.Warn(
+                    $"the former custodians follow another set, so this one may be false; {votes}",
+                    Objections.SetRejected.SafeWay
+                );
                 break;
             case SetVoteResult.Unable:
-                reporter.Warn($"the former custodians cannot confirm a set; {votes}", "a fingerprint from one of them confirms it");
+                _reporter.Warn($"the former custodians cannot confirm a set; {votes}", "a fingerprint from one of them confirms it");
                 break;
             default:
-                reporter.Warn($"the former custodians do not confirm this set; {votes}", AskCustodian);
+                _reporter.Warn($"the former custodians do not confirm this set; {votes}", Objections.SetRejected.SafeWay);
                 break;
         }
     }

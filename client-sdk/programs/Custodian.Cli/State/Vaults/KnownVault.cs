@@ -74,6 +74,13 @@ internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores
         return answers.Contains(Tristate.Yes) ? Tristate.Yes : answers.FirstOrDefault(answer => answer == Tristate.Unknown, Tristate.No);
     }
 
+    /// <summary>Whether this device's files show that only a variant of the key's text opens the vault, such as with other line ends.</summary>
+    internal bool OpensOnlyWithOtherSpellingOf(ReadOnlySpan<byte> key)
+    {
+        using var spellings = RootSpellings.Of(key);
+        return spellings.All is [var exact, ..] && LoginsOf(exact) == 0 && spellings.All.Any(root => LoginsOf(root) > 0);
+    }
+
     /// <summary>For how many logins this device knows an account at the vault with exactly this root.</summary>
     internal int LoginsOf(byte[] root) => Stores.Count(store => IsUnder(store, root) == Tristate.Yes);
 

@@ -66,7 +66,7 @@ public sealed class ExtensionTests : IDisposable
         string[] update = ["--from", _desk.Folder["out/1/extension/chromium.zip"], "--out", _desk.Folder["packages"]];
 
         (_, string unasked) = await RunAsync(_desk.Folder[Published]);
-        Assert.Contains("nothing confirms these custodians", unasked, StringComparison.Ordinal);
+
         Assert.Contains("the set acme needs 2 of 2 nodes:\n- node-4 at ", unasked, StringComparison.Ordinal);
         Assert.Equal(ExitCode.Usage, (await RunAsync(_desk.Folder[Published], update)).Item1);
         Assert.False(Directory.Exists(_desk.Folder["packages"]));
@@ -118,7 +118,7 @@ public sealed class ExtensionTests : IDisposable
     {
         await _desk.MustMakeAsync();
         _desk.Set("app", null);
-        await _desk.MustMakeAsync();
+        await _desk.MustMakeAtARiskAsync();
         _desk.Folder.Write("deployment.json", OperatorsDesk.Good);
 
         await _desk.MustMakeAsync();
@@ -141,7 +141,7 @@ public sealed class ExtensionTests : IDisposable
         string[] sources = [_desk.Folder[Published], _desk.Folder[$"{Published}/custodians.json"], "https://app.acme.example/setup"];
         foreach ((int i, string source) in sources.Index())
         {
-            (int status, string said) = await RunAsync(source, "--out", _desk.Folder[$"built-{i}"]);
+            (int status, string said) = await RunAsync(source, "--out", _desk.Folder[$"built-{i}"], "--fingerprint", fingerprint);
 
             Assert.True(status == ExitCode.Done, said);
             Assert.Matches($"(?s){fingerprint}.*address: .https://app.acme.example.*service: .*https://node-4.example:8443", said);

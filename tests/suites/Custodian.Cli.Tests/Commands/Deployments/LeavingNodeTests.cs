@@ -129,10 +129,10 @@ public sealed class LeavingNodeTests : IDisposable
         await _desk.MustMakeAsync();
         _desk.Set("app.service", "{ 'nodes': ['node-5.json'], 'gone': ['node-4'] }");
 
-        await _desk.MustMakeAsync();
+        string refusal = await _desk.MustMakeAtARiskAsync();
 
         Assert.Equal("node-4", Assert.Single(CustodianSet.Parse(_desk.Made("published/service.json")).Gone).Id.Value);
-        Assert.Contains("warning: 1 of 1 nodes are gone at once", _desk.Messages, StringComparison.Ordinal);
+        Assert.Contains("1 of 1 nodes are gone at once", refusal, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -10,15 +10,17 @@ public sealed class NewAddressTests : IDisposable
     public void Dispose() => _desk.Dispose();
 
     [Fact]
-    public async Task Make_NewAddress_WarnsWheneverAFormerOneIsDropped()
+    public async Task Make_NewAddress_ObjectsWheneverAFormerOneIsDropped()
     {
         await _desk.MustMakeAsync();
         await _desk.MustMakeAsync();
         Assert.DoesNotContain("app.acme.example", _desk.Messages, StringComparison.Ordinal);
         _desk.Set("app.address", "'https://vault.acme.example'");
 
-        await _desk.MustMakeAsync();
-        Assert.Matches($"(?s)add their passkeys again.*redirect address https://vault.acme.example/ .*{Lost}.*app.former_addresses", Said);
+        Assert.Matches(
+            $"(?s)add their passkeys again.*redirect address https://vault.acme.example/ .*{Lost}.*app.former_addresses",
+            await _desk.MustMakeAtARiskAsync()
+        );
 
         _desk.Set("app.former_addresses", "['https://APP.acme.example:443/']");
         await _desk.MustMakeAsync();
@@ -26,8 +28,7 @@ public sealed class NewAddressTests : IDisposable
         Assert.Equal(["https://vault.acme.example"], _desk.MadeJson("servers.json")["origins"]!.AsArray().GetValues<string>());
 
         _desk.Set("app", null);
-        await _desk.MustMakeAsync();
-        Assert.Matches($"(?s)https://vault.acme.example no longer leads.*{Lost}", Said);
+        Assert.Matches($"(?s){Lost}.*https://vault.acme.example no longer leads", await _desk.MustMakeAtARiskAsync());
     }
 
     [Fact]

@@ -91,16 +91,36 @@ internal sealed class OperatorsDesk : IDisposable
 
     internal void UseNodes(params int[] nodes) => Set("nodes", $"[{string.Join(',', nodes.Select(i => $"'node-{i}.json'"))}]");
 
-    internal async Task<int> MakeAsync(string output = "out", string app = "custodian-app")
+    internal async Task<int> MakeAsync(string output = "out", string app = "custodian-app", params string[] options)
     {
         using Console console = new();
-        int status = await console.RunAsync("deployment", "make", Folder["deployment.json"], "--out", Folder[output], "--app", Folder[app]);
+        int status = await console.RunAsync([
+            "deployment",
+            "make",
+            Folder["deployment.json"],
+            "--out",
+            Folder[output],
+            "--app",
+            Folder[app],
+            .. options,
+        ]);
         (Messages, Output) = (console.Messages, console.Output);
         return status;
     }
 
     internal async Task MustMakeAsync(string output = "out", string app = "custodian-app") =>
         Assert.True(await MakeAsync(output, app) == ExitCode.Done, Messages);
+
+    /// <summary>Asserts that a run is refused and writes nothing, and that it works with the waiver. Returns the refusal.</summary>
+    internal async Task<string> MustMakeAtARiskAsync()
+    {
+        string[] before = Everything();
+        Assert.Equal(ExitCode.Conflict, await MakeAsync());
+        Assert.Equal(before, Everything());
+        string refusal = Messages;
+        Assert.True(await MakeAsync(options: ["--allow", "risky_change"]) == ExitCode.Done, Messages);
+        return refusal;
+    }
 
     /// <summary>Asserts that the run fails with this text in its message, and writes nothing.</summary>
     internal async Task MustRefuseAsync(string why, string output = "out", string app = "custodian-app")

@@ -164,9 +164,9 @@ public sealed partial class BoundLoginCommandTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task VaultList_AsTheLoginAges_OutlivesTheNodesAndThenLogsInAgain()
+    public async Task VaultCommand_AsTheLoginAges_OutlivesTheNodesAndThenLogsInAgain()
     {
-        string[] list = ["vault", "list", "--root", await _device.EnrolAsync()];
+        string[] list = ["vault", "contact", "--root", await _device.EnrolAsync()];
         _device.Pass(TimeSpan.FromHours(2));
         await _device.DoAsync("", list);
         var withoutRoot = await _device.PersonAsync(list[..2], ("your key: ", Types(Secret, () => Assert.Equal(2, _device.Logins))));
@@ -191,7 +191,7 @@ public sealed partial class BoundLoginCommandTests : IAsyncLifetime
         _device.SetClock(TimeSpan.FromMinutes(minutes));
 
         var nodes = await _device.PersonAsync(["check"]);
-        var vault = await _device.PersonAsync(["vault", "list", "--root", key]);
+        var vault = await _device.PersonAsync(["vault", "contact", "--root", key]);
 
         Assert.Equal((ExitCode.TokenRefused, ExitCode.TokenRefused, 1), (nodes.Status, vault.Status, _device.Logins));
         Assert.Contains("hint: set this device's date", nodes.Messages, StringComparison.Ordinal);
@@ -245,7 +245,7 @@ public sealed partial class BoundLoginCommandTests : IAsyncLifetime
         string key = await _device.EnrolAsync();
         _device.IsSignedOut = true;
 
-        var ran = await _device.PersonAsync(isAtVault ? ["vault", "list", "--root", key] : ["status"]);
+        var ran = await _device.PersonAsync(isAtVault ? ["vault", "contact", "--root", key] : ["status"]);
 
         Assert.Equal(ExitCode.Done, ran.Status);
         Assert.Equal(["login", null, "login"], _device.Provider.Requests.Select(request => request.GetValueOrDefault("prompt")));

@@ -75,7 +75,7 @@ public sealed class LoginTests : IDisposable
 
         Assert.Equal(ExitCode.TokenRefused, logout.Status);
         Assert.True(isKept);
-        Assert.Equal(ExitCode.Done, forgotten.Status);
+        Assert.Equal(ExitCode.Partial, forgotten.Status);
         JsonElement result = JsonElement.Parse(forgotten.Output);
         Assert.False(result.GetProperty("revoked").GetBoolean());
         Assert.Contains("sign out everywhere", result.GetProperty("warnings")[0].GetString(), StringComparison.Ordinal);

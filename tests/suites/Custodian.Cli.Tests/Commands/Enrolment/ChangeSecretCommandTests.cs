@@ -39,7 +39,8 @@ public sealed class ChangeSecretCommandTests : CustodyTests
             "--key",
             Folder["key.pem"],
             "--new-owner-key",
-            Folder["new.key"]
+            Folder["new.key"],
+            "--replace-key"
         );
 
         Assert.Equal((ExitCode.Done, 2), (changed.Status, changed.Result.GetProperty("generation").GetInt32()));
@@ -104,7 +105,7 @@ public sealed class ChangeSecretCommandTests : CustodyTests
         var changed = await RunAsync(
             "another\n",
             "change-secret",
-            ["--owner-key", Folder["owner.key"], "--key", Folder["key.pem"], .. label]
+            ["--owner-key", Folder["owner.key"], "--key", Folder["key.pem"], "--replace-key", .. label]
         );
 
         Assert.Equal(3, changed.Result.GetProperty("max_attempts").GetInt32());
@@ -191,7 +192,7 @@ public sealed class ChangeSecretCommandTests : CustodyTests
 
     /// <summary>With the owner key, nobody knows whether the vault needs the key that these custodians kept.</summary>
     [Fact]
-    public async Task ChangeSecret_OwnerKeyOfAScriptWhereSomebodyHasAVault_WarnsAndGoesOn()
+    public async Task ChangeSecret_OwnerKeyOfAScriptWhereSomebodyHasAVault_IsRefused()
     {
         using TemporaryFolder home = new();
         Custody.Home = home.Path;
@@ -205,11 +206,7 @@ public sealed class ChangeSecretCommandTests : CustodyTests
             ["--owner-key", Folder["owner.key"], "--key", Folder.Write("new.pem", "the new key\n")]
         );
 
-        Assert.Equal(ExitCode.Done, changed.Status);
-        Assert.Contains(
-            "acme-vault does not open with the new key",
-            changed.Result.GetProperty("warnings")[0].GetString(),
-            StringComparison.Ordinal
-        );
+        Assert.Equal(ExitCode.Conflict, changed.Status);
+        Assert.Equal("""["key_unchecked","vault_needs_key"]""", changed.Result.GetProperty("objections").GetRawText());
     }
 }

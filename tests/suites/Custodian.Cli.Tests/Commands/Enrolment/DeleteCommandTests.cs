@@ -74,7 +74,7 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
 
         var deleted = await Device.PersonAsync(["delete"], ("to go on: ", "delete"), ("secret: ", "secret"));
 
-        AssertSays(ExitCode.Done, $"do not answer, so their parts stay: {Nodes[4].Id}", deleted);
+        AssertSays(ExitCode.Partial, $"do not answer, so their parts stay: {Nodes[4].Id}", deleted);
     }
 
     [Fact]
@@ -109,13 +109,17 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
         await (
             how switch
             {
-                "deleted" => phone.ScriptAsync("second\n", [.. s_delete, "--started-over", "1"]),
+                "deleted" => phone.ScriptAsync("second\n", [.. s_delete, "--started-over", "1", "--allow", "only_copy"]),
                 "locked" => phone.ScriptAsync("wrong\n", "check", "--started-over", "1"),
                 _ => phone.ScriptAsync("second\nthird\n", "change-secret", "--key", phone.Key("other"), "--started-over", "1"),
             }
         );
 
-        AssertSays(ExitCode.Conflict, "opens your vault", await Device.ScriptAsync("secret\n", [.. s_delete, "--started-over", "0"]));
+        AssertSays(
+            ExitCode.Conflict,
+            "test-vault needs this key",
+            await Device.ScriptAsync("secret\n", [.. s_delete, "--started-over", "0"])
+        );
     }
 
     /// <summary>The person has made the fresh start because they forgot the first copy's secret.</summary>
@@ -126,7 +130,7 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
     {
         Nodes.Subject = "anna";
         await Device.BeginVaultAsync();
-        await Device.DoAsync("", "sheet", "make", Device.Folder["sheet.html"], "--key", Key, "--random-key");
+        await Device.DoAsync("", "sheet", "make", Device.Folder["sheet.html"], "--key", Key, "--random-key", "--allow", "silent_sheet");
         await Device.DoAsync("second\n", "start-over", Key);
         (string, string)[] answers = [("to go on: ", "no")];
         if (!hasKeyFile)
@@ -135,8 +139,12 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
             answers = [("secret: ", "second"), .. answers];
         }
 
-        AssertSays(ExitCode.Failed, "know that copy's secret", await Device.PersonAsync(s_delete, answers));
-        AssertSays(ExitCode.Done, "recovery sheet 1 may still give the key back", await Device.ScriptAsync("second\n", s_delete));
+        AssertSays(ExitCode.Conflict, "depends on another copy", await Device.PersonAsync(s_delete, answers));
+        AssertSays(
+            ExitCode.Done,
+            "recovery sheet 1 may still give the key back",
+            await Device.ScriptAsync("second\n", [.. s_delete, "--allow", "other_copy"])
+        );
         await Device.DoAsync("secret\n", "check");
     }
 
@@ -151,9 +159,9 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
         await terminal.SeeAsync("to go on: ");
 
         await phone.DoAsync("secret\n", s_delete);
-        terminal.Type("delete\n");
+        terminal.Type("anyway\n");
 
-        AssertSays(ExitCode.Conflict, "this key opens your vault", await deletion.WaitAsync(Patience.Limit));
+        AssertSays(ExitCode.Conflict, "test-vault needs this key", await deletion.WaitAsync(Patience.Limit));
     }
 
     [Fact]
@@ -185,7 +193,7 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
             ("to go on: ", "no")
         );
 
-        AssertSays(ExitCode.Failed, "no other copy is known to hold this key", declined);
+        AssertSays(ExitCode.Conflict, "no other copy is known to hold this key", declined);
         await phone.DoAsync("secret\n", "check");
     }
 
@@ -195,7 +203,7 @@ public sealed class DeleteCommandTests : DeviceWithVaultTests
     private async Task DeleteWithoutTheLastNodeAsync(params string[] options)
     {
         Silence(Nodes[4]);
-        AssertSays(ExitCode.Done, "again on this device", await Device.ScriptAsync("secret\n", [.. s_delete, .. options]));
+        AssertSays(ExitCode.Partial, "again on this device", await Device.ScriptAsync("secret\n", [.. s_delete, .. options]));
         Nodes.Heal();
     }
 }

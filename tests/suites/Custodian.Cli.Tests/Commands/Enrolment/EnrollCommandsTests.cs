@@ -61,7 +61,7 @@ public sealed class EnrollCommandsTests : CustodyTests
     {
         await EnrolAsync();
         Set[4].Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Delete");
-        Assert.Equal(ExitCode.Done, (await RunAsync("secret\n", "delete", "--yes")).Status);
+        Assert.Equal(ExitCode.Partial, (await RunAsync("secret\n", "delete", "--yes")).Status);
 
         var told = await RunAsync("secret\n", command, arguments);
 
@@ -127,7 +127,7 @@ public sealed class EnrollCommandsTests : CustodyTests
     }
 
     [Fact]
-    public async Task Enroll_OwnerKeyCannotBeWrittenAfterwards_IsASuccessWithAWarning()
+    public async Task Enroll_OwnerKeyCannotBeWrittenAfterwards_EndsAsPartlyDone()
     {
         Set[0].Script.Before = (method, _) =>
         {
@@ -141,7 +141,7 @@ public sealed class EnrollCommandsTests : CustodyTests
 
         var enrolled = await RunAsync("secret\n", "enroll", "--key", Folder["key.pem"], "--owner-key", Folder["owner.key"]);
 
-        Assert.Equal(ExitCode.Done, enrolled.Status);
+        Assert.Equal(ExitCode.Partial, enrolled.Status);
         Assert.Equal(JsonValueKind.Null, enrolled.Result.GetProperty("owner_key_file").ValueKind);
         Assert.StartsWith("the owner key is not written", enrolled.Result.GetProperty("warnings")[0].GetString(), StringComparison.Ordinal);
         Assert.Equal("someone else's", await File.ReadAllTextAsync(Folder["owner.key"]));
@@ -160,7 +160,7 @@ public sealed class EnrollCommandsTests : CustodyTests
 
         var replaced = await RunAsync("other\n", "enroll", "--key", Folder["key.pem"], "--replace-pending");
 
-        Assert.Equal((ExitCode.Done, false), (first.Status, first.Result.GetProperty("in_effect").GetBoolean()));
+        Assert.Equal((ExitCode.Partial, false), (first.Status, first.Result.GetProperty("in_effect").GetBoolean()));
         Assert.Contains(
             "the change is stored, but not active yet",
             first.Result.GetProperty("warnings")[0].GetString(),

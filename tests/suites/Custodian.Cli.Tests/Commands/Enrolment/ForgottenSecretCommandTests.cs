@@ -80,7 +80,7 @@ public sealed class ForgottenSecretCommandTests : DeviceWithVaultTests
     {
         await Device.DoAsync("secret\n", "enroll", "--new-key", KeyFile);
         await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", KeyFile);
-        await Device.DoAsync("", "vault", "list");
+        await Device.DoAsync("", "vault", "contact");
     }
 
     private async Task<DeviceWithVault> NewDeviceAsync()

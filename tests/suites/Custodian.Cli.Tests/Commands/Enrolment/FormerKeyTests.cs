@@ -86,7 +86,7 @@ public sealed class FormerKeyTests : IAsyncLifetime
         Assert.DoesNotContain("acme-vault", said, StringComparison.Ordinal);
         Assert.Equal(ExitCode.Conflict, refused.Status);
         Assert.Contains("acme-vault", refused.Messages, StringComparison.Ordinal);
-        await _device.DoAsync("another\n", [.. change, "--without-vault"]);
+        await _device.DoAsync("another\n", [.. change, "--without-vault", "--replace-key"]);
     }
 
     [Fact]

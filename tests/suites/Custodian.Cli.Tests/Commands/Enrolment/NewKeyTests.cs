@@ -39,7 +39,7 @@ public sealed class NewKeyTests : DeviceWithVaultTests
         Assert.DoesNotContain("warning", await Device.DoAsync("secret\n", "check"), StringComparison.Ordinal);
         await Device.DoAsync("secret\n", "delete", "--yes");
         await Device.DoAsync("secret\n", "enroll", "--new-key", Device.Folder["second.pem"]);
-        await Device.DoAsync("", "vault", "list");
+        await Device.DoAsync("", "vault", "contact");
     }
 
     [Fact]

@@ -44,9 +44,8 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
     {
         await Device.BeginVaultAsync();
         Device.ForgetMarks();
-
         await Device.DoAsync("", "vault", "list");
-        AssertSays(ExitCode.Done, "cannot tell whether", await StatusAsync());
+        AssertSays(ExitCode.NeedsYou, "cannot tell whether", await StatusAsync());
         await Device.DoAsync("secret\n", "check");
         AssertSays(ExitCode.Done, Kept, await StatusAsync());
     }
@@ -80,7 +79,7 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
 
         var refused = await Device.ScriptAsync("secret\nanother\n", "change-secret", "--key", Device.Key("other"));
 
-        AssertSays(ExitCode.Conflict, "custody vault change-root", refused);
+        AssertSays(ExitCode.TokenRefused, "may need the key", refused);
         await Device.DoAsync("secret\nanother\n", "change-secret", "--key", key);
         Device.HasVaultToken = true;
         await Device.DoAsync("another\nthird\n", "change-secret", "--key", Device.Key("other"));
@@ -96,23 +95,22 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
 
         var refused = await laptop.ScriptAsync("secret\nanother\n", "change-secret", "--key", other);
 
-        AssertSays(ExitCode.Conflict, "the present key opens your vault", refused);
+        AssertSays(ExitCode.Conflict, "test-vault needs the present key", refused);
     }
 
-    /// <summary>A business may have a root of its own, and change only the secret of another key.</summary>
     [Fact]
-    public async Task ChangeSecret_OwnerKeyAndStateOfAnEarlierVersion_StopsAPersonAndWarnsAScriptThatCannotAskTheVault()
+    public async Task ChangeSecret_OwnerKeyAndNoMacOfTheKey_StopsAPersonAndAScriptWithOrWithoutTheVaultsAnswer()
     {
         await Device.BeginVaultAsync();
         await Device.DoAsync("secret\n", "recover", Device.Folder["back.pem"], "--owner-key", Device.Folder["owner"]);
         Device.ForgetMarks();
-        string[] change = ["change-secret", "--owner-key", Device.Folder["owner"], "--key", Device.Key("other")];
+        string[] change = ["change-secret", "--owner-key", Device.Folder["owner"], "--key", Device.Key("other"), "--replace-key"];
 
-        AssertSays(ExitCode.Conflict, "may open your vault", await Device.PersonAsync(change));
-        AssertSays(ExitCode.Conflict, "may open your vault", await Device.ScriptAsync("another\n", change));
+        AssertSays(ExitCode.Conflict, "test-vault may need", await Device.PersonAsync(change));
+        AssertSays(ExitCode.Conflict, "test-vault may need", await Device.ScriptAsync("another\n", change));
         Device.HasVaultToken = false;
-        AssertSays(ExitCode.Conflict, "does not open with the new key", await Device.PersonAsync(change));
-        AssertSays(ExitCode.Done, "does not open with the new key", await Device.ScriptAsync("another\n", change));
+        AssertSays(ExitCode.TokenRefused, "test-vault may need", await Device.PersonAsync(change));
+        AssertSays(ExitCode.TokenRefused, "test-vault may need", await Device.ScriptAsync("another\n", change));
     }
 
     [Fact]
@@ -120,7 +118,7 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
     {
         await Device.BeginVaultAsync();
 
-        AssertSays(ExitCode.Conflict, "opens your vault test-vault", await Device.ScriptAsync("secret\n", "delete", "--yes"));
+        AssertSays(ExitCode.Conflict, "your vault test-vault needs", await Device.ScriptAsync("secret\n", "delete", "--yes"));
         await Device.DoAsync("secret\n", "delete", "--yes", "--without-vault");
     }
 
@@ -131,17 +129,18 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
 
         var refused = await laptop.ScriptAsync("secret\n", "delete", "--yes");
 
-        AssertSays(ExitCode.Conflict, "nothing was changed: this key opens your vault", refused);
+        AssertSays(ExitCode.Conflict, "nothing was changed: your vault test-vault needs this key", refused);
         Assert.DoesNotContain("if this key opens", refused.Messages, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Delete_DeviceHasNoTokenForTheVault_WarnsAndGoesOn()
+    public async Task Delete_DeviceHasNoTokenForTheVault_IsRefused()
     {
         await using DeviceWithVault laptop = await NewDeviceAsync();
         laptop.HasVaultToken = false;
 
-        AssertSays(ExitCode.Done, "has no token for your vault", await laptop.ScriptAsync("secret\n", "delete", "--yes"));
+        AssertSays(ExitCode.TokenRefused, "add --without-vault", await laptop.ScriptAsync("secret\n", "delete", "--yes"));
+        await laptop.DoAsync("secret\n", "check");
     }
 
     [Theory]
@@ -163,7 +162,7 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
         Assert.NotEqual(ExitCode.Done, silent.Status);
         Assert.Contains("your vault test-vault", silent.Messages, StringComparison.Ordinal);
         await Device.DoAsync("secret\n", "check");
-        await laptop.DoAsync(secrets, [.. command, "--without-vault"]);
+        await laptop.DoAsync(secrets, [.. command, "--without-vault", .. command[0] == "delete" ? [] : (string[])["--replace-key"]]);
     }
 
     /// <summary>The first device's notes say that the custodians' key does not open the vault.</summary>
@@ -174,7 +173,7 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
     {
         await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
         await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Device.Key("own"), "--own-root");
-        await Device.DoAsync("", "vault", "list");
+        await Device.DoAsync("", "vault", "contact");
         using (VaultClient app = await VaultClient.OpenAsync(File.ReadAllBytes(Device.Key("own")), Device.Vault.OptionsFor("anna")))
         {
             await app.ChangeRootAsync(File.ReadAllBytes(Device.Key("private")));
@@ -183,7 +182,7 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
 
         var refused = await Device.ScriptAsync(secrets, command == "delete" ? [command, "--yes"] : [command, "--key", Device.Key("other")]);
 
-        AssertSays(ExitCode.Conflict, "opens your vault test-vault", refused);
+        AssertSays(ExitCode.Conflict, "your vault test-vault needs", refused);
     }
 
     [Fact]
@@ -234,7 +233,7 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
     [Theory]
     [InlineData("enroll")]
     [InlineData("start-over")]
-    public async Task Enrolment_OfAKeyThatDoesNotOpenTheVault_StopsAPersonAndWarnsAScript(string command)
+    public async Task Enrolment_OfAKeyThatDoesNotOpenTheVault_StopsAPersonAndAScript(string command)
     {
         await Device.BeginVaultAsync();
         if (command == "enroll")
@@ -245,7 +244,8 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
         string[] enrol = [command, Device.Key("other")];
 
         AssertSays(ExitCode.Conflict, "does not open with this key", await Device.PersonAsync(enrol));
-        AssertSays(ExitCode.Done, "does not open with this key", await Device.ScriptAsync("another\n", enrol));
+        AssertSays(ExitCode.Conflict, "does not open with this key", await Device.ScriptAsync("another\n", enrol));
+        await Device.DoAsync("another\n", [.. enrol, "--without-vault", "--allow", "not_the_kept_key"]);
         Assert.Equal(ExitCode.NeedsYou, (await StatusAsync()).Status);
     }
 
@@ -265,7 +265,7 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
     }
 
     [Fact]
-    public async Task Finish_ScriptWithStateOfAnEarlierVersion_DoesAsThatVersionAndWarns()
+    public async Task Finish_ScriptWithoutAMacOfTheKey_NeedsTheSecret()
     {
         await Device.BeginVaultAsync();
         string next = Device.Key("new");
@@ -273,13 +273,12 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
         Device.ForgetMarks();
         string[] finish = ["vault", "change-root", "--finish"];
 
-        AssertSays(ExitCode.Usage, "the file that you made", await Device.ScriptAsync("", [.. finish, next]));
-        string copy = Device.Folder.Write("copy.pem", SampleKey.Of("new"));
-        AssertSays(ExitCode.Done, "cannot check whether", await Device.ScriptAsync("", [.. finish, copy]));
+        AssertSays(ExitCode.Conflict, "cannot check whether", await Device.ScriptAsync("", [.. finish, next]));
+        AssertSays(ExitCode.Conflict, "do not keep the key", await Device.ScriptAsync("secret\n", [.. finish, next]));
     }
 
     [Fact]
-    public async Task Finish_CustodiansDoNotAnswer_GoesByTheLastKeyThatThisDeviceSaw()
+    public async Task Finish_CustodiansDoNotAnswer_IsRefused()
     {
         await Device.BeginVaultAsync();
         await Device.DoAsync("", "vault", "change-root", Device.Key("new"));
@@ -293,7 +292,7 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
             Device.Folder.Write("copy.pem", SampleKey.Of("new"))
         );
 
-        AssertSays(ExitCode.Conflict, "do not keep the key", refused);
+        AssertSays(ExitCode.Conflict, "cannot check whether", refused);
     }
 
     [Fact]

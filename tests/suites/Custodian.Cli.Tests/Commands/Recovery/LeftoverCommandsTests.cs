@@ -63,9 +63,10 @@ public sealed class LeftoverCommandsTests : DeviceWithVaultTests
         (string, string)[] secrets = [("old secret: ", "new"), .. NewSecret];
 
         AssertSays(ExitCode.Conflict, "custody change-secret --key FILE", await Device.ScriptAsync("new\nnewest\n", "change-secret"));
-        AssertSays(ExitCode.Failed, "destroys it", await Device.PersonAsync(change, [.. secrets, ("to go on: ", "no")]));
+        AssertSays(ExitCode.Conflict, "would also destroy", await Device.PersonAsync(change, [.. secrets, ("to go on: ", "no")]));
         Assert.Equal(ExitCode.NeedsYou, (await StatusAsync()).Status);
-        AssertSays(ExitCode.Done, "also destroys an older version", await Device.ScriptAsync("new\nnewest\n", change));
+        AssertSays(ExitCode.Conflict, "also destroy an older version", await Device.ScriptAsync("new\nnewest\n", change));
+        await Device.DoAsync("new\nnewest\n", [.. change, "--allow", "other_records"]);
         Assert.Equal(ExitCode.Done, (await StatusAsync()).Status);
     }
 
@@ -101,7 +102,7 @@ public sealed class LeftoverCommandsTests : DeviceWithVaultTests
         AssertSays(ExitCode.Done, "no longer opens your vault", await Device.PersonAsync(["check"], ("secret: ", "new")));
         var refused = await Device.ScriptAsync("new\nnew\n", "change-secret", "--key", Device.Key("new"));
 
-        AssertSays(ExitCode.Conflict, "may open your vault test-vault, and the new key does not", refused);
+        AssertSays(ExitCode.Conflict, "your vault test-vault may need the present key", refused);
     }
 
     [Fact]
@@ -110,7 +111,7 @@ public sealed class LeftoverCommandsTests : DeviceWithVaultTests
         await CutOffAsync();
         await Device.DoAsync("", "vault", "setup", Device.VaultFile);
 
-        var refused = await Device.PersonAsync(["vault", "list"], ("secret of your key: ", "secret"));
+        var refused = await Device.PersonAsync(["vault", "contact"], ("secret of your key: ", "secret"));
 
         AssertSays(ExitCode.Conflict, "use your latest secret", refused);
     }

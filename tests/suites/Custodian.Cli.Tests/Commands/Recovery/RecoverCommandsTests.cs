@@ -20,9 +20,8 @@ public sealed class RecoverCommandsTests : CustodyTests
         Assert.Equal(["back.pem", "key.pem", "set.json"], Folder.Names());
     }
 
-    /// <summary>A script with <c>--set</c> gets no file that it did not name: private keys would pile up there.</summary>
     [Fact]
-    public async Task Recover_ForceOfAScript_LeavesNoFormerKey()
+    public async Task Recover_ForceOfAScriptWithASet_KeepsTheFormerKey()
     {
         await EnrolAsync();
         string file = Folder.Write("back.pem", "the key of somebody else\n");
@@ -31,7 +30,7 @@ public sealed class RecoverCommandsTests : CustodyTests
 
         Assert.Equal(ExitCode.Done, recovered.Status);
         Assert.Equal("the private key\n", await File.ReadAllTextAsync(file));
-        Assert.Equal(["back.pem", "key.pem", "set.json"], Folder.Names());
+        Assert.Equal("the key of somebody else\n", await File.ReadAllTextAsync($"{file}.2"));
     }
 
     [Fact]

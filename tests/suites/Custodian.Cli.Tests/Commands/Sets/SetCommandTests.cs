@@ -130,7 +130,11 @@ public sealed class SetCommandTests : IDisposable
         string[] cards = Cards(after);
         await _console.RunAsync(["set", "make", "--out", Out, .. cards[..before]]);
 
-        await ChangeSetAsync([.. Enumerable.Range(1, gone).SelectMany(i => new[] { "--gone", $"node-{i}" }), .. cards[before..]]);
+        string[] change = [.. Enumerable.Range(1, gone).SelectMany(i => new[] { "--gone", $"node-{i}" }), .. cards[before..]];
+        int status = await _console.RunAsync(["set", "make", "--from", Out, .. change]);
+        await ChangeSetAsync([.. change, "--allow", "risky_change"]);
+
+        Assert.Equal(manyGone ? ExitCode.Conflict : ExitCode.Done, status);
 
         Assert.Equal(gone, CustodianSet.Load(Out).Gone.Length);
         Assert.Equal((manyGone, manyNew), (Warned("nodes are gone at once"), Warned("too many nodes are new at once")));
@@ -181,14 +185,13 @@ public sealed class SetCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Make_SuccessorRunsAnotherNode_Warns()
+    public async Task Make_SuccessorRunsAnotherNode_IsRefused()
     {
         string[] cards = Cards(5);
         await _console.RunAsync(["set", "make", "--out", Out, .. cards]);
         Change(cards[0], card => card["node"]!["operator"] = "operator-2");
 
-        await ChangeSetAsync(cards[0]);
-
+        Assert.Equal(ExitCode.Conflict, await _console.RunAsync("set", "make", "--from", Out, cards[0]));
         Assert.True(Warned("node-1 passes from operator-1 to operator-2, who runs another node of the set"));
     }
 

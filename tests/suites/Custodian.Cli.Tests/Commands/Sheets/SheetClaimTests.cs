@@ -120,6 +120,8 @@ public sealed class SheetClaimTests : DeviceWithSheetsTests
             Device.Custodians.Folder["set.json"],
             "--key",
             Device.Key("foreign"),
+            "--allow",
+            "silent_sheet",
             "--random-key",
             "--wait",
             "1d"

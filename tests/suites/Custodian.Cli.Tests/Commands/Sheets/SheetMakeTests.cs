@@ -103,14 +103,12 @@ public sealed class SheetMakeTests : DeviceWithSheetsTests
     }
 
     [Fact]
-    public async Task Make_ACustodianSendsNoMail_AsksAPersonAndWarnsAScript()
+    public async Task Make_FewerCustodiansSendNoMailThanAClaimNeeds_OnlyWarns()
     {
         await BeginAsync();
         Nodes[1].Notices.SendsMail = false;
         string warning = $"you get no message from {Nodes[1].Id}\n";
 
-        AssertSays(ExitCode.Failed, warning, await Device.PersonAsync(["sheet", "make", PageFile], ("type yes or no: ", "no")));
-        Assert.False(File.Exists(PageFile));
         AssertSays(ExitCode.Done, warning, await Device.ScriptAsync("", "sheet", "make", PageFile));
     }
 
@@ -120,6 +118,7 @@ public sealed class SheetMakeTests : DeviceWithSheetsTests
         string key = Device.Key("private");
         string words = Device.Folder.Write("words.txt", "correct horse battery staple and some more words");
         await Device.DoAsync("secret\n", "enroll", key);
+        await Device.DoAsync("", "notices", "add", "anna@example.com");
 
         AssertSays(ExitCode.Usage, "add --random-key", await Device.ScriptAsync("", "sheet", "make", PageFile, "--key", key));
         AssertSays(ExitCode.Usage, "holds words", await Device.ScriptAsync("", "sheet", "make", PageFile, "--key", words, "--random-key"));

@@ -93,7 +93,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
         await using DeviceWithVault other = await Device.AnotherAsync();
         await other.DoAsync("", "vault", "setup", other.VaultFile);
 
-        AssertSays(ExitCode.Done, "may not open your vault yet", await other.ScriptAsync("", "sheet", "resume", "1"));
+        AssertSays(ExitCode.Partial, "may not open your vault yet", await other.ScriptAsync("", "sheet", "resume", "1"));
         Device.Vault.Script.LacksPasses = true;
         var listed = await Device.ScriptAsync("", "sheet", "list");
         AssertSays(ExitCode.Done, "your recovery sheet 1 would give your key, but not open your vault: the vault is too old", listed);
@@ -114,7 +114,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
         await MakeAsync();
         await Device.DoAsync("", "sheet", "stop", "1");
         Device.Vault.Script.LacksPasses = true;
-        await Device.DoAsync("", "sheet", "resume", "1");
+        AssertSays(ExitCode.Partial, "is resumed", await Device.ScriptAsync("", "sheet", "resume", "1"));
 
         AssertSays(ExitCode.Done, "sheet 1 would give your key, but not open your vault", await Device.ScriptAsync("secret\n", "check"));
         Device.Vault.Script.Accepts = _ => false;

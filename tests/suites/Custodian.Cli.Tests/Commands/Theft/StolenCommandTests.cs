@@ -60,7 +60,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Device.Folder["private.pem"]);
         Device.Custodians.Set[4].Script.Before = (_, _) => throw RefusedCall.Because(RefusalReason.InvalidRequest);
 
-        AssertSays(ExitCode.Done, "may be left at node-5", await Device.ScriptAsync(TheftStory.Secrets, "stolen", "--allow-missing"));
+        AssertSays(ExitCode.Partial, "may be left at node-5", await Device.ScriptAsync(TheftStory.Secrets, "stolen", "--allow-missing"));
 
         Assert.True(File.Exists(Device.Folder["new-key.pem"]));
         Device.Custodians.Set.Heal();
@@ -105,12 +105,12 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     }
 
     [Fact]
-    public async Task List_WithTheKeyFromTheCustodians_KeepsTheOwnerKeyInTheVault()
+    public async Task Vault_WithTheKeyFromTheCustodians_KeepsTheOwnerKeyInTheVault()
     {
         await Device.DoAsync("secret\n", "enroll", "--new-key", Device.Folder["private.pem"]);
         await Device.DoAsync("", "vault", "setup", Device.VaultFile);
 
-        await Device.DoAsync("secret\n", "vault", "list");
+        await Device.DoAsync("secret\n", "vault", "contact");
 
         using SecretBytes root = new(await File.ReadAllBytesAsync(Device.Folder["private.pem"]));
         UserServers app = new() { Custodians = Device.Custodians.Set.NewClient(), Vault = Device.Vault.OptionsFor("anna") };
@@ -200,7 +200,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         AssertSays(
             ExitCode.Done,
             "new.pem.2",
-            await next.PersonAsync(command, [("secret: ", "secret"), ("to go on: ", "remove"), .. NewSecret])
+            await next.PersonAsync(command, [("secret: ", "secret"), ("to go on: ", "anyway"), .. NewSecret])
         );
 
         await theft.AssertOverAsync(next);

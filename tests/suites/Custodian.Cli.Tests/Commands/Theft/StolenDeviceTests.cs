@@ -222,7 +222,7 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime
         Assert.Equal(ExitCode.Conflict, refused.Status);
         string[] same = ["change-secret", "--key", _home.Folder["private.pem"], "--owner-key", owners[0], "--new-owner-key", owners[1]];
         await DoAsync("the new secret\n", same);
-        await DoAsync("the new secret\n", [.. change, owners[1], "--without-vault"]);
+        await DoAsync("the new secret\n", [.. change, owners[1], "--without-vault", "--replace-key"]);
     }
 
     /// <summary>The device with the vault and its key may be the one that was lost.</summary>
@@ -240,7 +240,7 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime
 
         Assert.Equal(ExitCode.Done, changed.Status);
         Assert.Contains($"the former one is in {next}.2", changed.Messages, StringComparison.Ordinal);
-        await DoAsync("", "vault", "setup", _home.Folder["vault.json"], "--root", $"{next}.2");
+        await DoAsync("", "vault", "setup", _home.Folder["vault.json"], "--root", $"{next}.2", "--allow", "root_not_kept");
         Assert.Equal("1990-04-17\n", await DoAsync("", "vault", "get", "Date of birth"));
 
         var recovered = await RunAsync("the new secret\n", ["recover", _home.Folder["recovered.pem"]]);

@@ -129,7 +129,7 @@ public sealed class VaultCommandsTests : CustodyVaultTests
         await PutBirthAsync();
         string[] before = States();
 
-        await shop.DoAsync("list");
+        await shop.DoAsync("contact");
 
         Assert.Equal(2, States().Length);
         Assert.Subset(States().ToHashSet(), before.ToHashSet());
@@ -146,7 +146,8 @@ public sealed class VaultCommandsTests : CustodyVaultTests
         using CustodyWithVault other = new(_vault.OptionsFor("anna.private"), "anna.private", _anna.Folder["state"]);
         other.Folder.Write("root.key", await File.ReadAllTextAsync(_anna.Folder["root.key"]));
 
-        Assert.Contains(warning, (await other.SayAsync(["list"])).Messages, StringComparison.Ordinal);
+        Assert.Contains("log in as the same user", (await other.SayAsync(["list"])).Messages, StringComparison.Ordinal);
+        Assert.Contains(warning, (await other.SayAsync(["contact"])).Messages, StringComparison.Ordinal);
         Assert.DoesNotContain(warning, (await _anna.SayAsync(["list"])).Messages, StringComparison.Ordinal);
     }
 
@@ -224,15 +225,15 @@ public sealed class VaultCommandsTests : CustodyVaultTests
     }
 
     [Fact]
-    public async Task ChangeRoot_FinishedWithTheRecoveredKey_LetsOnlyThatOneOpen()
+    public async Task ChangeRoot_FinishedWithTheNewKey_LetsOnlyThatOneOpen()
     {
         await PutBirthAsync();
         string next = _anna.Folder.Write("new.key", new string('n', 32));
         await _anna.DoAsync("change-root", next);
         string other = _anna.Folder.Write("other.key", new string('o', 32));
-        Assert.Equal(2, (await _anna.SayAsync(["change-root", "--finish", other])).Status);
+        Assert.Equal(2, (await _anna.SayAsync(["change-root", "--finish", other, "--own-root"])).Status);
         await _anna.DoAsync("list");
-        await _anna.DoAsync("change-root", "--finish", next, "--stolen");
+        await _anna.DoAsync("change-root", "--finish", next, "--stolen", "--own-root");
         Assert.Equal(2, (await _anna.SayAsync(["list"])).Status);
         _anna.Folder.Write("root.key", await File.ReadAllTextAsync(next));
         Assert.Equal(Birth, (await _anna.DoAsync("get", "Date of birth")).GetProperty("text").GetString());
@@ -244,7 +245,8 @@ public sealed class VaultCommandsTests : CustodyVaultTests
         await PutBirthAsync();
         Assert.Equal(2, (await _anna.SayAsync(["delete"])).Status);
         Assert.Equal(1, (await _anna.DoAsync("delete", "--yes")).GetProperty("deleted").GetInt32());
-        Assert.Empty((await _anna.DoAsync("list")).GetProperty("items").EnumerateArray());
+
+        Assert.Equal(7, (await _anna.SayAsync(["list"])).Status);
     }
 
     /// <summary>A new device needs only the login and the user's secret.</summary>

@@ -121,14 +121,6 @@ public sealed class FailuresTests
     }
 
     [Fact]
-    public void Of_WeakSecret_SaysHowToTakeItAnyway() =>
-        Assert.Contains(
-            "--allow-weak-secret",
-            Failures.Of(new UnsupportedSecretException(SecretProblem.Sequence)).Hint,
-            StringComparison.Ordinal
-        );
-
-    [Fact]
     public void Of_WrongSecretThatIsNotCertain_DoesNotBlameTheUserAlone() =>
         Assert.StartsWith(
             "wrong secret, or a custodian answered falsely",

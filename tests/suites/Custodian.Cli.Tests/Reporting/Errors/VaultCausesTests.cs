@@ -29,7 +29,7 @@ public sealed class VaultCausesTests : CustodyVaultTests
     [Trait("Stage", "client")]
     public async Task Put_FolderForUploadsCannotBeMade_NamesIt()
     {
-        await _anna.DoAsync("list");
+        await _anna.DoAsync("contact");
         string uploads = _anna.Folder.Write("state/custody/vaults/test-vault.uploads", "a file in its place");
 
         await AssertFailsAsync(_anna, ["put", _anna.Folder.Write("scan.pdf", "a page")], 1, $"cannot be kept in {uploads}", "hint: ");

@@ -21,7 +21,7 @@ public sealed class InterruptedChangeCommandsTests : CustodyTests
 
     [Theory]
     [InlineData("new\n", "check")]
-    [InlineData("new\n", "delete", "--yes")]
+    [InlineData("new\n", "delete", "--yes", "--allow", "other_records")]
     [InlineData("new\nnewest\n", "change-secret")]
     public async Task Command_NewSecretIsDelayed_SaysWhenEachSecretCanBeTried(string input, string command, params string[] arguments)
     {

@@ -23,13 +23,13 @@ public sealed class KeyMacTests : DeviceWithVaultTests
     }
 
     [Fact]
-    public async Task OwnerKey_AnotherKey_StopsAPersonAndWarnsAScript()
+    public async Task OwnerKey_AnotherKey_StopsAPersonAndAScript()
     {
         await Device.DoAsync("secret\n", "enroll", Device.Key("private"), "--owner-key", Device.Folder["owner"]);
         string[] change = ["change-secret", "--owner-key", Device.Folder["owner"], "--key", Device.Key("other")];
 
         AssertSays(ExitCode.Conflict, "add --replace-key", await Device.PersonAsync(change));
-        AssertSays(ExitCode.Done, "is not the key that your custodians keep", await Device.ScriptAsync("another\n", change));
+        AssertSays(ExitCode.Conflict, "is not the key that your custodians keep", await Device.ScriptAsync("another\n", change));
     }
 
     [Theory]
@@ -45,9 +45,9 @@ public sealed class KeyMacTests : DeviceWithVaultTests
             await File.WriteAllTextAsync(file, mark);
         }
 
-        var changed = await Device.PersonAsync(["change-secret", "--forgotten", "--key", Device.Key("private")], s_forgotten);
+        var refused = await Device.PersonAsync(["change-secret", "--forgotten", "--key", Device.Key("private")]);
 
-        AssertSays(ExitCode.Done, "cannot check whether", changed);
+        AssertSays(ExitCode.Conflict, "cannot check whether", refused);
     }
 
     [Fact]

@@ -16,14 +16,15 @@ public sealed class RememberedFilesTests : DeviceWithVaultTests
 
         AssertSays(ExitCode.Done, "does not remember it", setup);
         Assert.DoesNotContain("/dev/fd", SavedVault, StringComparison.Ordinal);
-        AssertSays(ExitCode.Conflict, "no vault was begun", await Device.ScriptAsync("secret\n", "vault", "list"));
-        Assert.Equal(ExitCode.Done, (await WithPipeAsync(SampleKey.Of("own"), "vault", "list", "--root")).Status);
+        AssertSays(ExitCode.Conflict, "no vault was begun", await Device.ScriptAsync("secret\n", "vault", "contact"));
+        Assert.Equal(ExitCode.Done, (await WithPipeAsync(SampleKey.Of("own"), "vault", "contact", "--root")).Status);
     }
 
     [Fact]
     public async Task ChangeRoot_FromAPipe_RemembersNoPath()
     {
         await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--own-root", "--root", Device.Key("own"));
+        await Device.DoAsync("", "vault", "contact");
 
         Assert.Equal(ExitCode.Done, (await WithPipeAsync(SampleKey.Of("new"), "vault", "change-root")).Status);
         Assert.DoesNotContain("/dev/fd", SavedVault, StringComparison.Ordinal);
@@ -38,20 +39,20 @@ public sealed class RememberedFilesTests : DeviceWithVaultTests
     }
 
     [Fact]
-    public async Task List_RootsFileWasReplacedSinceTheSetup_BeginsNoVault()
+    public async Task Contact_RootsFileWasReplacedSinceTheSetup_BeginsNoVault()
     {
         await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--own-root", "--root", Device.Key("own"));
         File.Move(Device.Key("other"), Device.Folder["own.pem"], overwrite: true);
 
-        AssertSays(ExitCode.Conflict, "no vault was begun", await Device.ScriptAsync("", "vault", "list"));
+        AssertSays(ExitCode.Conflict, "no vault was begun", await Device.ScriptAsync("", "vault", "contact"));
 
         _ = Device.Key("own");
-        await Device.DoAsync("", "vault", "list");
+        await Device.DoAsync("", "vault", "contact");
     }
 
     /// <summary>Version 1.4 has saved such a path, or sudo has closed the pipe.</summary>
     [Fact]
-    public async Task List_RootIsADescriptorOfTheProgramItself_BeginsNoVault()
+    public async Task Contact_RootIsADescriptorOfTheProgramItself_BeginsNoVault()
     {
         using var library = File.OpenHandle(Device.Key("library"));
         string path = $"/dev/fd/{library.DangerousGetHandle()}";
@@ -59,7 +60,7 @@ public sealed class RememberedFilesTests : DeviceWithVaultTests
         AssertSays(
             ExitCode.Usage,
             "does not exist",
-            await Device.ScriptAsync("", "vault", "list", "--vault", Device.VaultFile, "--root", path)
+            await Device.ScriptAsync("", "vault", "contact", "--vault", Device.VaultFile, "--root", path)
         );
     }
 
@@ -89,7 +90,7 @@ public sealed class RememberedFilesTests : DeviceWithVaultTests
             AssertSays(ExitCode.Usage, $"{file} cannot be used", await Device.ScriptAsync("", "vault", "list"));
 
             await Device.DoAsync("secret\n", "recover", Device.Folder["back.pem"], "--force");
-            await Device.DoAsync("", "vault", "list");
+            await Device.DoAsync("", "vault", "contact");
         }
     }
 

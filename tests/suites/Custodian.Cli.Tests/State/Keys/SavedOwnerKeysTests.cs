@@ -14,6 +14,7 @@ public sealed class SavedOwnerKeysTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _custody = await CustodyAtNodes.StartAsync();
+        _custody.Folder.Write("key.pem", SampleKey.Of("private"));
         await SetUpAsync(_home);
     }
 
@@ -74,7 +75,7 @@ public sealed class SavedOwnerKeysTests : IAsyncLifetime
     {
         string key = _custody.Folder["key.pem"];
         _custody.Set.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
-        await DoneAsync("lost\n", "enroll", key);
+        Assert.Equal(ExitCode.Partial, (await RunAsync("lost\n", ["enroll", key, "--secret-stdin"])).Status);
         _custody.Set.Heal();
         _custody.Set.OutwaitPending();
         _custody.Set[0].Script.Describe = answer =>
@@ -101,16 +102,20 @@ public sealed class SavedOwnerKeysTests : IAsyncLifetime
 
         Assert.Contains("warning: this device does not keep the owner key", messages, StringComparison.Ordinal);
         await DoneAsync("secret\n", "recover", _home.Folder["back.pem"]);
-        Assert.Equal("the private key\n", await File.ReadAllTextAsync(_home.Folder["back.pem"]));
+        Assert.Equal(SampleKey.Of("private"), await File.ReadAllTextAsync(_home.Folder["back.pem"]));
     }
 
-    /// <summary>Scripts for earlier versions name a set. For them, <c>custody</c> must save nothing and ask nothing.</summary>
+    /// <summary>A script may enrol the keys of many people, and an owner key could delete each of them.</summary>
     [Fact]
-    public async Task Enroll_WithSet_LeavesTheStateFolderAlone()
+    public async Task Enroll_WithSet_SavesOnlyTheMacOfTheKey()
     {
         await DoneAsync("secret\n", "enroll", "--set", _custody.Folder["set.json"], "--key", _custody.Folder["key.pem"]);
 
-        Assert.False(Directory.Exists(Accounts));
+        Assert.EndsWith(
+            ".key-mark",
+            Assert.Single(Directory.GetFiles(Accounts, "*", SearchOption.AllDirectories)),
+            StringComparison.Ordinal
+        );
     }
 
     /// <summary>The tokens do not say whose they are, and the device has keys of several people.</summary>

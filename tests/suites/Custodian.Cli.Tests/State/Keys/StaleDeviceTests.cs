@@ -7,7 +7,7 @@ namespace Custodian.Cli.Tests.State.Keys;
 [Trait("Stage", "client")]
 public sealed class StaleDeviceTests : DeviceWithVaultTests
 {
-    private const string NoToken = "has no token for your vault";
+    private const string NoToken = "no access token for the vault";
 
     private static readonly (string, string)[] s_startOver = [.. NewSecret, ("type no: ", "no"), ("type no: ", "no")];
 
@@ -18,12 +18,13 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     private string OwnerKey => Device.Custodians.Folder["owner.key"];
 
     [Fact]
-    public async Task StartOver_WithTheFormerKey_StopsAPersonAndWarnsAScript()
+    public async Task StartOver_WithTheFormerKey_StopsAPersonAndAScript()
     {
         await MissTheChangeAsync();
 
         AssertSays(ExitCode.Conflict, "does not open with this key", await Device.PersonAsync(["start-over", Former]));
-        AssertSays(ExitCode.Done, "does not open with this key", await Device.ScriptAsync("second\n", "start-over", Former));
+        AssertSays(ExitCode.Conflict, "does not open with this key", await Device.ScriptAsync("second\n", "start-over", Former));
+        await Device.DoAsync("second\n", "start-over", Former, "--without-vault");
         AssertSays(ExitCode.NeedsYou, "no longer opens your vault", await StatusAsync());
     }
 
@@ -75,7 +76,7 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     public async Task Destroying_TheFirstCopyAfterAFreshStartWithTheFormerKey_IsRefused(string secrets, string line)
     {
         await MissTheChangeAsync();
-        await Device.DoAsync("second\n", "start-over", Former);
+        await Device.DoAsync("second\n", "start-over", Former, "--without-vault");
         string[] command = [.. Words(line), "--started-over", "0"];
 
         AssertSays(ExitCode.Conflict, "your vault test-vault", await Device.ScriptAsync(secrets, command));
@@ -85,21 +86,20 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
         Assert.NotEqual(ExitCode.Done, silent.Status);
         Assert.Contains("--without-vault", silent.Messages, StringComparison.Ordinal);
         await AssertPresentKeyIsKeptAsync("--started-over", "0");
-        await Device.DoAsync(secrets, [.. command, "--without-vault"]);
+        string[] waiver = line.StartsWith("delete", StringComparison.Ordinal) ? ["--allow", "only_copy"] : ["--replace-key"];
+        await Device.DoAsync(secrets, [.. command, "--without-vault", .. waiver]);
     }
 
     [Fact]
-    public async Task Delete_TheFirstCopyWithoutATokenForTheVault_AsksAgainWhenTheSecretShowsAnotherKey()
+    public async Task Delete_TheFirstCopyWithoutTheVault_AsksWhenTheSecretShowsAnotherKey()
     {
         await MissTheChangeAsync();
-        await Device.DoAsync("second\n", "start-over", Former);
+        await Device.DoAsync("second\n", "start-over", Former, "--without-vault");
         string[] delete = ["delete", "--yes", "--started-over", "0"];
-        AssertSays(ExitCode.Conflict, "another key, so get this one with", await Device.ScriptAsync("secret\n", delete));
-        Device.HasVaultToken = false;
+        AssertSays(ExitCode.Conflict, "get this key with", await Device.ScriptAsync("secret\n", delete));
+        var declined = await Device.PersonAsync([.. delete, "--without-vault"], ("secret: ", "secret"), ("to go on: ", "no"));
 
-        var declined = await Device.PersonAsync(delete, ("to go on: ", "delete"), ("secret: ", "secret"), ("to go on: ", "no"));
-
-        AssertSays(ExitCode.Failed, "no other copy is known to hold this key", declined);
+        AssertSays(ExitCode.Conflict, "no other copy is known to hold this key", declined);
         await AssertPresentKeyIsKeptAsync("--started-over", "0");
     }
 
@@ -110,26 +110,26 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
         await MissTheChangeAsync();
         Device.HasVaultToken = false;
 
-        AssertSays(ExitCode.Conflict, "opens your vault", await Device.ScriptAsync("secret\n", "delete", "--yes"));
+        AssertSays(ExitCode.TokenRefused, "may need the key", await Device.ScriptAsync("secret\n", "delete", "--yes"));
     }
 
     [Fact]
     public async Task Delete_WithAnOwnerKeyWhileTheOwnRootIsAlsoTheCustodiansKey_IsRefused()
     {
         await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Former, "--own-root");
-        await Device.DoAsync("", "vault", "list");
+        await Device.DoAsync("", "vault", "contact");
         await Device.DoAsync("secret\n", "enroll", Former);
         await using DeviceWithVault phone = await Device.AnotherAsync();
         await phone.DoAsync("secret\n", "renew", "--new-owner-key", OwnerKey);
 
-        AssertSays(ExitCode.Conflict, "may open your vault", await Device.ScriptAsync("", "delete", "--yes", "--owner-key", OwnerKey));
+        AssertSays(ExitCode.Conflict, "test-vault may need", await Device.ScriptAsync("", "delete", "--yes", "--owner-key", OwnerKey));
     }
 
     [Fact]
     public async Task Delete_TheFreshStartWithTheFormerKey_GoesOn()
     {
         await MissTheChangeAsync();
-        await Device.DoAsync("second\n", "start-over", Former);
+        await Device.DoAsync("second\n", "start-over", Former, "--without-vault");
 
         await Device.DoAsync("second\n", "delete", "--yes");
 
@@ -144,7 +144,7 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     {
         await MissTheEndOfTheOwnRootAsync();
 
-        AssertSays(ExitCode.Conflict, "may open your vault", await Device.ScriptAsync(secrets, Words(line)));
+        AssertSays(ExitCode.Conflict, "test-vault may need", await Device.ScriptAsync(secrets, Words(line)));
         await AssertPresentKeyIsKeptAsync();
     }
 
@@ -153,7 +153,7 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     {
         await Device.DoAsync("secret\n", "enroll", Former, "--owner-key", OwnerKey);
         await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Device.Key("own"), "--own-root");
-        await Device.DoAsync("", "vault", "list");
+        await Device.DoAsync("", "vault", "contact");
 
         Assert.DoesNotContain("vault", await Device.DoAsync("", "delete", "--yes", "--owner-key", OwnerKey), StringComparison.Ordinal);
     }
@@ -163,7 +163,7 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     {
         await MissTheChangeAsync();
 
-        var changed = await Device.PersonAsync(["change-secret", "--owner-key", OwnerKey, "--key", Present], NewSecret);
+        var changed = await Device.PersonAsync(["change-secret", "--owner-key", OwnerKey, "--key", Present, "--replace-key"], NewSecret);
 
         AssertSays(ExitCode.Done, "now keep", changed);
         Assert.DoesNotContain("vault", changed.Messages, StringComparison.Ordinal);
@@ -172,16 +172,18 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     [Theory]
     [InlineData("", "delete --yes --owner-key OWNER")]
     [InlineData("third\n", "change-secret --key FORMER --owner-key OWNER")]
-    public async Task Destroying_WithoutATokenForTheVault_AsksAPersonAndWarnsAScript(string secrets, string line)
+    public async Task Destroying_WithoutATokenForTheVault_StopsAPersonAndAScript(string secrets, string line)
     {
         await MissTheChangeAsync();
         await using DeviceWithVault tablet = await NewDeviceAsync();
         DeviceWithVault device = line.StartsWith("delete", StringComparison.Ordinal) ? tablet : Device;
         device.HasVaultToken = false;
 
-        AssertSays(ExitCode.Failed, NoToken, await device.PersonAsync(Words(line), ("to go on: ", "no")));
+        string[] command = device == tablet ? Words(line) : [.. Words(line), "--replace-key"];
+
+        AssertSays(ExitCode.TokenRefused, NoToken, await device.PersonAsync(command));
+        AssertSays(ExitCode.TokenRefused, NoToken, await device.ScriptAsync(secrets, command));
         await AssertPresentKeyIsKeptAsync();
-        AssertSays(ExitCode.Done, NoToken, await device.ScriptAsync(secrets, Words(line)));
     }
 
     [Theory]
@@ -235,7 +237,7 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
         await (hadOwnRoot ? MissTheEndOfTheOwnRootAsync() : MissTheChangeAsync());
         await using DeviceWithVault phone = await Device.AnotherAsync();
         Device.Custodians.Set.Refuse(RefusedCall.Because(RefusalReason.InvalidRequest), "Retire", "Delete");
-        await phone.DoAsync("secret\nsecond\n", "change-secret", "--key", Former);
+        Assert.Equal(ExitCode.Partial, (await phone.ScriptAsync("secret\nsecond\n", "change-secret", "--key", Former)).Status);
         Device.Custodians.Set.Heal();
 
         AssertSays(ExitCode.Done, "the secret is right", await Device.PersonAsync(["check"], ("secret: ", "second")));
@@ -263,7 +265,7 @@ public sealed class StaleDeviceTests : DeviceWithVaultTests
     {
         await Device.DoAsync("secret\n", "enroll", Former);
         await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Device.Key("own"), "--own-root");
-        await Device.DoAsync("", "vault", "list");
+        await Device.DoAsync("", "vault", "contact");
         await ChangeOnThePhoneAsync(from: "own");
     }
 

@@ -9,6 +9,7 @@ namespace Custodian.Cli.Tests.State.Setup;
 public sealed class SetVoteTests : DeviceWithVaultTests
 {
     private const string DefaultNo = "type yes, or press Enter for no: ";
+    private const string GoOn = "to go on: ";
     private const string Kept = "former versions of your key stay";
 
     private ScriptedSet Nodes => Device.Custodians.Set;
@@ -57,9 +58,9 @@ public sealed class SetVoteTests : DeviceWithVaultTests
         await VoteAsync("+----");
         string[] setup = ["setup", Next, "--fingerprint", Fingerprint];
 
-        AssertSays(ExitCode.Failed, "nothing was changed", await Device.PersonAsync(setup, (DefaultNo, "")));
+        AssertSays(ExitCode.Conflict, "nothing was changed", await Device.PersonAsync(setup, (GoOn, "")));
         AssertSays(ExitCode.Failed, "nothing was changed", await Device.PersonAsync(setup[..2], ("Enter\r\nfingerprint: ", "")));
-        AssertSays(ExitCode.Done, Fingerprint, await Device.PersonAsync(setup, (DefaultNo, "yes")));
+        AssertSays(ExitCode.Done, Fingerprint, await Device.PersonAsync(setup, (GoOn, "anyway")));
     }
 
     /// <summary>Each step changes fewer nodes than the threshold. Together, the changed nodes could guess secrets.</summary>
@@ -106,19 +107,24 @@ public sealed class SetVoteTests : DeviceWithVaultTests
             ["start-over", key],
             ["renew"],
             ["change-secret"],
-            ["stolen"],
             ["sheet", "make", page],
             ["kit", page, "--sheet"],
         ];
 
         foreach (string[] command in commands)
         {
-            AssertSays(ExitCode.Failed, Warning, await Device.PersonAsync(command, (DefaultNo, "")));
+            AssertSays(ExitCode.Conflict, Warning, await Device.PersonAsync(command, (GoOn, "")));
         }
+
+        AssertSays(
+            ExitCode.Conflict,
+            Warning,
+            await Device.PersonAsync(["stolen", "--new-key", Device.Folder["new.pem"]], ("secret: ", "secret"), (GoOn, ""))
+        );
 
         AssertSays(ExitCode.Done, Warning, await Device.PersonAsync(["check"], ("secret: ", "secret"), (DefaultNo, "")));
         Assert.Equal(1, Nodes[0].Script.Count("Deposit"));
-        AssertSays(ExitCode.Done, Warning, await Device.ScriptAsync("secret\n", "renew"));
+        AssertSays(ExitCode.Conflict, Warning, await Device.ScriptAsync("secret\n", "renew"));
     }
 
     [Fact]
@@ -151,7 +157,7 @@ public sealed class SetVoteTests : DeviceWithVaultTests
         Publish(nodes => nodes[4]!["retired"] = true);
         await Device.DoAsync("", "setup", Next);
 
-        AssertSays(ExitCode.Failed, "nobody has confirmed the last change", await Device.PersonAsync(["renew"], (DefaultNo, "")));
+        AssertSays(ExitCode.Conflict, "nobody has confirmed the last change", await Device.PersonAsync(["renew"], (GoOn, "")));
     }
 
     [Fact]
@@ -203,10 +209,10 @@ public sealed class SetVoteTests : DeviceWithVaultTests
         Publish(nodes => nodes[4]!["retired"] = true);
         await Device.DoAsync("", "setup", Next);
 
-        string said = await Device.DoAsync(secrets, command);
+        var ran = await Device.ScriptAsync(secrets, command, "--allow", "unconfirmed_set");
 
         Assert.Equal(0, Nodes.Nodes.Sum(node => node.Script.Count("Retire") + node.Script.Count("Delete")));
-        Assert.Contains(Kept, said, StringComparison.Ordinal);
+        AssertSays(ExitCode.Partial, Kept, ran);
     }
 
     [Fact]
@@ -216,7 +222,7 @@ public sealed class SetVoteTests : DeviceWithVaultTests
         PublishNewPins(1);
         await Device.DoAsync("", "setup", Next);
 
-        var ran = await Device.ScriptAsync(TheftStory.Secrets, "stolen");
+        var ran = await Device.ScriptAsync(TheftStory.Secrets, "stolen", "--allow", "unconfirmed_set");
 
         Assert.Equal(0, Nodes.Nodes.Sum(node => node.Script.Count("Retire")));
         AssertSays(ExitCode.TooFewNodes, Kept, ran);
@@ -233,7 +239,11 @@ public sealed class SetVoteTests : DeviceWithVaultTests
         PublishNewPins(1);
         await Device.DoAsync("", "setup", Next);
 
-        AssertSays(ExitCode.TooFewNodes, "until the set is confirmed", await Device.ScriptAsync("secret\n", "renew"));
+        AssertSays(
+            ExitCode.TooFewNodes,
+            "until the set is confirmed",
+            await Device.ScriptAsync("secret\n", "renew", "--allow", "unconfirmed_set")
+        );
     }
 
     [Fact]

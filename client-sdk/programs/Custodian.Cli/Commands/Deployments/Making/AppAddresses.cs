@@ -69,7 +69,8 @@ internal sealed record AppAddresses(string? Present, ImmutableArray<string> Form
         {
             yield return new Warning(
                 $"{lost} no longer leads to the app: printed sheets, recovery kits and contact links may have that address",
-                $"add it to app.{FormerAddress.Field}, and run this again. Keep its domain: whoever serves it gets the sheets' codes"
+                $"add it to app.{FormerAddress.Field}, and run this again. Keep its domain: whoever serves it gets the sheets' codes",
+                IsGrave: true
             );
         }
     }

@@ -18,7 +18,7 @@ internal static class VaultChangeRootCommand
           custody recover recovered.pem                      check that they give it back
           custody vault change-root --finish recovered.pem   only the key that came back opens the vault
 
-        The last step is refused while your custodians keep another key. If you keep the root yourself, add --own-root to it.
+        The last step is refused unless your custodians are known to keep that key. If you keep the root yourself, add --own-root to it.
 
         With --stolen, the last step also replaces every key in the vault, and ends all permissions. Your contacts need your new invitation then.
         It does the same without --stolen if it finishes a move that the app began. If a service keeps your key, only the app can change it.
@@ -85,23 +85,16 @@ internal static class VaultChangeRootCommand
 
     private static async Task BeginAsync(VaultCommandContext call, VaultRoot root, CancellationToken cancellation)
     {
-        string path = root.Name;
-        NewRoot.RequireSecret(call.Caller, path, root.Bytes);
+        call.Caller.Object(NewRoot.OfContent(root));
         await call.Client.ChangeRootAsync(root.Bytes, cancellation);
         if (BareRoot.Is(root.Bytes))
         {
             BareRoot.Warn(call.Reporter);
         }
 
-        if (Saved(call) is { } saved)
-        {
-            // Both roots open the vault by now. If saving the new root's path fails, the person can run the same command again.
-            (saved with { NewRootPath = LastingPath.Of(path) }).Write(StateFolder.Required(call.Environment));
-        }
-
         call.Reporter.Result(
             new JsonObject { ["finished"] = false },
-            $"both private keys open your vault now\nnext: custody change-secret --key {path}, and then custody recover recovered.pem\n"
+            $"both private keys open your vault now\nnext: custody change-secret --key {Wording.Argument(root.Name)}\nthen: custody recover recovered.pem\n"
         );
     }
 
@@ -122,20 +115,16 @@ internal static class VaultChangeRootCommand
 
         if (call.Client.IsFromBeforeNewKey && root.IsMadeForOwner)
         {
-            await access.Custody(call.Caller).RefuseAbandonedAsync(root, cancellation);
+            call.Caller.Object(await access.Custody(call.Caller).OfAbandonedFileAsync(root, cancellation));
         }
 
-        bool isKept = !isOwn && await access.Custody(call.Caller).RequireKeptAsync(root, cancellation);
-        if (!isOwn && !isKept)
-        {
-            RefuseOwnFile(call, root.Name);
-        }
+        call.Caller.Object(isOwn ? [] : await access.Custody(call.Caller).OfLastRootAsync(root, cancellation));
 
         // The device saves the file's path before the vault drops the other root. The file already opens the vault, so the command can be
         // repeated if a later step fails.
         SaveRootPath(call, root);
         await call.Client.SettleRootAsync(root.Bytes, cancellation);
-        Remember(call, access.Vault(call.Caller).Place.Id, root, isOwn, isKept);
+        Remember(call, access.Vault(call.Caller).Place.Id, root, isOwn);
         bool isReplacing = isStolen || call.Client.HasFormerKeys;
         if (isReplacing)
         {
@@ -170,7 +159,7 @@ internal static class VaultChangeRootCommand
         );
 
     /// <summary>Remembers whether the custodians or the person keep the vault's root key from now on.</summary>
-    private static void Remember(VaultCommandContext call, VaultId vault, VaultRoot root, bool isOwn, bool isKept)
+    private static void Remember(VaultCommandContext call, VaultId vault, VaultRoot root, bool isOwn)
     {
         var watch = RootWatch.OfLastUser(call.Environment);
         if (isOwn)
@@ -181,7 +170,7 @@ internal static class VaultChangeRootCommand
         watch.NoteRoot(vault, root.Bytes, isOnlyOne: KnownVault.Find(call.Environment, vault)?.Stores.Length == 1);
         if (Saved(call) is { } saved)
         {
-            Save(call, root.Name, saved with { NewRootPath = null, IsOwnRoot = isOwn || (saved.IsOwnRoot && !isKept) });
+            Save(call, root.Name, saved with { IsOwnRoot = isOwn });
         }
     }
 
@@ -198,22 +187,6 @@ internal static class VaultChangeRootCommand
     /// <summary>The vault that this device has saved; null if the command names another one.</summary>
     private static SavedVault? Saved(VaultCommandContext call) =>
         call.Parsed.GetResult(VaultAccess.VaultName) is null ? SavedVault.Find(call.Environment) : null;
-
-    /// <summary>
-    /// Refuses to finish with the same file that began the change, when the custodians' key cannot be checked. Only a recovered file proves
-    /// that the custodians keep the new key.
-    /// </summary>
-    private static void RefuseOwnFile(VaultCommandContext call, string path)
-    {
-        bool isOwn = Saved(call)?.NewRootPath is { } made && FileIdentity.Of(made) is { } file && file == FileIdentity.Of(path);
-        if (isOwn && SavedSetup.Find(call.Environment) is not null)
-        {
-            throw CommandFailedException.Usage(
-                $"{path} is the file that you made, not the one that your custodians gave back",
-                "run custody recover recovered.pem, and name that file; if you keep the root yourself, add --own-root"
-            );
-        }
-    }
 
     /// <summary>
     /// Points the device's saved vault settings to this root's file, because the file of the other root will no longer open the vault.
@@ -238,7 +211,7 @@ internal static class VaultChangeRootCommand
     }
 
     /// <summary>
-    /// Saves the vault settings. A failure gives only a warning and false, because it must not delay a change of the root after a theft.
+    /// Saves the vault settings. After a failure the command goes on, because it must not delay a change of the root after a theft.
     /// </summary>
     private static bool Save(VaultCommandContext call, string path, SavedVault vault)
     {
@@ -249,9 +222,9 @@ internal static class VaultChangeRootCommand
         }
         catch (CommandFailedException failure)
         {
-            call.Reporter.Warn(
+            call.Reporter.LeaveUndone(
                 $"this device still names your former key: {failure.Message}",
-                $"add --root {Path.GetFullPath(path)} to each command"
+                $"add --root {Wording.Argument(Path.GetFullPath(path))} to each command"
             );
             return false;
         }

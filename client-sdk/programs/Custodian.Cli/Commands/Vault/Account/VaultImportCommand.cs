@@ -11,7 +11,7 @@ internal static class VaultImportCommand
         Stores the files and facts of an export, with their versions, folders and names. It checks the whole export first. It replaces nothing,
         and leaves out what your vault has already. So if it is interrupted, run it again. Contacts and permissions are not imported.
 
-        It skips a file that was added to the export, or whose size has changed, and still exits with 0. With --json, the result has the
+        It skips a file that was added to the export, or whose size has changed, and then exits with 11. With --json, the result has the
         numbers stored and known, and skipped, with name and why for each. A damaged or unsafe export fails with export_refused, and nothing
         is stored.
         """;
@@ -22,7 +22,7 @@ internal static class VaultImportCommand
     {
         Argument<string> export = FileArgument.Argument<string>("EXPORT", "the folder from custody vault export, or the zip from the app");
         DocumentedCommand command = new("import", "store all that an export has", Details) { export };
-        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, new VaultAccess { MayBegin = _ => true }, async (call, cancellation) =>
         {
             VaultImport done = await ImportAsync(call, call.Parsed.GetRequiredValue(export), cancellation);
             Warn(call.Reporter, done);
@@ -68,7 +68,7 @@ internal static class VaultImportCommand
     {
         foreach (SkippedImport left in done.Skipped.Take(MostWarnings))
         {
-            reporter.Warn($"not imported: {Wording.Line(left.Name)}: {Why(left.Reason)}");
+            reporter.LeaveUndone($"not imported: {Wording.Line(left.Name)}: {Why(left.Reason)}");
         }
 
         if (done.Skipped.Count > MostWarnings)
@@ -78,7 +78,7 @@ internal static class VaultImportCommand
 
         if (!done.IsFiled)
         {
-            reporter.Warn("your vault cannot take folders now, so everything lies at the top, also what was in the trash");
+            reporter.LeaveUndone("your vault cannot take folders now, so everything lies at the top, also what was in the trash");
         }
     }
 

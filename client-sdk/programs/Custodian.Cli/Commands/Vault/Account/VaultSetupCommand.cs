@@ -81,8 +81,7 @@ internal static class VaultSetupCommand
         KnownVault? opened = KnownVault.Find(environment, id) is { Stores.IsEmpty: false } known ? known : null;
         if (root is not null && !vault.IsOwnRoot && opened?.OpensWith(root.Bytes) != Tristate.Yes)
         {
-            NewRoot.RequireSecret(caller, root.Name, root.Bytes);
-            NewRoot.RequireKept(caller, root.Name, root.Bytes, watch.LastKey);
+            caller.Object([.. NewRoot.OfContent(root), .. NewRoot.OfCustody(root, watch.LastKey)]);
         }
 
         vault.Write(StateFolder.Required(environment));

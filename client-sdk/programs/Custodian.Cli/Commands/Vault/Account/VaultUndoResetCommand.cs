@@ -42,7 +42,8 @@ internal static class VaultUndoResetCommand
             {
                 if (!parsed.GetValue(yes) && await VaultClient.IsReplacedAsync(spelling, options, cancellation))
                 {
-                    await AskAsync(caller, cancellation);
+                    const string What = "this sets aside the vault that is in use now: no device can use it any more";
+                    await TypedConfirmation.RequireAsync(environment, What, "undo", cancellation);
                 }
 
                 return await VaultClient.UndoResetAsync(spelling, options, isRecovered, cancellation);
@@ -53,7 +54,7 @@ internal static class VaultUndoResetCommand
                 using VaultRoot root = await access.RootAsync(caller, cancellation);
                 if (parsed.GetValue(recovered) && !parsed.GetValue(ownRoot))
                 {
-                    await access.Custody(caller).RequireKeptAsync(root, cancellation);
+                    caller.Object(await access.Custody(caller).OfLastRootAsync(root, cancellation));
                 }
 
                 bool isRecovered = root.IsKept || parsed.GetValue(recovered);
@@ -75,18 +76,5 @@ internal static class VaultUndoResetCommand
             reporter.Step("next: change the password of your login, and log out everywhere");
         });
         return command;
-    }
-
-    /// <summary>The other vault is only set aside, so a script is not stopped.</summary>
-    private static async Task AskAsync(Caller caller, CancellationToken cancellation)
-    {
-        const string What = "this sets aside the vault that is in use now: no device can use it any more";
-        if (caller.IsScript)
-        {
-            caller.Reporter.Warn(What, "add --yes to confirm it");
-            return;
-        }
-
-        await TypedConfirmation.RequireAsync(caller.Environment, What, "undo", cancellation);
     }
 }

@@ -49,20 +49,11 @@ internal sealed class PutInput : IAsyncDisposable
     {
         if (_watch?.HasChanged == true)
         {
-            _caller.Object(
-                "file_changed",
-                $"{_name} changed while it was read, so the copy may be cut or mixed",
-                "wait until the program that writes it has finished, and run the same command again"
-            );
+            _caller.Object(Objections.FileChanged.About(_name));
         }
         else if (length == 0)
         {
-            _caller.Object(
-                "empty_input",
-                $"{_name} is empty",
-                "check that the program that should give the data has worked, and run the same command again",
-                exitCode: ExitCode.Usage
-            );
+            _caller.Object(Objections.EmptyInput.About(_name));
         }
     }
 }

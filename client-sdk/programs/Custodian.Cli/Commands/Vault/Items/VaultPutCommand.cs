@@ -10,7 +10,7 @@ internal static class VaultPutCommand
     private const string Details = """
         Encrypts the file on this device, and stores it. With the --name of something that is there, it becomes a new version of that; without
         --name, you are asked first. The former versions stay, and contacts who may read one of them do not see the new one.
-        It refuses a file that is empty, or that changes while it is read. A script only gets a warning.
+        It refuses a file that is empty, or that changes while it is read.
 
         With --text it stores a fact, which custody vault list shows on your screen:
           custody vault put --name "Date of birth" --text 1990-04-17
@@ -41,7 +41,7 @@ internal static class VaultPutCommand
                 result.AddError(mistake);
             }
         });
-        VaultCommandRunner.Attach(command, environment, (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, new VaultAccess { MayBegin = _ => true }, (call, cancellation) =>
             call.Parsed.GetValue(file) is { } path
                 ? PutFileAsync(call, path, call.Parsed.GetValue(name), call.Parsed.GetValue(type), cancellation)
                 : PutFactAsync(call, call.Parsed.GetRequiredValue(name), call.Parsed.GetRequiredValue(text), cancellation)
@@ -137,12 +137,8 @@ internal static class VaultPutCommand
         );
         if (found.Length > 1)
         {
-            call.Caller.Object(
-                "name_unclear",
-                $"{found.Length} items are called {Wording.Line(name)}",
-                $"add --name with the id of one: {string.Join(", ", found.Select(VaultCommandContext.Describe))}",
-                stopsScripts: found.Any(item => item.Folder != found[0].Folder)
-            );
+            string items = string.Join(", ", found.Select(VaultCommandContext.Describe));
+            call.Caller.Object(Objections.NameUnclear.About(found.Length, Wording.Line(name), items));
         }
 
         return found.FirstOrDefault();

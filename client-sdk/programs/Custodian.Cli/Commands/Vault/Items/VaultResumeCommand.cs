@@ -11,7 +11,7 @@ internal static class VaultResumeCommand
         command sends the rest. If the vault refuses one file, it still stores the others, and then says so.
         If you have stored the item again since, or removed it, its upload is held back. Name the upload to store it anyway, or to drop it.
 
-        A resumed upload lands in no folder. If an upload is held back, the exit status is 0, and --json lists it in waiting.
+        A resumed upload lands in no folder. If an upload is held back, the exit status is 11, and --json lists it in waiting.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -30,6 +30,7 @@ internal static class VaultResumeCommand
             if (call.Parsed.GetValue(upload) is not { } named)
             {
                 await ResumeAllAsync(call, cancellation);
+                call.Reporter.ExitStatus = call.Client.ListWaitingUploads().Count == 0 ? ExitCode.Done : ExitCode.Partial;
             }
             else if (call.Parsed.GetValue(drop))
             {

@@ -10,12 +10,23 @@ internal static class RestoredVault
     /// <summary>Why a vault opens only with a former key.</summary>
     internal const string BackupOrForgery = "its operator has restored a backup, or somebody with the former key has forged it";
 
-    private const string Word = "share";
-    private const string Restored = "your vault was restored from a backup";
     private const string Withdraw = "custody vault withdraw ends what you no longer share";
 
     /// <summary>The commands that need no confirmation after a restore, because they do not make paused grants readable again.</summary>
-    private static readonly string[] Harmless = ["asks", "contact", "delete", "export", "get", "history", "list", "move", "rename"];
+    private static readonly string[] Harmless =
+    [
+        "asks",
+        "contact",
+        "delete",
+        "export",
+        "get",
+        "history",
+        "list",
+        "move",
+        "receipt",
+        "rename",
+        "request",
+    ];
 
     /// <summary>
     /// Warns if the vault opens only with a former key. Anybody with that key could have forged the vault, so the person must not rely on
@@ -49,7 +60,7 @@ internal static class RestoredVault
         {
             reporter.Warn(
                 $"your vault no longer knows your contact {Wording.Line(contact.Name)}",
-                $"custody vault contact add NAME {contact.Invitation}"
+                $"custody vault contact add NAME {Wording.Argument(contact.Invitation)}"
             );
         }
     }
@@ -70,43 +81,21 @@ internal static class RestoredVault
             return;
         }
 
-        string command = call.Parsed.CommandResult.Command.Name;
+        string command = CommandName.Of(call.Parsed.CommandResult.Command)["custody vault ".Length..];
         if (!call.Client.IsPaused)
         {
             call.Reporter.Warn($"your contacts can read this: {permissions}", Withdraw);
         }
         else if (command == "withdraw")
         {
-            call.Reporter.Warn($"{Restored}; unless you withdraw it, your contacts can read this again: {permissions}", Withdraw);
+            call.Reporter.Warn(
+                $"your vault was restored from a backup; unless you withdraw it, your contacts can read this again: {permissions}",
+                Withdraw
+            );
         }
         else if (!Harmless.Contains(command))
         {
-            string what = $"{Restored}; after this change, your contacts can read this again: {permissions}";
-            await RequireAgreementAsync(call, what, isRestored, cancellation);
-        }
-    }
-
-    private static async Task RequireAgreementAsync(VaultCommandContext call, string what, bool isRestored, CancellationToken cancellation)
-    {
-        if (call.Caller.IsScript)
-        {
-            call.Reporter.Warn(what, Withdraw);
-            return;
-        }
-
-        using Terminal? terminal = call.Reporter.Json ? null : Terminal.TryOpen(call.Environment.TerminalPath);
-        bool isAgreed = terminal is null
-            ? isRestored
-            : await terminal.AskAsync($"{what}\n{Withdraw}\ntype \"{Word}\" to go on: ", cancellation) == Word;
-        if (!isAgreed)
-        {
-            string next = terminal is null ? $"add {VaultAccess.RestoredName}" : $"run the same command again, and type {Word}";
-            throw new CommandFailedException(
-                ExitCode.Conflict,
-                "vault_restored",
-                $"nothing was changed: {what}",
-                $"to agree, {next}; {Withdraw}"
-            );
+            await call.Caller.ObjectAsync([Objections.VaultRestored.About(permissions)], cancellation);
         }
     }
 

@@ -79,85 +79,43 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         }
 
         cancellation.ThrowIfCancellationRequested();
-        call.State?.Note(call.Environment, recovered);
+        call.Note(recovered);
         return VaultRoot.Recovered(recovered);
     }
 
-    /// <summary>Checks that the custodians keep this root. Call it before the root becomes the only key that opens the vault.</summary>
-    /// <returns>Whether the custodians are known to keep this root.</returns>
-    /// <exception cref="CommandFailedException">The custodians do not keep this root.</exception>
-    internal async Task<bool> RequireKeptAsync(VaultRoot root, CancellationToken cancellation)
-    {
-        const string Own = "if you keep this root yourself, add --own-root";
-        Tristate isKept = root.IsKept ? Tristate.Yes : await KeepsAsync(root, cancellation);
-        if (isKept == Tristate.No)
+    /// <summary>Objects unless the custodians are known to keep this root. Call it before the root becomes the vault's only one.</summary>
+    internal async Task<Objection[]> OfLastRootAsync(VaultRoot root, CancellationToken cancellation) =>
+        (root.IsKept ? Tristate.Yes : await KeepsAsync(root, cancellation)) switch
         {
-            bool wasKept = RootWatch.OfLastUser(caller.Environment).Comparisons.Of(place.Id)?.State == RootMatch.Kept;
-            caller.Object(
-                "root_not_kept",
-                $"your custodians do not keep the key in {root.Name}: a vault under it alone may be lost with this device",
-                $"run custody change-secret --key {root.Name} first, or custody check if that was interrupted; to take the change back, name the file that custody recover writes; {Own}",
-                stopsScripts: wasKept
-            );
-        }
-        else if (isKept == Tristate.Unknown)
-        {
-            caller.Reporter.Warn(
-                $"this device cannot check whether your custodians keep the key in {root.Name}",
-                $"make sure with custody recover that they do, while you still have the file; {Own}"
-            );
-        }
-
-        return isKept == Tristate.Yes;
-    }
+            Tristate.Yes => [],
+            Tristate.No => [Objections.LastRootNotKept.About(root.Name, Wording.Argument(root.Name))],
+            _ => [Objections.LastRootUnchecked.About(root.Name)],
+        };
 
     /// <summary>
-    /// Before a vault is created under this device's saved key file, checks that the custodians still keep that key. Another device may
+    /// Before a vault is created under this device's saved key file, objects unless the custodians still keep that key. Another device may
     /// have replaced it, as after a theft.
     /// </summary>
-    /// <exception cref="CommandFailedException">
-    /// The root is from the saved key file, and the custodians are not known to keep it.
-    /// </exception>
-    internal async Task RefuseOutdatedAsync(VaultRoot root, CancellationToken cancellation)
-    {
-        if (root.IsRemembered && await KeepsAsync(root, cancellation) != Tristate.Yes)
-        {
-            throw new CommandFailedException(
-                ExitCode.Conflict,
-                "root_not_kept",
-                $"no vault was begun: your custodians do not confirm that they still keep the key in {root.Name}",
-                "get your present key with custody recover FILE, and run this command again"
-            );
-        }
-    }
+    internal async Task<Objection[]> OfSavedKeyFileAsync(VaultRoot root, CancellationToken cancellation) =>
+        root.IsRemembered && await KeepsAsync(root, cancellation) != Tristate.Yes ? [Objections.RootOutdated.About(root.Name)] : [];
 
     /// <summary>
-    /// Refuses a key file if the custodians may still keep a key, because the person may have abandoned the switch to that file. Call it
+    /// Objects to a key file if the custodians may still keep a key, because the person may have abandoned the switch to it. Call it
     /// before the file becomes the root of a vault that is still under an earlier key. See <see cref="NewKeyObstacle.AbandonedKeyFile"/>.
     /// </summary>
-    /// <exception cref="CommandFailedException">The custodians still keep a key, or do not answer.</exception>
-    internal async Task RefuseAbandonedAsync(VaultRoot root, CancellationToken cancellation)
+    internal async Task<Objection[]> OfAbandonedFileAsync(VaultRoot root, CancellationToken cancellation)
     {
         bool keepNone =
             !IsSetUp
             || await DescribeAsync(cancellation)
                 is { Absence: RecordNotFoundException or RecordLostException }
                     or { Attempts: [{ IsExhausted: true }] };
-        if (!keepNone)
-        {
-            throw new CommandFailedException(
-                ExitCode.Conflict,
-                "abandoned_key_file",
-                $"nothing was changed: your custodians may still keep your key, and {root.Name} may be from a move that you did not finish",
-                "keep this file. If you gave up that move, open your vault with the key that custody recover writes. If you finished it, "
-                    + "the vault may have been restored from a backup, so ask its operator"
-            );
-        }
+        return keepNone ? [] : [Objections.AbandonedKeyFile.About(root.Name)];
     }
 
     /// <summary>
-    /// Whether the custodians keep this root. If the device's saved state cannot tell, a person is asked for the secret, and the recovered
-    /// key is compared.
+    /// Whether the custodians keep this root. If the device's saved state cannot tell, the key is recovered with the secret, and
+    /// compared.
     /// </summary>
     private async Task<Tristate> KeepsAsync(VaultRoot root, CancellationToken cancellation)
     {
@@ -173,20 +131,15 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
             { Record: { } record } account when !IsFinal(account, record) => Tristate.No,
             { Record: { } record } when StateFolder.Of(environment) is { } folder => new KeptKey(folder, record.Id).Opens(root.Bytes),
 
-            // The custodians do not answer. The key that this device last saw there may be outdated. So a mismatch refuses the root, but a
-            // match proves nothing.
-            null or { Record: null } when caller.IsScript && DiffersFromLastKey() => Tristate.No,
             _ => Tristate.Unknown,
         };
-        if (isKept != Tristate.Unknown || caller.IsScript)
+        if (isKept != Tristate.Unknown || !caller.CanGiveSecret)
         {
             return isKept;
         }
 
         using VaultRoot recovered = await RecoverAsync(cancellation);
         return recovered.IsKept && recovered.StandsFor(root) ? Tristate.Yes : Tristate.No;
-
-        bool DiffersFromLastKey() => RootWatch.OfLastUser(environment).LastKey?.Opens(root.Bytes) == Tristate.No;
     }
 
     /// <summary>Whether a record is in effect, and no newer one can still take its place.</summary>

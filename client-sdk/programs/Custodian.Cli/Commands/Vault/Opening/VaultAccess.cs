@@ -60,6 +60,9 @@ internal sealed class VaultAccess
     /// <summary>The option that allows requests from this computer; null for a command that opens no request.</summary>
     internal Option<bool>? AllowsLocalRequests { get; init; }
 
+    /// <summary>Whether this command line may create the vault, because it stores something or gives an invitation out.</summary>
+    internal Func<ParseResult, bool> MayBegin { get; init; } = _ => false;
+
     /// <summary>Whether the command encrypts for somebody else.</summary>
     internal bool Sends { get; init; }
 
@@ -136,7 +139,7 @@ internal sealed class VaultAccess
     /// <exception cref="VaultException">The vault does not open.</exception>
     internal async Task<VaultClient> OpenAsync(Caller caller, TokenSource tokens, CancellationToken cancellation)
     {
-        VaultOptions options = Options(caller, tokens) with { AllowUnconfirmedContacts = caller.IsScript };
+        VaultOptions options = Options(caller, tokens);
         if (NamesService(caller.Parsed))
         {
             // Only the app begins a vault at this level. The service may still keep a key of somebody who has moved up.
@@ -154,7 +157,7 @@ internal sealed class VaultAccess
         VaultOpening opening = new(caller, options, root);
         VaultClient client = await tokens.AtVaultAsync(
             options.Vault,
-            () => opening.OpenOrBeginAsync(Custody(caller), cancellation),
+            () => opening.OpenOrBeginAsync(Custody(caller), MayBegin(caller.Parsed), cancellation),
             cancellation
         );
         if (root.Recovery is { Settlement.IsCompleted: true } recovered)
@@ -287,7 +290,11 @@ internal sealed class VaultAccess
             IsKeyHeldByPlatform = NamesService(parsed),
             AllowLocalRequests = AllowsLocalRequests is not null && parsed.GetValue(AllowsLocalRequests),
             RequireHybridKey = Sends && parsed.GetValue(_hybridOnly),
-            AllowDowngrade = (reader, cancellation) => ConsentQuestion.AllowsDowngradeAsync(caller, reader.Name, cancellation),
+            AllowDowngrade = async (reader, cancellation) =>
+            {
+                await caller.ObjectAsync([Objections.ClassicalShare.About(Wording.Line(reader.Name))], cancellation);
+                return true;
+            },
             NewWebHandler = environment.NewWebHandler,
             TimeProvider = environment.Time,
             ReadingKeyBits = environment.ReadingKeyBits,

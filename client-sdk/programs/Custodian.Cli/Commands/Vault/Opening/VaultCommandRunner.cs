@@ -23,7 +23,7 @@ internal static class VaultCommandRunner
             await using TokenSource tokens = access.Tokens(caller);
             using VaultClient client = await access.OpenAsync(caller, tokens, cancellation);
             ServiceOpening.Warn(reporter, client);
-            WarnOfReset(reporter, client);
+            WarnOfReset(reporter, client.ResetTime);
             WarnOfClock(reporter, client.Now, environment.Time.GetUtcNow());
             RestoredVault.WarnOfFormerKey(reporter, client);
             RestoredVault.WarnOfLoss(reporter, client);
@@ -65,14 +65,17 @@ internal static class VaultCommandRunner
         }
     }
 
-    private static void WarnOfReset(Reporter reporter, VaultClient client)
+    /// <returns>Whether there is a reset.</returns>
+    internal static bool WarnOfReset(Reporter reporter, DateTimeOffset? reset)
     {
-        if (client.ResetTime is { } time)
+        if (reset is { } time)
         {
             reporter.Warn(
                 $"somebody with your login had your vault reset; it is set aside on {Wording.Time(time)}",
                 "custody vault undo-reset keeps it; if it was not you, change the password of your login too"
             );
         }
+
+        return reset is not null;
     }
 }

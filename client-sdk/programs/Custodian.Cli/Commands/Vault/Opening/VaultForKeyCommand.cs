@@ -38,13 +38,18 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
             ? new VaultForKeyCommand(call, access)
             : null;
 
+    /// <summary>The same for a command that may harm the vault. <c>--set</c> leaves the saved vault out only for another app's key.</summary>
+    internal static VaultForKeyCommand? FindToProtect(KeyCommandContext call, VaultAccess access) =>
+        Find(call, access) ?? (call.SavedVault is null ? null : new VaultForKeyCommand(call, access));
+
     /// <summary>
     /// Runs an optional task at the custodians and this device's vault, with a timeout of a few seconds. Failures are ignored.
     /// </summary>
     internal static async Task TryAsync(
         KeyCommandContext call,
         Func<UserServers, CancellationToken, Task> chore,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        Func<KeyCommandContext, VaultAccess, VaultForKeyCommand?>? find = null
     )
     {
         using CancellationTokenSource patience = new(call.Environment.Timeouts.For(Patience), call.Environment.Time);
@@ -53,7 +58,7 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
 
         async Task RunAsync()
         {
-            await using VaultForKeyCommand? vault = Find(call, new VaultAccess());
+            await using VaultForKeyCommand? vault = (find ?? Find)(call, new VaultAccess());
             await chore(new UserServers { Custodians = call.Client, Vault = vault?.Options }, either.Token);
         }
     }
@@ -75,36 +80,33 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
     /// <summary>Asks the saved vault for its keyrings, as an optional task. Null if there is none, or no answer in time.</summary>
     internal static async Task<VaultKeyrings?> TryKeyringsAsync(KeyCommandContext call, CancellationToken cancellation)
     {
-        await TryAsync(call, async (servers, either) => call.Keyrings = await servers.KeyringsAsync(either), cancellation);
+        await TryAsync(call, async (servers, either) => call.Keyrings = await servers.KeyringsAsync(either), cancellation, FindToProtect);
         return call.Keyrings;
     }
 
     /// <summary>Whether the person has an account at the vault, whichever root opens it.</summary>
     /// <exception cref="VaultException">The vault gives no valid answer.</exception>
-    internal async Task<bool> HasAccountAsync(CancellationToken cancellation) =>
-        await KeyringsAsync(needsToken: true, cancellation) is { HasAccount: true };
-
-    /// <summary>Asks the vault for its keyrings, and keeps the answer in the command's context.</summary>
-    /// <param name="needsToken">Whether a missing token for the vault is a failure. Otherwise the result is then null.</param>
-    /// <exception cref="VaultException">The vault gives no valid answer.</exception>
-    internal async Task<VaultKeyrings?> KeyringsAsync(bool needsToken, CancellationToken cancellation)
+    internal async Task<bool> HasAccountAsync(CancellationToken cancellation)
     {
         _call.Progress.Pause();
         using IDisposable wait = _call.Reporter.Wait("the vault");
-        return _call.Keyrings = await Tokens.AtVaultAsync(Options.Vault, AskAsync, cancellation);
+        UserServers servers = new() { Vault = Options };
+        _call.Keyrings = await Tokens.AtVaultAsync(Options.Vault, () => servers.KeyringsAsync(cancellation), cancellation);
+        return _call.Keyrings.HasAccount;
+    }
 
-        // A missing token is caught only inside this function. AtVaultAsync may renew the login, which can fail with the same exit code,
-        // and that failure must stop the command.
-        async Task<VaultKeyrings?> AskAsync()
+    /// <summary>Asks the vault for its keyrings, and keeps them in the command's context. Returns why it has not answered, or null.</summary>
+    internal async Task<CommandFailedException?> AskAsync(CancellationToken cancellation)
+    {
+        try
         {
-            try
-            {
-                return await new UserServers { Vault = Options }.KeyringsAsync(cancellation);
-            }
-            catch (CommandFailedException noToken) when (!needsToken && noToken.ExitCode == ExitCode.TokenRefused)
-            {
-                return null;
-            }
+            _ = await HasAccountAsync(cancellation);
+            return null;
+        }
+        catch (Exception error) when (error is VaultException or CommandFailedException)
+        {
+            _call.Keyrings = null;
+            return Failures.Of(error);
         }
     }
 

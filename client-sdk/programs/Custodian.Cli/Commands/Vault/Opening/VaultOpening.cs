@@ -13,10 +13,16 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
 {
     private readonly RootWatch _watch = RootWatch.OfLastUser(caller.Environment);
 
-    /// <exception cref="CommandFailedException">There is no vault, and the root is not safe for a new vault.</exception>
+    /// <param name="mayBegin">Whether the command stores something, and so may create the vault.</param>
+    /// <exception cref="CommandFailedException">There is no vault and none may be begun, or the root is not safe to store under.</exception>
     /// <exception cref="VaultException">The vault does not open.</exception>
-    internal async Task<VaultClient> OpenOrBeginAsync(RootCustody custody, CancellationToken cancellation)
+    internal async Task<VaultClient> OpenOrBeginAsync(RootCustody custody, bool mayBegin, CancellationToken cancellation)
     {
+        if (mayBegin && NewRoot.PublicContent(root.Name, root.Bytes) is not null)
+        {
+            caller.Object(NewRoot.OfContent(root));
+        }
+
         try
         {
             using IDisposable wait = caller.Reporter.Wait("the vault");
@@ -24,7 +30,18 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
         }
         catch (VaultException none) when (none.Failure == VaultFailure.NotFound)
         {
-            await custody.RefuseOutdatedAsync(root, cancellation);
+            if (!mayBegin)
+            {
+                throw new CommandFailedException(
+                    ExitCode.NoRecord,
+                    "not_found",
+                    $"this login has no vault at {options.Vault}",
+                    "if you have stored something, log in as the same user as then, and see custody vault undo-reset --help; otherwise "
+                        + "custody vault put FILE begins your vault"
+                );
+            }
+
+            caller.Object(await custody.OfSavedKeyFileAsync(root, cancellation));
             using IDisposable wait = caller.Reporter.Wait("the vault");
             VaultClient client = await BeginAsync(cancellation);
             await custody.KeepOwnerKeyAsync(root, _watch.LastKey, options, cancellation);
@@ -65,29 +82,12 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
             throw new CommandFailedException(ExitCode.NoRecord, "not_found", "you have no vault yet", "make it in the app");
         }
 
-        NewRoot.RequireSecret(caller, root.Name, root.Bytes);
-        if (root is { IsRecovered: true, IsKept: false })
-        {
-            caller.Object(
-                "newer_key",
-                "this is a former secret, and your custodians may not go on keeping its key: a new vault under it may be lost",
-                "use your latest secret"
-            );
-        }
-        else if (root.Recovery is { } recovered && !VaultRoots.MayBeginVault(recovered))
-        {
-            caller.Object(
-                "newer_key",
-                "custody stolen was changing your vault, and that vault is gone: with a new one, the key of its backups may be lost",
-                "tell the makers of the app; if you have deleted the vault, run custody stolen --without-vault first"
-            );
-        }
-        else if (!root.IsRecovered && !root.IsMadeForOwner && SavedVault.Find(caller.Environment)?.IsOwnRoot != true)
-        {
-            NewRoot.RequireKept(caller, root.Name, root.Bytes, _watch.LastKey);
-        }
-
-        NewRoot.RequireShown(caller, root, _watch.LastKey);
+        bool isOwn = !root.IsRecovered && (root.IsMadeForOwner || SavedVault.Find(caller.Environment)?.IsOwnRoot == true);
+        caller.Object([
+            .. NewRoot.OfContent(root),
+            .. NewRoot.OfChangedFile(caller, root, _watch.LastKey),
+            .. isOwn ? [] : NewRoot.OfCustody(root, _watch.LastKey),
+        ]);
         VaultClient client = await VaultClient.OpenAsync(root.Bytes, options, cancellation);
         if (KnownVault.Find(caller.Environment, options.Vault)?.Stores.Length == 1)
         {

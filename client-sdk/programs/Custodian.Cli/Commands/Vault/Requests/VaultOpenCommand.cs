@@ -26,7 +26,6 @@ internal static class VaultOpenCommand
         """;
 
     private const string AgainName = "--again";
-    private const string ConfirmName = "--confirm-contact";
 
     internal static Command Build(CommandEnvironment environment)
     {
@@ -36,13 +35,23 @@ internal static class VaultOpenCommand
         DocumentedCommand command = new("open", "answer the request of a business", Details) { link };
         answers.AddTo(command);
         command.Add(new Option<bool>(AgainName) { Description = "answer although you have answered this request before" });
-        command.Add(new Option<bool>(ConfirmName) { Description = "answer although the business has another key, or is not confirmed" });
+        command.Add(
+            new Option<bool>(Objections.ConfirmContact)
+            {
+                Description = "answer although the business has another key, or is not confirmed",
+            }
+        );
         command.Add(ConsentQuestion.NewOption());
         command.Add(local);
         VaultCommandRunner.Attach(
             command,
             environment,
-            new VaultAccess { AllowsLocalRequests = local, Sends = true },
+            new VaultAccess
+            {
+                AllowsLocalRequests = local,
+                Sends = true,
+                MayBegin = _ => true,
+            },
             (call, cancellation) => RunAsync(call, call.Parsed.GetRequiredValue(link), answers, cancellation)
         );
         return command;
@@ -63,7 +72,7 @@ internal static class VaultOpenCommand
         }
 
         AnswerDraft sheet = new(await OpenAsync(call, link, earlier.Count, cancellation));
-        await ConfirmContactAsync(call, terminal, sheet.Request, cancellation);
+        await call.Caller.ObjectAsync(ObjectionTo(sheet.Request), cancellation);
         await answers.FillAsync(call, sheet, showsFacts: terminal is not null, cancellation);
         await AgreeAsync(call, terminal, sheet, cancellation);
         AnswerReport.Write(call, await AnswerAsync(call, sheet, cancellation), isEarlier: false);
@@ -98,31 +107,10 @@ internal static class VaultOpenCommand
             || (terminal is not null && Wording.IsYes(await terminal.AskAsync(question, cancellation)));
     }
 
-    /// <exception cref="CommandFailedException">The business is in doubt, and the user does not confirm it.</exception>
-    private static async Task ConfirmContactAsync(
-        VaultCommandContext call,
-        Terminal? terminal,
-        OpenedRequest request,
-        CancellationToken cancellation
-    )
-    {
-        if ((request.Warnings & ~RequestWarnings.AnsweredBefore) == RequestWarnings.None || call.Parsed.GetValue<bool>(ConfirmName))
-        {
-            return;
-        }
-
-        (string code, string doubt, string check) = request.Warnings.HasFlag(RequestWarnings.OtherKey)
-            ? (
-                "other_key",
-                $"{request.Domain} has another key than your contact had: it may have replaced its keys, or somebody has taken over its website",
-                "ask the business, by a way that you knew before"
-            )
-            : ("unconfirmed_contact", $"{request.Domain} is {ContactAdvice.Unconfirmed}", "check that this is the business that you mean");
-        if (terminal is null || !Wording.IsYes(await terminal.AskAsync($"{doubt}\n{check}\ngo on? type yes or no: ", cancellation)))
-        {
-            throw new CommandFailedException(ExitCode.Conflict, code, $"nothing is shared: {doubt}", $"{check}; then add {ConfirmName}");
-        }
-    }
+    private static Objection[] ObjectionTo(OpenedRequest request) =>
+        (request.Warnings & ~RequestWarnings.AnsweredBefore) == RequestWarnings.None ? []
+        : request.Warnings.HasFlag(RequestWarnings.OtherKey) ? [Objections.OtherKeyOfBusiness.About(request.Domain)]
+        : [Objections.UnconfirmedBusiness.About(request.Domain)];
 
     /// <exception cref="CommandFailedException">An answer is missing, or the user did not agree.</exception>
     private static async Task AgreeAsync(VaultCommandContext call, Terminal? terminal, AnswerDraft sheet, CancellationToken cancellation)

@@ -102,7 +102,7 @@ internal sealed class VaultRequestCommand
             result => result.GetValue(_kinds) is not [_, ..] && result.GetValue(_optional) is not [_, ..],
             "name what you ask for"
         );
-        VaultCommandRunner.Attach(command, environment, (call, _) =>
+        VaultCommandRunner.Attach(command, environment, new VaultAccess { MayBegin = _ => true }, (call, _) =>
         {
             BusinessRequest request = ReadRequest(call);
             BusinessLink link = Sign(call, request);

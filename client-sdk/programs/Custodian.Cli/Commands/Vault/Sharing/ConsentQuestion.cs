@@ -32,22 +32,6 @@ internal static class ConsentQuestion
         }
     }
 
-    /// <summary>Asks a person, and warns a script, before a reader who has had a hybrid share gets classical encryption.</summary>
-    internal static async Task<bool> AllowsDowngradeAsync(Caller caller, string reader, CancellationToken cancellation)
-    {
-        string doubt = $"{Wording.Line(reader)} had a hybrid key, and the vault now shows none: it was removed or lost, or is withheld";
-        bool hasCode = caller.Parsed.Tokens.Any(token => token.Value == OptionName);
-        using Terminal? terminal = caller.CanBeAsked && !hasCode ? Terminal.TryOpen(caller.Environment.TerminalPath) : null;
-        if (terminal is null)
-        {
-            caller.Reporter.Warn(doubt, "the encryption is classical this time; --hybrid-only refuses that");
-            return true;
-        }
-
-        string question = $"{doubt}\nuse classical encryption, which a future quantum computer could break? type yes or no: ";
-        return Wording.IsYes(await terminal.AskAsync(question, cancellation));
-    }
-
     /// <summary>The way to agree without a terminal.</summary>
     /// <param name="text">The consent.</param>
     /// <param name="code">The code that stands for it.</param>

@@ -8,26 +8,28 @@ internal static class ContactAdvice
 {
     internal const string Unconfirmed = "not confirmed since your keys were replaced";
 
-    internal const string HowToConfirm =
-        "get the invitation from your contact again, in person or in a message that you trust, and run custody vault contact add NAME "
-        + "INVITATION; if you do not know the contact, run custody vault contact remove NAME";
-
-    /// <summary>Stops a person who is about to send something to an unconfirmed contact, and warns a script.</summary>
+    /// <summary>Refuses to send something to an unconfirmed contact.</summary>
     /// <exception cref="CommandFailedException">The command must not go on.</exception>
     internal static void RequireConfirmed(VaultCommandContext call, VaultContact contact)
     {
         if (call.Client.UnconfirmedContacts.Contains(contact))
         {
-            call.Caller.Object("unconfirmed_contact", Doubt(call, contact), HowToConfirm);
+            call.Caller.Object(Doubt(call, contact));
         }
     }
+
+    /// <summary>Objects to giving a contact the name that these others have.</summary>
+    internal static IEnumerable<Objection> OfTakenName(VaultCommandContext call, IEnumerable<VaultContact> namesakes) =>
+        from other in namesakes.Take(1)
+        let row = call.Client.UnconfirmedContacts.Contains(other) ? Objections.NameTakenByUnconfirmed : Objections.NameTaken
+        select row.About(Wording.Line(other.Name), ContactNames.IdOf(other));
 
     /// <summary>Warns a person who is about to believe an unconfirmed contact.</summary>
     internal static void WarnIfUnconfirmed(VaultCommandContext call, IEnumerable<VaultContact> contacts)
     {
         foreach (VaultContact contact in call.Client.UnconfirmedContacts.Intersect(contacts))
         {
-            call.Reporter.Warn(Doubt(call, contact), HowToConfirm);
+            call.Reporter.Warn(Doubt(call, contact).Message, Objections.HowToConfirmContact);
         }
     }
 
@@ -56,6 +58,6 @@ internal static class ContactAdvice
             ? ""
             : $"{contact} sees nothing of yours without your invitation; if they do not have it yet, send it:\n{invitation}\n";
 
-    private static string Doubt(VaultCommandContext call, VaultContact contact) =>
-        $"{call.ReadContacts().Of(contact)} is {Unconfirmed}: a thief may have added or changed this contact";
+    private static Objection Doubt(VaultCommandContext call, VaultContact contact) =>
+        Objections.UnconfirmedContact.About(call.ReadContacts().Of(contact));
 }

@@ -20,7 +20,7 @@ internal static class VaultContactAddCommand
         Argument<string> name = FileArgument.Argument<string>("NAME", "your name for the contact");
         Argument<string> source = FileArgument.Argument<string>("INVITATION", "what your contact gave you");
         DocumentedCommand command = new("add", "add a contact, or take their new invitation", Details) { name, source };
-        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, new VaultAccess { MayBegin = _ => true }, async (call, cancellation) =>
         {
             Invitation invitation = await ReadAsync(call, call.Parsed.GetRequiredValue(source), cancellation);
             await AddAsync(call, VaultCommandContext.Plain(call.Parsed.GetRequiredValue(name)), invitation, cancellation);
@@ -35,13 +35,14 @@ internal static class VaultContactAddCommand
         VaultContact? known = before.All.FirstOrDefault(known => (known.Issuer, known.Subject) == (account.Issuer, account.Subject));
         if (account == OwnAccount(call))
         {
-            call.Caller.Object("own_invitation", "this is your own invitation", "ask your contact for theirs");
+            call.Caller.Object(Objections.OwnInvitation);
         }
 
         if (known is null || !VaultCommandContext.IsName(known.Name, name))
         {
-            ObjectToRenaming(call, before, known);
-            ObjectToTakenName(call, before, name);
+            // Somebody may pass on another person's invitation as their own, or the user has pasted the wrong one.
+            call.Caller.Object(known is null ? [] : [Objections.KnownContact.About(before.Of(known))]);
+            call.Caller.Object(ContactAdvice.OfTakenName(call, before.Called(name)));
         }
 
         bool confirms = known is not null && call.Client.UnconfirmedContacts.Contains(known);
@@ -56,34 +57,6 @@ internal static class VaultContactAddCommand
                 + (confirms ? $"{shown} is confirmed\n" : $"{shown} is one of your contacts now\n")
                 + (call.Client.IsKnownTo(contact) ? "" : "they need your invitation too; custody vault contact shows it\n")
         );
-    }
-
-    /// <summary>Somebody may pass on another person's invitation as their own, or the user has pasted the wrong one.</summary>
-    private static void ObjectToRenaming(VaultCommandContext call, ContactNames contacts, VaultContact? known)
-    {
-        if (known is not null)
-        {
-            call.Caller.Object(
-                "known_contact",
-                $"this is the invitation of your contact {contacts.Of(known)}",
-                "add it under that name, or change the name with custody vault contact rename"
-            );
-        }
-    }
-
-    private static void ObjectToTakenName(VaultCommandContext call, ContactNames contacts, string name)
-    {
-        if (contacts.Called(name).FirstOrDefault() is { } other)
-        {
-            call.Caller.Object(
-                "name_taken",
-                $"another contact of yours is called {Wording.Line(name)}",
-                call.Client.UnconfirmedContacts.Contains(other)
-                    ? $"that one is {ContactAdvice.Unconfirmed}, and a thief may have put it there: custody vault contact remove "
-                        + $"{ContactNames.IdOf(other)} removes it"
-                    : $"choose another name, or give that contact one with custody vault contact rename {ContactNames.IdOf(other)} NAME"
-            );
-        }
     }
 
     private static VaultAccount OwnAccount(VaultCommandContext call) => Invitation.Parse(call.Client.Invitation).Account;

@@ -33,7 +33,7 @@ internal static class VaultContactCommand
         command.Add(VaultContactAddCommand.Build(environment));
         command.Add(BuildRename(environment));
         command.Add(BuildRemove(environment));
-        VaultCommandRunner.Attach(command, environment, (call, _) =>
+        VaultCommandRunner.Attach(command, environment, new VaultAccess { MayBegin = _ => true }, (call, _) =>
         {
             if (call.Parsed.GetValue(publish) is { } path)
             {
@@ -56,7 +56,7 @@ internal static class VaultContactCommand
         HashSet<VaultContact> unconfirmed = [.. call.Client.UnconfirmedContacts];
         string list =
             contacts.All.Count == 0 ? "you have no contacts yet\n" : $"your contacts:\n{string.Concat(contacts.All.Select(Line))}";
-        string advice = unconfirmed.Count == 0 ? "" : $"to confirm one, {ContactAdvice.HowToConfirm}\n";
+        string advice = unconfirmed.Count == 0 ? "" : $"to confirm one, {Objections.HowToConfirmContact}\n";
         call.Reporter.Result(
             new JsonObject { ["invitation"] = call.Client.Invitation, ["contacts"] = VaultReport.List(contacts.All, ToJson) },
             $"your invitation:\n{call.Client.Invitation}\n{list}{advice}"
@@ -83,15 +83,7 @@ internal static class VaultContactCommand
             ContactNames contacts = call.ReadContacts();
             VaultContact contact = contacts.Find(call.Parsed.GetRequiredValue(former));
             string given = VaultCommandContext.Plain(call.Parsed.GetRequiredValue(name));
-            if (contacts.Called(given).Any(other => other != contact))
-            {
-                throw new CommandFailedException(
-                    ExitCode.Conflict,
-                    "name_taken",
-                    $"nothing was changed: another contact of yours is called {Wording.Line(given)}",
-                    "choose another name"
-                );
-            }
+            call.Caller.Object(ContactAdvice.OfTakenName(call, contacts.Called(given).Where(other => other != contact)));
 
             VaultContact renamed = await call.Client.RenameContactAsync(contact, given, cancellation);
             call.Reporter.Result(VaultReport.ToJson(renamed), $"{contacts.Of(contact)} is called {Wording.Line(given)} now\n");

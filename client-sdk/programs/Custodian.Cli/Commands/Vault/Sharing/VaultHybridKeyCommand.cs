@@ -22,25 +22,30 @@ internal static class VaultHybridKeyCommand
             remove,
         };
         command.RefuseIf(result => result.GetValue(publish) && result.GetValue(remove), "use only one of --publish, --remove");
-        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
-        {
-            if (call.Parsed.GetValue(publish))
+        VaultCommandRunner.Attach(
+            command,
+            environment,
+            new VaultAccess { MayBegin = parsed => parsed.GetValue(publish) },
+            async (call, cancellation) =>
             {
-                await call.Client.PublishHybridKeyAsync(cancellation);
-            }
-            else if (call.Parsed.GetValue(remove))
-            {
-                await call.Client.RemoveHybridKeyAsync(cancellation);
-            }
+                if (call.Parsed.GetValue(publish))
+                {
+                    await call.Client.PublishHybridKeyAsync(cancellation);
+                }
+                else if (call.Parsed.GetValue(remove))
+                {
+                    await call.Client.RemoveHybridKeyAsync(cancellation);
+                }
 
-            bool isPublished = await call.Client.IsHybridKeyPublishedAsync(cancellation);
-            call.Reporter.Result(
-                new JsonObject { ["published"] = isPublished },
-                isPublished
-                    ? "your hybrid key is published; programs of version 1.4 or earlier do not show what is shared for it\n"
-                    : "your hybrid key is not published; custody vault hybrid-key --publish does that\n"
-            );
-        });
+                bool isPublished = await call.Client.IsHybridKeyPublishedAsync(cancellation);
+                call.Reporter.Result(
+                    new JsonObject { ["published"] = isPublished },
+                    isPublished
+                        ? "your hybrid key is published; programs of version 1.4 or earlier do not show what is shared for it\n"
+                        : "your hybrid key is not published; custody vault hybrid-key --publish does that\n"
+                );
+            }
+        );
         return command;
     }
 }

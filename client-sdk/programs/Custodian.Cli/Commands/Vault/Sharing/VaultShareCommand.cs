@@ -13,8 +13,7 @@ internal static class VaultShareCommand
           custody vault share "Date of birth" --with "My bank" --for "to open an account" --until 30d
           custody vault share "Date of birth" --ask 1 --until 30d      answers the ask that custody vault asks shows as 1
 
-        A script only gets a warning if the contact is not confirmed after a theft, so check confirmed in custody vault contact --json
-        first. The result's invitation_to_send is null if the contact has shown that they have your invitation.
+        With --json, the result's invitation_to_send is null if the contact has shown that they have your invitation.
         """;
 
     internal static Command Build(CommandEnvironment environment)

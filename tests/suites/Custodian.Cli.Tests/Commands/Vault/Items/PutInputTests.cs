@@ -1,6 +1,6 @@
-using Custodian.Cli.Commands.Running;
 using Custodian.Cli.Commands.Vault.Items;
 using Custodian.Cli.Files;
+using Custodian.Cli.Guarding;
 
 namespace Custodian.Cli.Tests.Commands.Vault.Items;
 
@@ -38,16 +38,15 @@ public sealed class PutInputTests : IDisposable
     }
 
     [Fact]
-    public async Task Read_StandardInputIsAFileThatChanges_WarnsAScript()
+    public async Task Read_StandardInputIsAFileThatChanges_StopsAScriptToo()
     {
         string scan = _folder.Write("scan.pdf", Page);
         CommandEnvironment script = _console.CommandEnvironment(Page, redirected: new NamedFile(CommandEnvironment.InputName, scan));
         await using var input = PutInput.OfStandardInput(script, CallerOf(script));
 
         Change(scan, "cut", minutesLater: 0);
-        await input.Content.CopyToAsync(Stream.Null);
-
-        Assert.Contains("warning: standard input changed while it was read", _console.Messages, StringComparison.Ordinal);
+        CommandFailedException failure = await Assert.ThrowsAsync<CommandFailedException>(() => input.Content.CopyToAsync(Stream.Null));
+        Assert.Contains("standard input changed while it was read", failure.Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -69,7 +68,11 @@ public sealed class PutInputTests : IDisposable
     private CommandEnvironment Person => _console.CommandEnvironment(terminal: _terminal.Path);
 
     private static Caller CallerOf(CommandEnvironment environment) =>
-        new(new System.CommandLine.Command("put").Parse([]), environment, new Reporter(environment, json: false, quiet: false));
+        new(
+            new System.CommandLine.Command("put") { Caller.AllowOption() }.Parse([]),
+            environment,
+            new Reporter(environment, json: false, quiet: false)
+        );
 
     private static void Change(string file, string content, int minutesLater)
     {

@@ -15,7 +15,10 @@ public sealed class VaultBrokenUploadTests : CustodyVaultTests
         await BreakAsync("wrong");
         await PutBirthAsync("1990-04-18");
 
-        JsonElement resumed = await _anna.DoAsync("resume");
+        (int status, string output, _) = await _anna.SayAsync(["resume", "--json"]);
+
+        Assert.Equal(ExitCode.Partial, status);
+        JsonElement resumed = JsonElement.Parse(output);
 
         string id = Assert.Single(resumed.GetProperty("waiting").EnumerateArray()).GetProperty("upload").GetString()!;
         Assert.Contains($"resume --drop {id}", resumed.GetProperty("warnings")[0].GetString(), StringComparison.Ordinal);
@@ -36,7 +39,7 @@ public sealed class VaultBrokenUploadTests : CustodyVaultTests
         await BreakAsync("wrong");
         await (breaksAgain ? BreakAsync(Birth) : PutBirthAsync());
 
-        await _anna.DoAsync("resume");
+        Assert.Equal(ExitCode.Partial, (await _anna.SayAsync(["resume"])).Status);
 
         Assert.Equal(Birth, await ReadAsync("Date of birth"));
         Assert.Equal(8, (await _anna.SayAsync(["resume", "date of birth"])).Status);

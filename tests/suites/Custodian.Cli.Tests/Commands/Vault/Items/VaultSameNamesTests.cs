@@ -6,7 +6,7 @@ namespace Custodian.Cli.Tests.Commands.Vault.Items;
 public sealed class VaultSameNamesTests : CustodyVaultTests
 {
     [Fact]
-    public async Task Put_SeveralItemsHaveTheName_AsksAPersonForTheIdAndWarnsAScript()
+    public async Task Put_SeveralItemsHaveTheName_NeedsTheId()
     {
         using (
             VaultClient device = await VaultClient.OpenAsync(
@@ -28,10 +28,10 @@ public sealed class VaultSameNamesTests : CustodyVaultTests
         string id = (await _anna.DoAsync("list")).GetProperty("items")[0].GetProperty("id").GetString()!;
         (int byId, _, _) = await _anna.SayAsync(["put", "-", $"--name={id}"], "a new version");
 
-        Assert.Equal((0, 8, 0), (ofScript, ofPerson, byId));
+        Assert.Equal((8, 8, 0), (ofScript, ofPerson, byId));
         Assert.Contains("2 items are called contract", warning, StringComparison.Ordinal);
         Assert.Contains(id, refusal, StringComparison.Ordinal);
-        Assert.Equal(2, (await _anna.DoAsync("list")).GetProperty("old_versions").GetArrayLength());
+        Assert.Equal(1, (await _anna.DoAsync("list")).GetProperty("old_versions").GetArrayLength());
     }
 
     /// <summary>Only the id tells two items of one name apart, and one id in 64 begins so.</summary>

@@ -7,7 +7,7 @@ public sealed class VaultVersionsTests : CustodyVaultTests
 {
     /// <summary>The program before the pipe has failed.</summary>
     [Fact]
-    public async Task Put_OfAnEmptyStandardInput_StopsAPersonAndWarnsAScript()
+    public async Task Put_OfAnEmptyStandardInput_StopsAPersonAndAScript()
     {
         await PutBirthAsync();
         string[] put = ["put", "-", "--name", "Date of birth"];
@@ -20,11 +20,7 @@ public sealed class VaultVersionsTests : CustodyVaultTests
 
         Assert.Equal(Birth + "\n", (await _anna.SayAsync(["get", "Date of birth"])).Output);
         Assert.Empty(Directory.GetFiles(_anna.Folder["state/custody/vaults/test-vault.uploads"]));
-        Assert.Contains(
-            "standard input is empty",
-            (await _anna.DoAsync(put)).GetProperty("warnings")[0].GetString(),
-            StringComparison.Ordinal
-        );
+        Assert.Equal(2, (await _anna.SayAsync(put)).Status);
     }
 
     [Fact]

@@ -11,18 +11,19 @@ public sealed class NewRootTests : DeviceWithVaultTests
     [Trait("Stage", "client")]
     [InlineData("other", "\n")]
     [InlineData("private", "\r\n")]
-    public async Task Setup_NotExactlyTheCustodiansKey_StopsAPersonAndWarnsAScript(string key, string lineEnd)
+    public async Task Setup_NotExactlyTheCustodiansKey_StopsAPersonAndAScript(string key, string lineEnd)
     {
         await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
         string root = Device.Folder.Write("root", SampleKey.Of(key).ReplaceLineEndings(lineEnd));
         string[] setup = ["vault", "setup", Device.VaultFile, "--root", root];
-        string[] list = ["vault", "list"];
+        string[] begin = ["vault", "contact"];
 
         AssertSays(ExitCode.Conflict, "--own-root", await Device.PersonAsync(setup));
-        AssertSays(ExitCode.Done, "is not the key that your custodians keep", await Device.ScriptAsync("", setup));
-        AssertSays(ExitCode.Conflict, "--own-root", await Device.PersonAsync(list));
+        AssertSays(ExitCode.Conflict, "is not the key that your custodians keep", await Device.ScriptAsync("", setup));
+        await Device.DoAsync("", [.. setup, "--allow", "root_not_kept"]);
+        AssertSays(ExitCode.Conflict, "--own-root", await Device.PersonAsync(begin));
         Assert.Equal(ExitCode.Done, (await Device.PersonAsync([.. setup, "--own-root"])).Status);
-        Assert.Equal(ExitCode.Done, (await Device.PersonAsync(list)).Status);
+        Assert.Equal(ExitCode.Done, (await Device.PersonAsync(begin)).Status);
     }
 
     [Fact]
@@ -36,11 +37,11 @@ public sealed class NewRootTests : DeviceWithVaultTests
         foreach (string file in (string[])[jwk, Device.VaultFile, Device.Custodians.Folder["set.json"]])
         {
             AssertSays(ExitCode.Usage, "could read", await Device.ScriptAsync("", "vault", "setup", Device.VaultFile, "--root", file));
-            AssertSays(ExitCode.Usage, "could read", await Device.ScriptAsync("", ["vault", "list", .. vault, file]));
+            AssertSays(ExitCode.Usage, "could read", await Device.ScriptAsync("", ["vault", "contact", .. vault, file]));
         }
 
         // None of them has begun a vault.
-        await Device.DoAsync("", ["vault", "list", .. vault, Device.Key("private")]);
+        await Device.DoAsync("", ["vault", "contact", .. vault, Device.Key("private")]);
         AssertSays(
             ExitCode.Usage,
             "could read",
@@ -49,15 +50,16 @@ public sealed class NewRootTests : DeviceWithVaultTests
     }
 
     [Fact]
-    public async Task NewVault_UnderWords_StopsAPersonAndWarnsAScriptAndThenOpensForBoth()
+    public async Task NewVault_UnderWords_StopsAPersonAndAScriptAndThenOpensForBoth()
     {
         string root = Device.Folder.Write("root.txt", Sentence);
-        string[] list = ["vault", "list", "--vault", Device.VaultFile, "--root", root];
+        string[] begin = ["vault", "contact", "--vault", Device.VaultFile, "--root", root];
 
         AssertSays(ExitCode.Usage, "holds words", await Device.PersonAsync(["vault", "setup", Device.VaultFile, "--root", root]));
-        AssertSays(ExitCode.Usage, "holds words", await Device.PersonAsync(list));
-        AssertSays(ExitCode.Done, "holds words", await Device.ScriptAsync("", list));
-        Assert.Equal(ExitCode.Done, (await Device.PersonAsync(list)).Status);
+        AssertSays(ExitCode.Usage, "holds words", await Device.PersonAsync(begin));
+        AssertSays(ExitCode.Usage, "holds words", await Device.ScriptAsync("", begin));
+        await Device.DoAsync("", [.. begin, "--allow", "unfit_root"]);
+        Assert.Equal(ExitCode.Done, (await Device.PersonAsync(begin)).Status);
     }
 
     /// <summary>An earlier version took the file, and the person must get out of that.</summary>

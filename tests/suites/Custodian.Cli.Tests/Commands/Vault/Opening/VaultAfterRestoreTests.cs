@@ -13,12 +13,12 @@ public sealed class VaultAfterRestoreTests : CustodyVaultTests
         using CustodyWithVault laptop = new(_vault.OptionsFor("anna"), "anna");
         await laptop.DoAsync("delete", "--yes");
 
-        (int status, _, string messages) = await _anna.SayAsync(["list", "--restored"]);
+        (int status, _, string messages) = await _anna.SayAsync(["contact", "--restored"]);
 
         Assert.Equal(0, status);
         Assert.Contains("your vault no longer has Date of birth", messages, StringComparison.Ordinal);
         Assert.Contains("your vault no longer knows your contact bank", messages, StringComparison.Ordinal);
-        Assert.Contains("contact add NAME custodian-contact:", messages, StringComparison.Ordinal);
+        Assert.Contains("contact add NAME ", messages, StringComparison.Ordinal);
     }
 
     /// <summary>The command first looks whether another vault is in use. That must not use up what the device knew.</summary>
@@ -28,7 +28,7 @@ public sealed class VaultAfterRestoreTests : CustodyVaultTests
         await PutBirthAsync();
         using CustodyWithVault laptop = new(_vault.OptionsFor("anna"), "anna");
         await laptop.DoAsync("delete", "--yes");
-        await laptop.DoAsync("list");
+        await laptop.DoAsync("contact");
 
         (int status, _, string messages) = await _anna.SayAsync(["undo-reset", "--restored"]);
 
@@ -38,7 +38,7 @@ public sealed class VaultAfterRestoreTests : CustodyVaultTests
 
     /// <summary>Perhaps another device has withdrawn the permission since the backup.</summary>
     [Fact]
-    public async Task Change_WhileNobodyCanReadSinceARestore_AsksAPersonAndWarnsAScript()
+    public async Task Change_WhileNobodyCanReadSinceARestore_AsksAPersonAndStopsAScript()
     {
         await PutBirthAsync();
         await _anna.MeetAsync(_bank);
@@ -51,15 +51,18 @@ public sealed class VaultAfterRestoreTests : CustodyVaultTests
         _vault.Script.IsPaused = true;
 
         (int status, _, string messages) = await _anna.SayAsync(["put", "-", "--name", "Address"], "1 New Road");
-        Assert.Equal(0, status);
+
+        Assert.Equal(8, status);
         Assert.Contains("bank: Date of birth", messages, StringComparison.Ordinal);
+        Assert.Equal(8, (await _anna.SayAsync(["contact", "rename", "bank", "My bank", "--restored"])).Status);
+        await _anna.DoAsync("put", "--name", "Address", "--text", "1 New Road", "--allow", "vault_restored");
 
         using PseudoTerminal terminal = new();
         _anna.TerminalPath = terminal.Path;
         Assert.Equal(8, (await _anna.SayAsync(["remove", "Address", "--yes", "--json"])).Status);
         Task<(int Status, string Output, string Messages)> removing = _anna.SayAsync(["remove", "Address", "--yes"]);
         await terminal.SeeAsync("to go on: ");
-        terminal.Type("share\n");
+        terminal.Type("anyway\n");
         Assert.Equal(0, (await removing).Status);
 
         // Nobody must agree to share what they are withdrawing.

@@ -12,7 +12,7 @@ public sealed class VaultSecretTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         (_custodians, _vault) = (await CustodyAtNodes.StartAsync(), await TestVault.StartAsync());
-        string key = _custodians.Folder.Write("key.pem", "the private key, of 32 bytes or more\n");
+        string key = _custodians.Folder.Write("key.pem", SampleKey.Of("private"));
         await _custodians.RunAsync("first secret\n", "enroll", "--key", key);
         await _custodians.RunAsync("second secret\n", "start-over", "--key", key);
     }
@@ -27,22 +27,22 @@ public sealed class VaultSecretTests : IAsyncLifetime
     [Theory]
     [InlineData("first secret", 0)]
     [InlineData("second secret", 1)]
-    public async Task List_RightSecretOfTheNamedKey_OpensTheVault(string secret, int freshStart) =>
-        Assert.Equal(ExitCode.Done, (await ListAsync(secret, "--started-over", $"{freshStart}")).Status);
+    public async Task Open_RightSecretOfTheNamedKey_OpensTheVault(string secret, int freshStart) =>
+        Assert.Equal(ExitCode.Done, (await OpenAsync(secret, "--started-over", $"{freshStart}")).Status);
 
     [Fact]
-    public async Task List_WrongSecretOfTheNamedKey_DoesNotSayThatTheDeviceChoseIt()
+    public async Task Open_WrongSecretOfTheNamedKey_DoesNotSayThatTheDeviceChoseIt()
     {
-        var (status, messages) = await ListAsync("first secret", "--started-over", "1");
+        var (status, messages) = await OpenAsync("first secret", "--started-over", "1");
 
         Assert.Equal(ExitCode.WrongSecret, status);
         Assert.DoesNotContain("--started-over", messages, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task List_SecretOfTheSecondKey_SaysHowToNameIt()
+    public async Task Open_SecretOfTheSecondKey_SaysHowToNameIt()
     {
-        var (status, messages) = await ListAsync("second secret");
+        var (status, messages) = await OpenAsync("second secret");
 
         Assert.Equal(ExitCode.WrongSecret, status);
         Assert.Contains("run the same command with --started-over 1", messages, StringComparison.Ordinal);
@@ -50,21 +50,21 @@ public sealed class VaultSecretTests : IAsyncLifetime
 
     /// <summary>A change of key and secret was cut off, and the person types the former secret out of habit.</summary>
     [Fact]
-    public async Task List_FormerSecretOfAnotherKey_WarnsAndNamesTheNewSecret()
+    public async Task Open_FormerSecretOfAnotherKey_WarnsAndNamesTheNewSecret()
     {
         _custodians.Set.Subject = "another person";
         await _custodians.Set.EnrolAndDieInAKeyChangeAsync("Retire", 0, newSecret: "new secret");
 
-        var (status, messages) = await ListAsync("secret");
+        var (status, messages) = await OpenAsync("secret");
 
-        Assert.Equal(ExitCode.Done, status);
+        Assert.Equal(ExitCode.Conflict, status);
         Assert.Contains("this was the old one", messages, StringComparison.Ordinal);
         Assert.Contains("with the new secret first", messages, StringComparison.Ordinal);
     }
 
     /// <summary>Its server could use up the person's attempts with that custodian's token.</summary>
     [Fact]
-    public async Task List_VaultCallsItselfACustodianOfTheNamedSet_IsRefused()
+    public async Task Open_VaultCallsItselfACustodianOfTheNamedSet_IsRefused()
     {
         string address = _vault.OptionsFor("anna").Address.GetLeftPart(UriPartial.Authority);
         string vault = _home.Folder.Write("vault.json", $$"""{ "vault_id": "node-1", "address": "{{address}}" }""");
@@ -79,14 +79,14 @@ public sealed class VaultSecretTests : IAsyncLifetime
         Assert.Contains("one of your custodians", messages, StringComparison.Ordinal);
     }
 
-    private async Task<(int Status, string Messages)> ListAsync(string secret, params string[] options)
+    private async Task<(int Status, string Messages)> OpenAsync(string secret, params string[] options)
     {
         using CustodyWithVault place = new(_vault.OptionsFor("anna"), "anna");
         var tokens = JsonNode.Parse(_custodians.Tokens())!.AsObject();
         tokens["test-vault"] = TestTokens.For("test-vault", "anna");
         string[] where = ["--vault", place.Folder["vault.json"], "--set", _custodians.Folder["set.json"], "--tokens-env", "TOKENS"];
         var (status, _, messages) = await _home.RunAsync(
-            ["vault", "list", .. where, "--secret-stdin", .. options],
+            ["vault", "contact", .. where, "--secret-stdin", .. options],
             input: secret + "\n",
             variables: ("TOKENS", tokens.ToJsonString())
         );

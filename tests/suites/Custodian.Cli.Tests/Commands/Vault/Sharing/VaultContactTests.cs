@@ -30,10 +30,10 @@ public sealed class VaultContactTests : CustodyVaultTests
     }
 
     [Theory]
-    [InlineData("BANK", "ben", "another contact of yours is called BANK")]
+    [InlineData("BANK", "ben", "another contact of yours is called bank")]
     [InlineData("Ben", "bank", "invitation of your contact bank")]
     [InlineData("Ben", "anna", "your own invitation")]
-    public async Task Add_ATakenNameOrAKnownInvitation_StopsAPersonAndWarnsAScript(string name, string user, string why)
+    public async Task Add_ATakenNameOrAKnownInvitation_StopsAPersonAndAScript(string name, string user, string why)
     {
         await _anna.MeetAsync(_bank);
         using var other = new CustodyWithVault(_vault.OptionsFor(user), user);
@@ -44,8 +44,8 @@ public sealed class VaultContactTests : CustodyVaultTests
         Assert.Contains(why, messages, StringComparison.Ordinal);
         Assert.Equal("bank", Text(Assert.Single(await ContactsAsync()), "name"));
 
-        JsonElement added = await _anna.DoAsync(add);
-        Assert.Contains(why, added.GetProperty("warnings")[0].GetString(), StringComparison.Ordinal);
+        string objection = Text(JsonElement.Parse((await _anna.SayAsync([.. add, "--json"])).Output), "error")!;
+        JsonElement added = await _anna.DoAsync([.. add, "--allow", objection]);
         Assert.Equal(user == "bank" ? "bank" : null, Text(added, "former_name"));
     }
 
@@ -56,7 +56,7 @@ public sealed class VaultContactTests : CustodyVaultTests
         await PutBirthAsync();
         await _anna.MeetAsync(_bank);
         using var ben = new CustodyWithVault(_vault.OptionsFor("ben"), "ben");
-        string id = Text(await _anna.DoAsync("contact", "add", "bank", await InvitationOf(ben)), "id")!;
+        string id = Text(await _anna.DoAsync("contact", "add", "bank", await InvitationOf(ben), "--allow", "name_taken"), "id")!;
 
         (int status, _, string messages) = await _anna.SayAsync(["contact", "remove", "bank"]);
         Assert.Equal(7, status);
@@ -99,7 +99,7 @@ public sealed class VaultContactTests : CustodyVaultTests
     }
 
     [Fact]
-    public async Task Share_AfterATheft_StopsAPersonAndWarnsAScriptUntilTheContactIsConfirmed()
+    public async Task Share_AfterATheft_StopsAPersonAndAScriptUntilTheContactIsConfirmed()
     {
         await PutBirthAsync();
         await _anna.MeetAsync(_bank);
@@ -109,7 +109,7 @@ public sealed class VaultContactTests : CustodyVaultTests
         (int status, _, string messages) = await AtTerminalAsync([.. Share, "bank"]);
         Assert.Equal(Conflict, status);
         Assert.Contains("not confirmed", messages, StringComparison.Ordinal);
-        Assert.Contains("not confirmed", await ShareAsync("bank", "--json"), StringComparison.Ordinal);
+        Assert.Equal("unconfirmed_contact", Text(JsonElement.Parse((await _anna.SayAsync([.. Share, "bank", "--json"])).Output), "error"));
 
         Assert.Contains(
             "is confirmed",

@@ -1,0 +1,109 @@
+using Custodian.Vault;
+
+namespace Custodian.Cli.Tests.Commands.Recovery;
+
+/// <summary>The manual's daily check discards standard output, so its exit status and its warnings must tell everything.</summary>
+public sealed class DailyCheckTests : DeviceWithSheetsTests
+{
+    private string[] WithSet => ["--set", Device.Custodians.Folder["set.json"]];
+
+    [Fact]
+    public async Task Check_AccountWithAVaultAndASheetIsInOrder_IsSilent()
+    {
+        await BeginAsync();
+        await MakeAsync();
+
+        await AssertSilentAsync();
+        await AssertSilentAsync(WithSet);
+        Device.HasVaultToken = false;
+        await AssertSilentAsync();
+    }
+
+    [Fact]
+    public async Task Check_KeyWasLockedOnThisDevice_Fails()
+    {
+        await Device.DoAsync("secret\n", "enroll", Device.Key("private"), "--max-attempts", "1");
+        await Device.ScriptAsync("wrong\n", "check");
+
+        await AssertFailsAsync("your key is locked");
+    }
+
+    [Fact]
+    public async Task Check_AnotherDeviceHasAskedForAReset_FailsUntilItIsUndone()
+    {
+        await BeginAsync();
+        await VaultClient.ResetAsync(Device.Vault.OptionsFor("anna"));
+
+        await AssertFailsAsync("had your vault reset");
+        await AssertFailsAsync("had your vault reset", WithSet);
+        await Device.DoAsync("", "vault", "undo-reset");
+        await AssertSilentAsync();
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Check_AnotherProgramMadeTheVaultUnderAnotherRoot_Fails(bool wasOpenedHere)
+    {
+        await Device.DoAsync("", "vault", "setup", Device.VaultFile);
+        await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
+        (await VaultClient.OpenAsync(await File.ReadAllBytesAsync(Device.Key("other")), Device.Vault.OptionsFor("anna"))).Dispose();
+        if (wasOpenedHere)
+        {
+            await Device.DoAsync("", "vault", "list", "--root", Device.Key("other"));
+            Device.HasVaultToken = false;
+        }
+
+        await AssertFailsAsync("does not open your vault");
+    }
+
+    [Fact]
+    public async Task Check_TooFewCustodiansHaveASheet_FailsUntilTheOwnerHasDealtWithIt()
+    {
+        await BeginAsync();
+        await MakeAsync();
+        AccountId sheet = AccountId.Derive(SetId.Parse($"{ScriptedSet.Id}.sheet-1"), TestTokens.Issuer, "anna");
+        Nodes.Nodes.Take(3).ToList().ForEach(node => node.Store.Change(sheet, _ => Account.Empty));
+
+        await AssertFailsAsync("your recovery sheet 1 does not work");
+        await Device.DoAsync("", "sheet", "stop", "1");
+        await AssertSilentAsync();
+    }
+
+    [Fact]
+    public async Task Check_SheetHoldsTheKeyFromBeforeAChange_FailsUntilItIsDeleted()
+    {
+        await BeginAsync();
+        await MakeAsync();
+        await Device.DoAsync("", "vault", "change-root", Device.Key("new"));
+        await Device.DoAsync("secret\nsecret\n", "change-secret", "--key", Device.Key("new"));
+        await Device.DoAsync("secret\n", "recover", Device.Folder["recovered.pem"]);
+        await Device.DoAsync("", "vault", "change-root", "--finish", Device.Folder["recovered.pem"]);
+
+        await AssertFailsAsync("your recovery sheet 1 holds another key");
+        await Device.DoAsync("", "sheet", "delete", "1", "--yes", "--key", KeyFile);
+        await AssertSilentAsync();
+    }
+
+    [Fact]
+    public async Task Check_NobodyHasConfirmedTheSet_Fails()
+    {
+        await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
+        await Device.DoAsync("", "setup", Device.PublishSetWithNewPin());
+
+        await AssertFailsAsync("nobody has confirmed");
+    }
+
+    private async Task AssertSilentAsync(params string[] options) =>
+        Assert.Equal("", await Device.DoAsync("", ["status", "--check", "--quiet", .. options]));
+
+    private async Task AssertFailsAsync(string warning, params string[] options) =>
+        AssertSays(
+            ExitCode.NeedsYou,
+            warning,
+            await Device.ScriptAsync("", ["status", "--check", "--quiet", .. options]) with
+            {
+                Output = "",
+            }
+        );
+}
