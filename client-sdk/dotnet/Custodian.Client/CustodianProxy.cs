@@ -2,7 +2,10 @@ using Custodian.Protocol.Connecting;
 
 namespace Custodian.Client;
 
-/// <summary>Hides the device's address from all servers. By default, the SDK connects directly, and uses a proxy only if that fails.</summary>
+/// <summary>
+/// Overrides the SDK's choice of a proxy. By default, the SDK uses <see cref="HttpClient.DefaultProxy"/>, which follows <c>HTTPS_PROXY</c>,
+/// <c>ALL_PROXY</c>, <c>NO_PROXY</c> and the system's settings. If that proxy fails, the call fails.
+/// </summary>
 public static class CustodianProxy
 {
     /// <summary>
@@ -16,6 +19,12 @@ public static class CustodianProxy
         ArgumentNullException.ThrowIfNull(proxy);
         ProxyTunnel only = ProxyTunnel.Parse(proxy.OriginalString)
             ?? throw new ArgumentException($"expected {ProxyTunnel.Form}", nameof(proxy));
-        DeviceNetwork.OfProcess = DeviceNetwork.OfProcess with { OnlyProxy = only };
+        DeviceNetwork.OfProcess = DeviceNetwork.OfProcess.Through(only);
     }
+
+    /// <summary>
+    /// Makes the SDK in this process connect directly, even if a proxy is configured, so all servers see the device's address. Call this
+    /// before you build the first client or token source.
+    /// </summary>
+    public static void UseNone() => DeviceNetwork.OfProcess = DeviceNetwork.OfProcess.Through(null);
 }

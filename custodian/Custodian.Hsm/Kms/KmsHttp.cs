@@ -14,7 +14,7 @@ internal sealed class KmsHttp : HttpClientFactory
     }
 
     public override HttpClient CreateHttpClient(IClientConfig clientConfig) =>
-        OutgoingHttp.NewClient(new SocketsHttpHandler { AllowAutoRedirect = false }, Timeout.InfiniteTimeSpan, longestAnswer: null);
+        OutgoingHttp.NewServerClient(new SocketsHttpHandler { AllowAutoRedirect = false }, Timeout.InfiniteTimeSpan, longestAnswer: null);
 
     public override bool UseSDKHttpClientCaching(IClientConfig clientConfig) => true;
 }

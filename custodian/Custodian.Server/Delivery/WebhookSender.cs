@@ -36,7 +36,7 @@ internal sealed class WebhookSender : IDisposable
                     (_certificateProblem = DeliveryFailure.OfCertificate(chain, errors, url, authorities)) is null,
             },
         };
-        _http = OutgoingHttp.NewClient(handler, settings.Patience, longestAnswer: null);
+        _http = OutgoingHttp.NewServerClient(handler, settings.Patience, longestAnswer: null);
     }
 
     /// <param name="id">The notice's <c>webhook-id</c>.</param>

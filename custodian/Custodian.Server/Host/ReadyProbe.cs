@@ -80,7 +80,7 @@ internal static class ReadyProbe
         };
 
         // The handshake is most of the server's work for this answer. An operator of a slow machine allows more time for both.
-        using HttpClient http = OutgoingHttp.NewClient(handler, server.Deadlines.Handshake, MaxAnswerBytes);
+        using HttpClient http = OutgoingHttp.NewServerClient(handler, server.Deadlines.Handshake, MaxAnswerBytes);
         try
         {
             using HttpResponseMessage response = await http.GetAsync(AddressOf(server), cancellation);

@@ -20,7 +20,7 @@ internal sealed class WitnessClient : IDisposable
     /// <param name="patience">How long the witness may take for an answer; null for five seconds.</param>
     internal WitnessClient(Uri prefix, HttpMessageHandler handler, TimeSpan? patience = null)
     {
-        _http = OutgoingHttp.NewClient(handler, patience ?? Patience, LongestAnswer);
+        _http = OutgoingHttp.NewServerClient(handler, patience ?? Patience, LongestAnswer);
         _http.BaseAddress = prefix;
     }
 

@@ -49,7 +49,7 @@ internal static class OpenIdDiscovery
 
         SocketsHttpHandler connection = Connection(issuer.CaFile);
         connection.AllowAutoRedirect = false;
-        using HttpClient http = OutgoingHttp.NewClient(connection, issuer.DocumentWait, longestAnswer: null);
+        using HttpClient http = OutgoingHttp.NewServerClient(connection, issuer.DocumentWait, longestAnswer: null);
         using HttpResponseMessage answer = await http.GetAsync(address, HttpCompletionOption.ResponseHeadersRead, cancellation);
         return answer.Headers.Location;
     }
@@ -66,7 +66,7 @@ internal static class OpenIdDiscovery
         }
 
         // A new client for each document: it takes up changes of DNS and of the CA file.
-        using HttpClient http = OutgoingHttp.NewClient(Connection(issuer.CaFile), issuer.DocumentWait, LongestDocument);
+        using HttpClient http = OutgoingHttp.NewServerClient(Connection(issuer.CaFile), issuer.DocumentWait, LongestDocument);
         try
         {
             using HttpResponseMessage answer = await http.GetAsync(uri, cancellation);

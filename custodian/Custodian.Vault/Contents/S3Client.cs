@@ -90,7 +90,7 @@ internal sealed class S3Client : AmazonS3Client
 
     private sealed class Connections(S3Settings settings) : HttpClientFactory, IDisposable
     {
-        private readonly HttpClient _http = OutgoingHttp.NewClient(
+        private readonly HttpClient _http = OutgoingHttp.NewServerClient(
             OneAddress.Connect(settings),
             Timeout.InfiniteTimeSpan,
             longestAnswer: null,

@@ -1,10 +1,13 @@
 """What people do on bad networks. The longest cases come first."""
 
+import json
+
 from person import SECRET, Person
 from place import HUB, SILENT_NAME_SERVERS
-from world import NODE_PORTS, PROXY_PORT, SITE, SOCKS_PORT, VAULT_PORT, set_of, write_json
+from world import HTTP_PROXY, NODE_PORTS, PROXY_PORT, SITE, SOCKS_PORT, VAULT_PORT, set_of, write_json
 
 SOCKS = f"socks5://anna:p%40ss@{HUB}:{SOCKS_PORT}"
+WAY_OUT = "--proxy none"
 
 
 def slow(person):
@@ -131,32 +134,85 @@ def test_sdk_outlasts_an_outage(world):
     outage(person, person.sdk_is_about_to_evaluate())
 
 
-def test_only_the_proxy_sees_the_device(world):
-    for proxy, port in (SOCKS, SOCKS_PORT), (f"http://anna:office@{HUB}:{PROXY_PORT}", PROXY_PORT):
+def only_the_proxy_sees_the_device(world, variable):
+    request = "request name --domain site.example.test --for tests --by Bank --app https://app.example.test --json"
+    link = json.loads(Person(world).at_vault(request).succeeds().said)["link"]
+    for proxy, port in (SOCKS, SOCKS_PORT), (HTTP_PROXY, PROXY_PORT):
         person = Person(world)
-        person.variables["CUSTODY_PROXY"] = proxy
+        person.variables[variable] = proxy
         reach_site_and_provider(person)
         story_with_custody(person)
-        assert {flow.server_port for flow in person.line.flows} == {port}, person.line.flows
+        person.at_vault("contact add Bank site.example.test").fails("there is no such file")
+        person.at_vault(f"open {link}").fails("the site answered with status 404")
+        assert person.line.server_ports() == {port}, person.line.flows
+
+
+def test_only_the_proxy_of_custody_proxy_sees_the_device(world):
+    only_the_proxy_sees_the_device(world, "CUSTODY_PROXY")
+
+
+def test_only_the_proxy_of_https_proxy_sees_the_device(world):
+    only_the_proxy_sees_the_device(world, "HTTPS_PROXY")
+
+
+def test_only_the_proxy_of_all_proxy_sees_the_device(world):
+    only_the_proxy_sees_the_device(world, "all_proxy")
+
+
+def each_kind_of_server_fails(person, words, **variables):
+    for program in (
+        person.at_nodes("status", **variables),
+        person.at_vault("put file", **variables),
+        person.custody(f"setup {SITE}/custodians.json", **variables),
+    ):
+        assert "mistyped" not in program.fails(words).says(WAY_OUT).said
 
 
 def test_failing_proxy_is_named_and_has_no_fallback(world):
     person = Person(world)
-    person.at_nodes(f"status --proxy socks5://{HUB}:9").fails(f"the proxy {HUB}:9 failed: Connection refused").says("check that the proxy")
-    person.at_nodes("status", CUSTODY_PROXY=" ").fails("is not the address of a proxy")
+    person.at_nodes(f"status --proxy socks5://{HUB}:9").fails(f"the proxy {HUB}:9 failed: Connection refused").says(WAY_OUT)
     person.at_vault(f"list --proxy socks5://anna:wrong@{HUB}:{SOCKS_PORT}").fails("it wants another user name or password")
     person.custody(f"setup {SITE}/custodians.json --proxy http://{HUB}:{PROXY_PORT}").fails("answered 407")
-    person.custody(f"setup {SITE}/custodians.json", HTTPS_PROXY=f"http://{HUB}:9").fails(f"the proxy {HUB}:9 failed")
-    refused = person.custody(f"setup {SITE}/custodians.json", HTTPS_PROXY=f"http://anna:mistyped@{HUB}:{PROXY_PORT}")
-    assert "mistyped" not in refused.fails(f"the proxy {HUB}:{PROXY_PORT} answered 40").said
-    assert {flow.server_port for flow in person.line.flows} == {9, SOCKS_PORT, PROXY_PORT}, person.line.flows
+    each_kind_of_server_fails(person, f"the proxy {HUB}:9 failed", HTTPS_PROXY=f"{HUB}:9")
+    refused = f"the proxy {HUB}:{PROXY_PORT} answered 40"
+    each_kind_of_server_fails(person, refused, HTTPS_PROXY=f"http://anna:mistyped@{HUB}:{PROXY_PORT}")
+    assert person.line.server_ports() == {9, SOCKS_PORT, PROXY_PORT}, person.line.flows
 
 
-def test_bypassed_proxy_gets_a_warning(world):
+def test_failing_proxy_is_named_at_the_login(world):
+    person = Person(world)
+    reach_site_and_provider(person)
+    person.custody("login --code", at_terminal=True, HTTPS_PROXY=f"{HUB}:9").fails(f"the proxy {HUB}:9 failed").says(WAY_OUT)
+
+
+def test_foreign_certificate_behind_a_proxy_names_the_proxy(world):
+    """A device that trusts no authority sees the same as one whose proxy inspects TLS."""
+    person = Person(world)
+    each_kind_of_server_fails(person, f"through the proxy {HUB}:{PROXY_PORT}", HTTPS_PROXY=HTTP_PROXY, SSL_CERT_FILE="/dev/null")
+    assert person.line.server_ports() == {PROXY_PORT}, person.line.flows
+    assert WAY_OUT not in person.at_nodes("status", SSL_CERT_FILE="/dev/null").fails("not trusted").said
+
+
+def test_unusable_proxy_variable_allows_no_connection(world):
+    person = Person(world)
+    person.at_nodes("status", CUSTODY_PROXY=" ").fails("is not the address of a proxy")
+    for proxy in f"socks://{HUB}:{SOCKS_PORT}", f"http://anna:mistyped@{HUB}:port", " ":
+        each_kind_of_server_fails(person, "the proxy in ALL_PROXY cannot be read", ALL_PROXY=proxy)
+    each_kind_of_server_fails(person, "neither an HTTP nor a SOCKS 5 proxy", HTTPS_PROXY=f"socks4://{HUB}:{SOCKS_PORT}")
+    assert not person.line.flows, person.line.flows
+
+
+def test_proxy_is_left_out_on_request(world):
     person = Person(world).enrolled()
-    for proxy in SOCKS, f"socks5h://{HUB}:{SOCKS_PORT}", f"socks://{HUB}:{SOCKS_PORT}", f"http://{HUB}:{PROXY_PORT}":
-        assert person.at_nodes("status", ALL_PROXY=proxy).succeeds().said.count("connects directly") == 1, proxy
-    assert "directly" not in person.at_nodes("status", ALL_PROXY=SOCKS, NO_PROXY=".example.test").succeeds().said
+    for proxy in f"http://{HUB}:9", f"socks://{HUB}:9":
+        person.at_nodes("status --proxy none", HTTPS_PROXY=proxy, CUSTODY_PROXY=f"http://{HUB}:9").succeeds()
+        person.at_nodes("status", HTTPS_PROXY=proxy, NO_PROXY="*").succeeds()
+    person.variables["ALL_PROXY"] = f"http://{HUB}:9"
+    person.at_nodes("status", NO_PROXY=".example.test").succeeds()
+    person.variables["CUSTODY_PROXY"] = "none"
+    reach_site_and_provider(person)
+    person.at_vault("put file").succeeds()
+    assert 9 not in person.line.server_ports(), person.line.flows
 
 
 def test_messages_name_the_lookup_the_balancer_and_the_device(world):
@@ -189,5 +245,8 @@ def test_missing_intermediate_is_named_and_not_fetched_past_the_proxy(world):
     write_json(person.folder / "custodians.json", set_of({**NODE_PORTS, "node-c": 8020}))
     person.with_secret(f"enroll key --proxy {SOCKS}").fails("may lack its intermediate")
     person.custody(f"setup https://site.example.test:8020/custodians.json --proxy {SOCKS}").fails("certificate")
-    assert {flow.server_port for flow in person.line.flows} == {SOCKS_PORT}, person.line.flows
+    person.variables["HTTPS_PROXY"] = SOCKS
+    person.with_secret("enroll key").fails("may lack its intermediate")
+    person.custody("setup https://site.example.test:8020/custodians.json").fails("certificate")
+    assert person.line.server_ports() == {SOCKS_PORT}, person.line.flows
     person.sdk("enrol").fails("without an intermediate")

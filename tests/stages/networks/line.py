@@ -42,6 +42,9 @@ class Line:
             in_background(self._take, source, under_way, source == near)
             in_background(self._deliver, under_way, target)
 
+    def server_ports(self):
+        return {flow.server_port for flow in self.flows}
+
     def silence_open_connections(self, only_answers=False):
         """What was dropped before stays dropped. Otherwise TCP would deliver an old Evaluate, which would count as a new attempt."""
         known, dropped = set(self.flows), self.drops

@@ -5,7 +5,7 @@ import json
 import os
 
 from place import Place
-from world import AWS_PORT, NODE, SITE, VAULT, set_of, write_json
+from world import AWS_PORT, HTTP_PROXY, NODE, PROXY_PORT, SITE, VAULT, set_of, write_json
 
 AWS = f"https://aws.example.test:{AWS_PORT}"
 
@@ -89,3 +89,17 @@ def test_mail_webhook_database_and_bucket_with_dead_ipv6(world):
 
 def test_mail_webhook_database_and_bucket_with_slow_lookups(world):
     reaches_mail_webhook_database_and_bucket(world, Place(world).with_slow_lookups())
+
+
+def test_servers_use_a_proxy_for_provider_and_webhook_but_not_for_mail_database_or_bucket(world):
+    place = Place(world)
+    place.variables["HTTPS_PROXY"] = HTTP_PROXY
+    reaches_mail_webhook_database_and_bucket(world, place)
+    assert place.line.server_ports() == {PROXY_PORT, 53, 587, 5432, AWS_PORT}, place.line.flows
+
+
+def test_servers_ignore_a_proxy_variable_that_they_cannot_read(world):
+    place = Place(world)
+    place.variables["HTTPS_PROXY"] = "http://proxy:port"
+    reaches_witness_and_provider(world, place, 8060)
+    reaches_kms(world, place)

@@ -25,6 +25,7 @@ CUSTODY = BUILT / "client-sdk/programs/Custodian.Cli" / BINARIES / "custody"
 SITE = "https://site.example.test"
 NODE_PORTS = {"node-a": 8001, "node-b": 8002, "node-c": 8003}
 VAULT_PORT, SOCKS_PORT, PROXY_PORT, AWS_PORT = 8010, 1080, 3128, 5000
+HTTP_PROXY = f"http://anna:office@{HUB}:{PROXY_PORT}"
 
 
 def write_json(file, content):

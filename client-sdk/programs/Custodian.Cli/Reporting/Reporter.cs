@@ -19,9 +19,6 @@ internal sealed class Reporter(CommandEnvironment environment, bool json, bool q
     /// <summary>The exit status of the command, unless it fails.</summary>
     internal int ExitStatus { get; set; } = ExitCode.Done;
 
-    /// <summary>Waits for warnings from the background. It runs before the JSON that lists them, and before the command ends.</summary>
-    internal Action AwaitWarnings { get; set; } = () => { };
-
     /// <summary>One line that only shows that the command is at work. It would be noise in a log, so only a terminal gets it.</summary>
     internal void Progress(string line)
     {
@@ -152,7 +149,6 @@ internal sealed class Reporter(CommandEnvironment environment, bool json, bool q
 
     private void WriteJson(JsonObject members)
     {
-        AwaitWarnings();
         lock (_writing)
         {
             if (_warnings.Count > 0)

@@ -66,7 +66,7 @@ internal static class DirectConnection
     }
 
     [SuppressMessage("ApiDesign", "RS0030:Do not use banned APIs", Justification = "the one place that makes sockets")]
-    private static async Task<Stream?> ConnectAsync(IPEndPoint address, Traffic traffic, CancellationToken cancellation)
+    private static async Task<Stream> ConnectAsync(IPEndPoint address, Traffic traffic, CancellationToken cancellation)
     {
         Socket socket = new(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try

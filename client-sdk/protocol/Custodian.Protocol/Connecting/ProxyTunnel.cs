@@ -13,7 +13,7 @@ internal sealed class ProxyTunnel(Uri proxy, ICredentials? credentials)
         "socks5://host:port or http://host:port, with user:password@ before the host if needed, and %40 for an @ in those";
 
     /// <summary>Leaves out the password.</summary>
-    private string Name => $"{proxy.Host}:{proxy.Port}";
+    internal string Name => $"{proxy.Host}:{proxy.Port}";
 
     /// <returns>Null unless the address has the <see cref="Form"/>.</returns>
     internal static ProxyTunnel? Parse(string address)
@@ -49,9 +49,18 @@ internal sealed class ProxyTunnel(Uri proxy, ICredentials? credentials)
         }
 
         Task<Stream> AskAsync() =>
-            proxy.Scheme is "http" or "https"
-                ? AskHttpAsync(host, port, DialAsync, guard.Token)
-                : Socks5.OpenAsync(DialAsync(guard.Token), host, port, credentials as NetworkCredential, guard.Token);
+            proxy.Scheme switch
+            {
+                "http" or "https" => AskHttpAsync(host, port, DialAsync, guard.Token),
+                "socks5" or "socks5h" => Socks5.OpenAsync(
+                    DialAsync(guard.Token),
+                    host,
+                    port,
+                    credentials?.GetCredential(proxy, ""),
+                    guard.Token
+                ),
+                _ => throw new IOException("it is neither an HTTP nor a SOCKS 5 proxy"),
+            };
 
         Task<Stream> DialAsync(CancellationToken end) => DirectConnection.OpenAsync(proxy.IdnHost, proxy.Port, network, traffic, end);
     }
@@ -93,4 +102,7 @@ internal sealed class ProxyTunnel(Uri proxy, ICredentials? credentials)
 internal sealed class ProxyException(string proxy, string why) : IOException($"{Start}{proxy} {why}")
 {
     internal const string Start = "the proxy ";
+
+    /// <summary>Names the proxy in a failure that came after the proxy had made the connection.</summary>
+    internal static string Blame(string why, string proxy) => $"{why} (through {Start}{proxy})";
 }

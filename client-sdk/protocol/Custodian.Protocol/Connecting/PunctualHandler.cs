@@ -1,3 +1,5 @@
+using System.Security.Authentication;
+
 namespace Custodian.Protocol.Connecting;
 
 /// <summary>
@@ -8,6 +10,9 @@ internal sealed class PunctualHandler(TimeSpan silence, int? longestAnswer, Traf
 {
     /// <summary>The proxy that the last connection went to, if any.</summary>
     internal string? Proxy { get; set; }
+
+    /// <summary>Whether a failed TLS handshake names <see cref="Proxy"/>, which may have shown its own certificate.</summary>
+    internal bool BlamesProxy { get; init; }
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
@@ -43,7 +48,12 @@ internal sealed class PunctualHandler(TimeSpan silence, int? longestAnswer, Traf
         {
             // The framework's message often says only "see inner exception", and libraries pass just that message on.
             answer?.Dispose();
-            throw new HttpRequestException(failure.HttpRequestError, failure.GetBaseException().Message, cause);
+            if (BlamesProxy && Proxy is { } proxy && failure.HttpRequestError == HttpRequestError.SecureConnectionError)
+            {
+                cause = new AuthenticationException(ProxyException.Blame(cause.GetBaseException().Message, proxy));
+            }
+
+            throw new HttpRequestException(failure.HttpRequestError, cause.GetBaseException().Message, cause);
         }
         catch
         {

@@ -13,10 +13,7 @@ internal static class CommandBody
     internal static void Attach(Command command, CommandEnvironment environment, CommandWork work) =>
         command.SetAction((parsed, cancellation) => RunAsync(OutputOptions.Reporter(parsed, environment), reporter =>
                 {
-                    DeviceNetwork network = NetworkOptions.Apply(DeviceNetwork.OfProcess, parsed, environment);
-                    ProxyWarning proxy = new(network, environment, reporter);
-                    environment.UseNetwork(network with { OnDirect = proxy.BeforeConnectionAsync });
-                    reporter.AwaitWarnings = () => proxy.AwaitSearches(cancellation);
+                    environment.UseNetwork(NetworkOptions.Apply(DeviceNetwork.OfProcess, parsed, environment));
                     return work(parsed, reporter, cancellation);
                 }));
 
@@ -34,13 +31,9 @@ internal static class CommandBody
         }
         catch (Exception error)
         {
-            CommandFailedException failure = Failures.Of(error);
+            CommandFailedException failure = NetworkOptions.WithProxyHint(Failures.Of(error));
             reporter.Fail(failure);
             return failure.ExitCode;
-        }
-        finally
-        {
-            reporter.AwaitWarnings();
         }
     }
 }

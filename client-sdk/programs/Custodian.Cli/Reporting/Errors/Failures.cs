@@ -1,4 +1,3 @@
-using Custodian.Protocol.Connecting;
 using Custodian.Protocol.Sets;
 using Custodian.Vault;
 
@@ -15,8 +14,6 @@ internal static class Failures
         + "may stand in between: try another network";
 
     internal const string SetClock = "set this device's date, time and time zone, and run the command again";
-
-    private const string CheckProxy = "check that the proxy runs, and check its port, password and kind (http or socks5); then try again";
 
     private const string Charged =
         "the key is still kept. Wait, and tell the app or company if custody status shows no cause: each such try uses up an attempt, also "
@@ -251,7 +248,6 @@ internal static class Failures
                 ? "a custodian does not serve this set yet; its operator adds the set's name to the setting 'sets'"
             : refused.Nodes.Values.Any(n => LacksIntermediate(n.Explanation)) ? NoIntermediate
             : refused.Nodes.Values.Any(n => n.Condition == NodeCondition.Untrusted) ? Untrusted
-            : HasProxyFailed(refused) ? CheckProxy
             : refused.IsEnoughForPartialEnrolment
                 ? "try again when all custodians answer; with --allow-missing, one more than a recovery needs is enough"
             : "try again when more custodians answer";
@@ -278,16 +274,12 @@ internal static class Failures
 
     internal static bool LacksIntermediate(string why) => why.Contains(CertificateCheck.NoIntermediate, StringComparison.Ordinal);
 
-    private static bool HasProxyFailed(CustodyException error) =>
-        error.Nodes.Count > 0 && error.Nodes.Values.All(n => n.Explanation.Contains(ProxyException.Start, StringComparison.Ordinal));
-
     private static string HintFor(CustodyException error) =>
         error is TooFewNodesException { CostAttempt: true } ? Charged
         : error.Nodes.Values.Any(n => n.Condition == NodeCondition.OutdatedSet) ? RenewalWarnings.OutdatedSet
         : error.Nodes.Values.Any(n => LacksIntermediate(n.Explanation)) ? NoIntermediate
         : error.Nodes.Values.Any(n => n.Condition == NodeCondition.Untrusted) ? Untrusted
         : error.Nodes.Values.Any(n => n.Refusal?.Reason is RefusalReason.StorageUnavailable or RefusalReason.HsmUnavailable) ? OutOfOrder
-        : HasProxyFailed(error) ? CheckProxy
         : error.IsTransient ? "check your connection, and try again in a few minutes; the key is still kept"
         : "see above what each custodian said";
 

@@ -3,7 +3,7 @@ using Custodian.Protocol.Connecting;
 
 namespace Custodian.Client.Tests.Connecting;
 
-/// <summary>Tests in which order the ways to connect are tried, and which connection is used.</summary>
+/// <summary>Tests in which order the addresses of a host are tried, and which connection is used.</summary>
 public sealed class ConnectionRaceTests
 {
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(250);
@@ -72,23 +72,13 @@ public sealed class ConnectionRaceTests
     }
 
     [Fact]
-    public async Task Run_AllFail_ThrowsTheRefusalBeforeALaterSilence()
-    {
-        _first.Fail(new UntrustedNodeException("its certificate is not for this name"));
-        await _second.Begun;
-        _second.Fail(new SocketException((int)SocketError.ConnectionRefused));
-
-        await Assert.ThrowsAsync<UntrustedNodeException>(() => _race);
-    }
-
-    [Fact]
-    public async Task Run_OneFailsAndTheOtherDoesNotExist_ThrowsTheFailure()
+    public async Task Run_AllFail_ThrowsTheRefusalBeforeALaterMissingRoute()
     {
         _first.Fail(new SocketException((int)SocketError.ConnectionRefused));
         await _second.Begun;
-        _second.DoesNotExist();
+        _second.Fail(new SocketException((int)SocketError.NetworkUnreachable));
 
-        await Assert.ThrowsAsync<SocketException>(() => _race);
+        Assert.Equal(SocketError.ConnectionRefused, (await Assert.ThrowsAsync<SocketException>(() => _race)).SocketErrorCode);
     }
 
     [Fact]
@@ -111,13 +101,13 @@ public sealed class ConnectionRaceTests
     private sealed class Way
     {
         private readonly TaskCompletionSource _begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        private readonly TaskCompletionSource<Stream?> _end = new();
+        private readonly TaskCompletionSource<Stream> _end = new();
 
         internal Task Begun => _begun.Task;
 
         internal CancellationToken Cancellation { get; private set; }
 
-        internal Task<Stream?> TryAsync(CancellationToken cancellation)
+        internal Task<Stream> TryAsync(CancellationToken cancellation)
         {
             Cancellation = cancellation;
             _begun.SetResult();
@@ -132,7 +122,5 @@ public sealed class ConnectionRaceTests
         }
 
         internal void Fail(Exception failure) => _end.SetException(failure);
-
-        internal void DoesNotExist() => _end.SetResult(null);
     }
 }

@@ -22,6 +22,9 @@ internal sealed class LoopbackProxy : IWebProxy, IAsyncDisposable
     /// <summary>The required login as <c>name:password</c>; null for none.</summary>
     internal string? Login { get; init; }
 
+    /// <summary>A host for which the system names no proxy.</summary>
+    internal string? Exempt { get; init; }
+
     /// <summary>The first line of every request.</summary>
     internal ConcurrentQueue<string> Requests { get; } = [];
 
@@ -36,7 +39,7 @@ internal sealed class LoopbackProxy : IWebProxy, IAsyncDisposable
         return new Uri($"http://{_listener.LocalEndpoint}");
     }
 
-    public bool IsBypassed(Uri host) => false;
+    public bool IsBypassed(Uri host) => host.Host == Exempt;
 
     public async ValueTask DisposeAsync()
     {

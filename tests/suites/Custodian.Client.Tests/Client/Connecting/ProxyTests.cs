@@ -7,13 +7,14 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Custodian.Client.Tests.Connecting;
 
-/// <summary>The network allows connections only through a proxy, or only directly, or both.</summary>
+/// <summary>Tests when the SDK connects through a proxy, and what happens if that proxy fails.</summary>
 public sealed class ProxyTests : IAsyncLifetime
 {
     private const string Host = "node-1.test";
 
     private readonly TestClock _clock = new();
     private ScriptedNode _node = null!;
+    private int _lookups;
 
     public async ValueTask InitializeAsync() =>
         _node = await ScriptedNode.StartAsync("node-1", SetId.Parse("test-set"), TestCertificate.SelfSigned(Host));
@@ -30,12 +31,21 @@ public sealed class ProxyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Call_DirectWayIsOpen_NoProxyIsLookedFor()
+    public async Task Call_SystemHasAProxy_GoesThroughItWithoutALookup()
     {
         await using LoopbackProxy proxy = new(_node.Address.Port);
 
         Assert.Equal(NodeOutcome.Answered, await DescribeAsync(OnLoopback, proxy));
-        Assert.Equal(0, proxy.Questions);
+        Assert.Equal((1, 0), (proxy.Requests.Count, _lookups));
+    }
+
+    [Fact]
+    public async Task Call_SystemExemptsTheNode_ConnectsDirectly()
+    {
+        await using LoopbackProxy proxy = new(_node.Address.Port) { Exempt = Host };
+
+        Assert.Equal(NodeOutcome.Answered, await DescribeAsync(OnLoopback, proxy));
+        Assert.Equal((0, 1), (proxy.Requests.Count, _lookups));
     }
 
     [Fact]
@@ -63,64 +73,84 @@ public sealed class ProxyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Call_ProxyRefuses_SaysSo()
+    public async Task Call_ProxyRefuses_SaysSoAndHasNoFallback()
     {
         await using LoopbackProxy proxy = new(_node.Address.Port) { Login = "ann:office" };
 
-        NodeOutcome outcome = await DescribeAsync(NoSuchName, proxy);
+        NodeOutcome outcome = await DescribeAsync(OnLoopback, proxy);
 
-        Assert.Equal(NodeCondition.Unreachable, outcome.Condition);
+        Assert.Equal((NodeCondition.Unreachable, 0), (outcome.Condition, _lookups));
         Assert.Contains("answered 407", outcome.Explanation, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Call_ProxyOpensTheEncryption_IsNotTrusted()
+    public async Task Call_ProxyOpensTheEncryption_IsNotTrustedAndNamesTheProxy()
     {
         await using ScriptedNode inspector = await ScriptedNode.StartAsync("node-1", _node.Set, TestCertificate.SelfSigned(Host));
         await using LoopbackProxy proxy = new(inspector.Address.Port);
 
-        NodeOutcome outcome = await DescribeAsync(NoSuchName, proxy);
+        NodeOutcome outcome = await DescribeAsync(OnLoopback, proxy);
 
-        Assert.Equal(NodeCondition.Untrusted, outcome.Condition);
+        Assert.Equal((NodeCondition.Untrusted, 0), (outcome.Condition, _lookups));
+        Assert.Contains("through the proxy 127.0.0.1:", outcome.Explanation, StringComparison.Ordinal);
         Assert.Equal(0, inspector.Script.Count("Describe"));
     }
 
     [Fact]
-    public async Task Call_CertificateIsWrongAndTheProxyRefuses_IsNotTrusted()
+    public async Task Call_SystemsProxyIsOfAnUnknownKind_FailsWithoutALookup()
     {
-        await using LoopbackProxy proxy = new(_node.Address.Port) { Login = "ann:office" };
+        NodeOutcome outcome = await DescribeAsync(OnLoopback, new WebProxy("socks4://127.0.0.1:9"));
 
-        NodeOutcome outcome = await DescribeAsync(OnLoopback, proxy, host: "other.test");
-
-        Assert.Equal(NodeCondition.Untrusted, outcome.Condition);
-        Assert.NotEmpty(proxy.Requests);
+        Assert.Equal((NodeCondition.Unreachable, 0), (outcome.Condition, _lookups));
+        Assert.Contains("neither an HTTP nor a SOCKS 5 proxy", outcome.Explanation, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Connect_DirectWayIsSilent_TakesTheProxyAfterTwoSecondsAndFirstFromThenOn()
+    public async Task Connect_SearchForTheSystemsProxyNeverEnds_FailsWithoutALookup()
+    {
+        using EndlessSearch search = new();
+        DeviceNetwork network = new(OnLoopback, search) { LookupTimeout = TimeSpan.Zero };
+
+        var failure = await Assert.ThrowsAsync<ProxyException>(() => network.ConnectAsync(Node(Host).Address, new Traffic(), default));
+
+        Assert.Equal(("the proxy of this system was not found in time", 0), (failure.Message, _lookups));
+    }
+
+    [Fact]
+    public async Task Connect_ProxyIsTurnedOff_ConnectsDirectly()
     {
         await using LoopbackProxy proxy = new(_node.Address.Port);
-        int direct = 0;
+        DeviceNetwork network = new DeviceNetwork(OnLoopback, proxy) { LookupTimeout = Patience.Limit }.Through(null);
+
+        (Stream line, string? used) = await network.ConnectAsync(Node(Host).Address, new Traffic(), default);
+        await line.DisposeAsync();
+
+        Assert.Equal((null, 0, 1), (used, proxy.Questions, _lookups));
+    }
+
+    /// <summary>A stall guard leaves out only one lookup, so a slow name server would otherwise end the call.</summary>
+    [Fact]
+    public async Task Connect_SearchAndLookup_CountAsOneLookup()
+    {
+        TaskCompletionSource<IPAddress[]> addresses = new();
+        TaskCompletionSource asked = new();
         DeviceNetwork network = new(
-            async (_, cancellation) =>
+            (_, _) =>
             {
-                direct++;
-                await Task.Delay(Timeout.InfiniteTimeSpan, _clock, cancellation);
-                return [];
+                asked.SetResult();
+                return addresses.Task;
             },
-            proxy
+            new WebProxy()
         );
-        NodeDialer dialer = new(Node(Host), network, _clock);
+        Traffic traffic = new();
+        traffic.LookedUp += () => Interlocked.Increment(ref _lookups);
 
-        Task<Stream> first = dialer.ConnectAsync(Patience.Limit, new Traffic(), CancellationToken.None);
-        Assert.Equal([TimeSpan.FromSeconds(2)], await _clock.WaitsAsync(_ => true));
-        Assert.Equal(0, proxy.Questions);
-        _clock.Advance(TimeSpan.FromSeconds(2));
-        await (await first).DisposeAsync();
-        await (await dialer.ConnectAsync(Patience.Limit, new Traffic(), CancellationToken.None)).DisposeAsync();
+        var connecting = (network with { LookupTimeout = Patience.Limit }).ConnectAsync(Node(Host).Address, traffic, default);
+        await asked.Task.WaitAsync(Patience.Limit);
+        addresses.SetResult([IPAddress.Loopback]);
+        await (await connecting).Line.DisposeAsync();
 
-        Assert.Equal(2, proxy.Requests.Count);
-        Assert.Equal(1, direct);
+        Assert.Equal(1, _lookups);
     }
 
     [Theory]
@@ -129,20 +159,11 @@ public sealed class ProxyTests : IAsyncLifetime
     public async Task Call_OnlyThroughTheProxy_MakesNoLookupAndHasNoFallback(string login, string end)
     {
         await using LoopbackProxy proxy = new(_node.Address.Port) { Login = "ann:off@ice" };
-        int lookups = 0;
 
-        NodeOutcome outcome = await DescribeAsync(
-            (host, end) =>
-            {
-                lookups++;
-                return OnLoopback(host, end);
-            },
-            proxy,
-            only: $"http://{login}{proxy.GetProxy(_node.Address)!.Authority}"
-        );
+        NodeOutcome outcome = await DescribeAsync(OnLoopback, proxy, only: $"http://{login}{proxy.GetProxy(_node.Address)!.Authority}");
 
         Assert.EndsWith(end, outcome.Explanation, StringComparison.Ordinal);
-        Assert.Equal(0, lookups);
+        Assert.Equal(0, _lookups);
     }
 
     [Fact]
@@ -163,18 +184,20 @@ public sealed class ProxyTests : IAsyncLifetime
     private static Task<IPAddress[]> NoSuchName(string host, CancellationToken cancellation) =>
         Task.FromException<IPAddress[]>(new SocketException((int)SocketError.HostNotFound));
 
-    private static Task<IPAddress[]> OnLoopback(string host, CancellationToken cancellation) =>
-        Task.FromResult<IPAddress[]>([IPAddress.Loopback]);
+    private Task<IPAddress[]> OnLoopback(string host, CancellationToken cancellation)
+    {
+        Interlocked.Increment(ref _lookups);
+        return Task.FromResult<IPAddress[]>([IPAddress.Loopback]);
+    }
 
     private async Task<NodeOutcome> DescribeAsync(
         Func<string, CancellationToken, Task<IPAddress[]>> resolve,
-        LoopbackProxy proxy,
+        IWebProxy proxy,
         string host = Host,
         string? only = null,
         int retries = 0
     )
     {
-        // The clock stands still, so the head start of the direct way never ends.
         CustodianClientOptions options = new CustodianClientOptions().BePatient();
         (options.MaxRetries, options.RetryDelay, options.TimeProvider) = (retries, TimeSpan.Zero, _clock);
         using NodeConnection connection = new(
@@ -196,4 +219,18 @@ public sealed class ProxyTests : IAsyncLifetime
         {
             Pins = [TestCertificate.Pin(_node.Certificate)],
         };
+
+    /// <summary>A system that searches the network for its proxy until the test is over.</summary>
+    private sealed class EndlessSearch : IWebProxy, IDisposable
+    {
+        private readonly TaskCompletionSource<Uri?> _found = new();
+
+        public ICredentials? Credentials { get; set; }
+
+        public Uri? GetProxy(Uri destination) => _found.Task.Result;
+
+        public bool IsBypassed(Uri host) => false;
+
+        public void Dispose() => _found.SetResult(null);
+    }
 }
