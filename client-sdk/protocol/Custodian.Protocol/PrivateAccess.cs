@@ -26,7 +26,7 @@ internal static class PrivateAccess
     }
 
     /// <summary>Opens a file for writing, without a buffer. A file that exists keeps its permissions.</summary>
-    /// <param name="replaced">The file that this one will replace. On Windows, an access list that somebody has set there is kept.</param>
+    /// <param name="replaced">The file that this one will replace. On Windows, its access list is kept if that inherits nothing.</param>
     /// <remarks>On Windows, the stream may not know its own name.</remarks>
     internal static FileStream OpenWrite(string path, FileMode mode, FileShare share = FileShare.Read, string? replaced = null)
     {
@@ -96,19 +96,23 @@ internal static class PrivateAccess
     }
 
     /// <summary>
-    /// The list that somebody has set on a file. Null if the file only inherits one, or if it belongs to another user, who may have put
-    /// it there in order to read its replacement.
+    /// The list that a file's replacement should get, or null for a new private list. A list that inherits may admit all who can read the
+    /// folder, and some file systems do not flag such entries. Another user may have put a file there in order to read its replacement.
     /// </summary>
+    [SupportedOSPlatform("windows")]
+    internal static string? ListToKeep(FileSecurity list)
+    {
+        bool isOurs = Admitted.Contains(list.GetOwner(typeof(SecurityIdentifier))?.Value);
+        bool isSet = list.GetAccessRules(includeExplicit: true, includeInherited: false, typeof(SecurityIdentifier)).Count > 0;
+        return isOurs && isSet && list.AreAccessRulesProtected ? list.GetSecurityDescriptorSddlForm(AccessControlSections.Access) : null;
+    }
+
     [SupportedOSPlatform("windows")]
     private static string? ListSetOn(string? path)
     {
         try
         {
-            FileSecurity? list = File.Exists(path) && new FileInfo(path) is { LinkTarget: null } file ? file.GetAccessControl() : null;
-            bool isOurs = Admitted.Contains(list?.GetOwner(typeof(SecurityIdentifier))?.Value);
-            bool isSet =
-                isOurs && list!.GetAccessRules(includeExplicit: true, includeInherited: false, typeof(SecurityIdentifier)).Count > 0;
-            return isSet ? list!.GetSecurityDescriptorSddlForm(AccessControlSections.Access) : null;
+            return File.Exists(path) && new FileInfo(path) is { LinkTarget: null } file ? ListToKeep(file.GetAccessControl()) : null;
         }
         catch (Exception error)
             when (error is IOException or UnauthorizedAccessException or InvalidOperationException or NotSupportedException)

@@ -1,6 +1,8 @@
+using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
 using System.Security.AccessControl;
 using System.Security.Principal;
+using Custodian.Protocol;
 
 namespace Custodian.PlatformCheck;
 
@@ -46,35 +48,78 @@ internal static class PrivateFiles
         RequirePrivate([device["check.ics"], .. Directory.GetFileSystemEntries(device["state"], "*", SearchOption.AllDirectories)]);
     }
 
+    internal static async Task Replacement_OfAFileThatInheritsAccess_IsPrivate(string parent)
+    {
+        (Device device, string[] files) = await SetUpForReplacementsAsync(parent);
+        Array.ForEach(files, file => File.WriteAllText(file, "of another program"));
+        if (OperatingSystem.IsWindows())
+        {
+            // One entry of the file's own must not make the inherited entries look as if somebody had chosen them.
+            LetRead(files[0], WindowsIdentity.GetCurrent().User!);
+        }
+
+        await ReplaceAsync(device);
+
+        RequirePrivate(files);
+    }
+
     /// <summary>On Unix, a replacement always has the mode 0600.</summary>
     internal static async Task Replacement_OfAFileWithItsOwnAccessList_KeepsTheList(string parent)
+    {
+        if (!OperatingSystem.IsWindows())
+        {
+            return;
+        }
+
+        (Device device, string[] files) = await SetUpForReplacementsAsync(parent);
+        await ReplaceAsync(device);
+        foreach (string file in files)
+        {
+            LetRead(file, Everyone);
+        }
+
+        // Wine does not store that a list inherits nothing, so there only the check with lists in memory shows this rule.
+        bool isWine = NativeLibrary.TryGetExport(NativeLibrary.Load("ntdll.dll"), "wine_get_version", out _);
+        await ReplaceAsync(device);
+        Require(isWine || !files.Any(IsPrivate));
+    }
+
+    internal static Task AccessList_OfAReplacedFile_IsKeptOnlyIfItIsOursAndInheritsNothing(string _)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            const string Chosen = "D:P(A;;FR;;;WD)(A;;FA;;;BA)";
+            Require(Kept($"O:BA{Chosen}") == Chosen);
+            Require(Kept($"O:BG{Chosen}") is null);
+            Require(Kept("O:BAD:P") is null);
+            Require(Kept("O:BAD:AI(A;ID;FR;;;WD)") is null);
+            Require(Kept("O:BAD:AI(A;;FA;;;BA)(A;ID;FR;;;WD)") is null);
+            Require(Kept("O:BAD:(A;;FR;;;WD)(A;;FA;;;BA)") is null);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    [SupportedOSPlatform("windows")]
+    private static string? Kept(string descriptor)
+    {
+        FileSecurity list = new();
+        list.SetSecurityDescriptorSddlForm(descriptor);
+        return PrivateAccess.ListToKeep(list);
+    }
+
+    private static async Task<(Device Device, string[] Files)> SetUpForReplacementsAsync(string parent)
     {
         Device device = new(MakeFolderForEverybody(parent));
         device.WriteUnusedServers();
         await device.SetUpAsync();
-        string[] files = [device["token"], device["check.ics"]];
-        async Task WriteBothAsync()
-        {
-            await new RefreshTokenFile(device["token"]).WriteAsync("token", CancellationToken.None);
-            await device.RunAsync("reminder check.ics --force");
-        }
+        return (device, [device["token"], device["check.ics"]]);
+    }
 
-        Array.ForEach(files, file => File.WriteAllText(file, "of an earlier version"));
-
-        // Wine does not mark inherited entries, so there such a list looks as if somebody had set it.
-        bool isInherited = !OperatingSystem.IsWindows() || RulesOf(files[0]).All(IsInherited);
-        await WriteBothAsync();
-        if (isInherited)
-        {
-            RequirePrivate(files);
-        }
-
-        if (OperatingSystem.IsWindows())
-        {
-            Array.ForEach(files, LetEveryoneRead);
-            await WriteBothAsync();
-            Require(!files.Any(IsPrivate));
-        }
+    private static async Task ReplaceAsync(Device device)
+    {
+        await new RefreshTokenFile(device["token"]).WriteAsync("token", CancellationToken.None);
+        await device.RunAsync("reminder check.ics --force");
     }
 
     private static string MakeFolderForEverybody(string parent)
@@ -106,9 +151,6 @@ internal static class PrivateFiles
         rule.IdentityReference.Value is "S-1-5-18" or "S-1-5-32-544" || rule.IdentityReference == WindowsIdentity.GetCurrent().User;
 
     [SupportedOSPlatform("windows")]
-    private static bool IsInherited(AuthorizationRule rule) => rule.IsInherited;
-
-    [SupportedOSPlatform("windows")]
     private static IEnumerable<AuthorizationRule> RulesOf(string path)
     {
         FileSystemSecurity list = File.Exists(path) ? new FileInfo(path).GetAccessControl() : new DirectoryInfo(path).GetAccessControl();
@@ -116,10 +158,10 @@ internal static class PrivateFiles
     }
 
     [SupportedOSPlatform("windows")]
-    private static void LetEveryoneRead(string path)
+    private static void LetRead(string path, SecurityIdentifier reader)
     {
         FileSecurity list = new FileInfo(path).GetAccessControl();
-        list.AddAccessRule(new(Everyone, FileSystemRights.Read, AccessControlType.Allow));
+        list.AddAccessRule(new(reader, FileSystemRights.Read, AccessControlType.Allow));
         new FileInfo(path).SetAccessControl(list);
     }
 }

@@ -11,7 +11,9 @@ OrderedDictionary<string, Func<string, Task>[]> parts = new()
     [
         PrivateFiles.Sdk_InAFolderForEverybody_WritesPrivateFiles,
         PrivateFiles.Custody_InAFolderForEverybody_WritesPrivateFiles,
+        PrivateFiles.Replacement_OfAFileThatInheritsAccess_IsPrivate,
         PrivateFiles.Replacement_OfAFileWithItsOwnAccessList_KeepsTheList,
+        PrivateFiles.AccessList_OfAReplacedFile_IsKeptOnlyIfItIsOursAndInheritsNothing,
     ],
     ["held-files"] =
     [
