@@ -228,9 +228,9 @@ public sealed class ImportTests : VaultUserTests
         string zip = Write(files);
 
         (int status, string output, string messages) = await ben.SayAsync(["import", zip]);
-        JsonElement again = await ben.DoAsync("import", zip);
+        var again = JsonElement.Parse((await ben.SayAsync(["import", zip, "--json"])).Output);
 
-        Assert.Equal((0, "imported 1 item\n"), (status, output));
+        Assert.Equal((11, "imported 1 item\n"), (status, output));
         Assert.DoesNotContain('\u001b', messages);
         Assert.Equal((0, 1), (again.GetProperty("stored").GetInt32(), again.GetProperty("known").GetInt32()));
         Assert.Equal(

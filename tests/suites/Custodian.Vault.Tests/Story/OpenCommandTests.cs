@@ -227,9 +227,9 @@ public sealed class OpenCommandTests : RequestedUserTests
         _link = await _bank.LinkAsync();
 
         await FailAsync(Answering, "other_key");
-        Assert.Equal(ExitCode.Conflict, (await TalkAsync(Answering, ("yes or no: ", "no"))).Status);
+        Assert.Equal(ExitCode.Conflict, (await TalkAsync(Answering, ("to go on: ", "no"))).Status);
         await FailAsync([.. Answering, "--confirm-contact"], "consent_needed");
-        Assert.Equal(ExitCode.Done, (await TalkAsync(Answering, ("yes or no: ", "yes"), (Agree, "share"))).Status);
+        Assert.Equal(ExitCode.Done, (await TalkAsync(Answering, ("to go on: ", "anyway"), (Agree, "share"))).Status);
     }
 
     [Fact]
@@ -275,14 +275,14 @@ public sealed class OpenCommandTests : RequestedUserTests
     [Theory]
     [Trait("Stage", "vault")]
     [InlineData("open", "no")]
-    [InlineData("open", "yes")]
+    [InlineData("open", "anyway")]
     [InlineData("share", "no")]
-    [InlineData("share", "yes")]
+    [InlineData("share", "anyway")]
     [InlineData("ask", "no")]
     public async Task Sending_VaultWithholdsTheHybridKeyAfterAHybridShare_AsksAPersonFirst(string command, string typed)
     {
         await AnswerAndWithholdTheKeyAsync();
-        (string, string) downgrade = ("could break? type yes or no: ", typed);
+        (string, string) downgrade = ("to go on: ", typed);
 
         (int status, _) = await (
             command switch
@@ -294,16 +294,19 @@ public sealed class OpenCommandTests : RequestedUserTests
         );
 
         JsonElement shares = (await _ben.DoAsync("list")).GetProperty("shares");
-        Assert.Equal(typed == "yes" ? ExitCode.Done : ExitCode.Conflict, status);
-        Assert.Equal(typed == "yes", shares.EnumerateArray().Any(share => !share.GetProperty("hybrid").GetBoolean()));
+        Assert.Equal(typed == "anyway" ? ExitCode.Done : ExitCode.Conflict, status);
+        Assert.Equal(typed == "anyway", shares.EnumerateArray().Any(share => !share.GetProperty("hybrid").GetBoolean()));
     }
 
     [Fact]
-    public async Task Sending_VaultWithholdsTheHybridKeyAfterAHybridShare_WarnsAScript()
+    public async Task Sending_VaultWithholdsTheHybridKeyAfterAHybridShare_StopsAScript()
     {
         await AnswerAndWithholdTheKeyAsync();
 
-        AssertHas((await AgreeAsync(SharingTheName)).GetProperty("warnings").ToString(), "bank.example had a hybrid key");
+        string code = (await FailAsync(SharingTheName, "consent_needed")).GetProperty("agree").GetString()!;
+
+        await FailAsync([.. SharingTheName, "--agree", code], "classical_share");
+        await AgreeAsync([.. SharingTheName, "--allow", "classical_share"]);
     }
 
     private async Task AnswerAndWithholdTheKeyAsync()

@@ -55,9 +55,9 @@ public sealed class ResetCommandTests : IAsyncLifetime
         Assert.Equal((8, "vault_replaced"), (status, failure.GetProperty("error").GetString()));
         Assert.Contains("undo-reset", failure.GetProperty("hint").GetString(), StringComparison.Ordinal);
 
-        // A script cannot be asked whether the other vault may be set aside, so it is told.
-        JsonElement undone = await _anna.DoAsync("undo-reset");
-        Assert.Contains("sets aside the vault that is in use", undone.GetProperty("warnings")[0].GetString(), StringComparison.Ordinal);
+        // A script cannot be asked whether the other vault may be set aside, so it must confirm that.
+        Assert.Equal(2, (await _anna.SayAsync(["undo-reset"])).Status);
+        await _anna.DoAsync("undo-reset", "--yes");
         Assert.Equal("P123\n", (await _anna.SayAsync(["get", "Passport"])).Output);
         Assert.NotEqual(0, (await thief.SayAsync(["list"])).Status);
     }
