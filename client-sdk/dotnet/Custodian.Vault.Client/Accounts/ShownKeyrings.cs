@@ -19,9 +19,11 @@ internal enum KeyMatch
 /// </summary>
 /// <param name="Vault">The vault's name.</param>
 /// <param name="Present">The keyrings of the newest account, even if a reset has set that account aside.</param>
-/// <param name="Older">The keyrings of the earlier accounts, which were replaced after a reset.</param>
-internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] Older)
+/// <param name="OlderAccounts">The keyrings of each earlier account, which was replaced after a reset.</param>
+internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[][] OlderAccounts)
 {
+    private string[] Older => [.. OlderAccounts.SelectMany(keyrings => keyrings)];
+
     /// <summary>Whether a reset has set the newest account aside.</summary>
     internal bool IsSetAside { get; init; }
 
@@ -40,7 +42,7 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
             return new ShownKeyrings(
                 vault.Vault,
                 [.. answer.State.Keyrings.Select(name => answer.Find(ObjectHash.TryRead(name.Span, out ObjectHash hash) ? hash : default))],
-                [.. answer.Older.SelectMany(account => account.Keyrings).Select(keyring => keyring.ToStringUtf8())]
+                [.. answer.Older.Select(account => account.Keyrings.Select(keyring => keyring.ToStringUtf8()).ToArray())]
             )
             {
                 IsSetAside = answer.State.ResetMs > 0 && answer.State.ResetMs <= nowMs,
@@ -79,10 +81,8 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
         {
             // NotFound can mean that a reset has set the newest account aside. Its keyrings are then listed as older, so that callers treat
             // the user as having no present account.
-            return (
-                closed.Failure == VaultFailure.NotFound ? shown with { Present = [], Older = [.. shown.Present, .. shown.Older] } : shown,
-                null
-            );
+            bool isGone = closed.Failure == VaultFailure.NotFound;
+            return (isGone ? shown with { Present = [], OlderAccounts = [shown.Present, .. shown.OlderAccounts] } : shown, null);
         }
     }
 

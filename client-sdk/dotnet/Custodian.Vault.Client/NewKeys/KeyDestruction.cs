@@ -25,11 +25,11 @@ public sealed record KeyDestruction(ImmutableArray<SecretBytes> Destroyed, bool 
     /// <summary>Whether the custodians may lose a key altogether.</summary>
     public bool MayLoseKey => HasUnknownKey || Destroyed.Any(key => !Staying.Any(key.FixedTimeEquals));
 
-    /// <summary>Judges the present account at a vault, and those that a reset has set aside. The greater need is returned.</summary>
+    /// <summary>Judges the present account at a vault, and each one that a reset has set aside. Returns the greatest need.</summary>
     public VaultNeed NeedOf(VaultKeyrings vault)
     {
         ArgumentNullException.ThrowIfNull(vault);
-        string[][] accounts = [vault.Shown.Present, vault.Shown.Older];
+        string[][] accounts = [vault.Shown.Present, .. vault.Shown.OlderAccounts];
         return accounts.Max(keyrings =>
             keyrings is [] ? VaultNeed.None : NeedOf(key => vault.Shown.FitOf(key, keyrings) == KeyMatch.Opened)
         );

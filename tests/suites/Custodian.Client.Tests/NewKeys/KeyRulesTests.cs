@@ -1,33 +1,42 @@
 using System.Collections.Immutable;
 using Custodian.Vault;
-using Custodian.Vault.Accounts;
+using Custodian.Vault.Protocol.Wire;
+using Google.Protobuf;
 
 namespace Custodian.Client.Tests.NewKeys;
 
 /// <summary>
 /// The rules for destroying a key and for a fresh start. The vault opens with the key "present", and an account that a reset has replaced
-/// opens with "former".
+/// opens with "former". After a second reset, another one opens with "other".
 /// </summary>
 public sealed class KeyRulesTests : IAsyncLifetime
 {
     private readonly Dictionary<string, SecretBytes> _keys = [];
     private VaultKeyrings _vault = null!;
+    private VaultKeyrings _afterTwoResets = null!;
     private VaultKeyrings _empty = null!;
 
     public async ValueTask InitializeAsync()
     {
         await using TestVault vault = await TestVault.StartAsync();
-        List<ShownKeyrings> shown = [];
+        Dictionary<string, OlderAccount> accounts = [];
         foreach (string name in (string[])["present", "former", "other"])
         {
             _keys[name] = VaultRoots.Make(RootHolder.Custodians);
-            using VaultClient? begun = name == "other" ? null : await VaultClient.OpenAsync(_keys[name].Memory, vault.OptionsFor(name));
-            shown.Add(await ShownKeyrings.AskAsync(vault.OptionsFor(name), CancellationToken.None));
+            using VaultClient begun = await VaultClient.OpenAsync(_keys[name].Memory, vault.OptionsFor(name));
+            accounts[name] = new() { Keyrings = { (await AskAsync(name)).Shown.Present.Select(ByteString.CopyFromUtf8) } };
         }
 
         _keys["crlf"] = new(Encoding.ASCII.GetBytes(Encoding.ASCII.GetString(_keys["present"].Span).ReplaceLineEndings("\r\n")));
-        _vault = new(shown[0] with { Older = shown[1].Present });
-        _empty = new(shown[2]);
+        _empty = await AskAsync("nobody");
+        _vault = await AskAsync("present", "former");
+        _afterTwoResets = await AskAsync("present", "former", "other");
+
+        Task<VaultKeyrings> AskAsync(string user, params string[] older)
+        {
+            vault.Script.Open = honest => honest.Concat(older.Select(name => new OpenResponse { Older = accounts[name] }));
+            return new UserServers { Vault = vault.OptionsFor(user) }.KeyringsAsync();
+        }
     }
 
     public ValueTask DisposeAsync()
@@ -52,6 +61,18 @@ public sealed class KeyRulesTests : IAsyncLifetime
         Assert.Equal(need, destruction.NeedOf(_vault));
         Assert.Equal(VaultNeed.None, destruction.NeedOf(_empty));
     }
+
+    [Theory]
+    [InlineData("former", false, "present other", VaultNeed.Certain)]
+    [InlineData("other", false, "present former", VaultNeed.Certain)]
+    [InlineData("", true, "present former", VaultNeed.Possible)]
+    [InlineData("", true, "present former other", VaultNeed.None)]
+    public void NeedOf_AVaultWithTwoOlderAccounts_JudgesEachAccountByItself(
+        string destroyed,
+        bool hasUnknown,
+        string staying,
+        VaultNeed need
+    ) => Assert.Equal(need, new KeyDestruction(Keys(destroyed), hasUnknown, Keys(staying)).NeedOf(_afterTwoResets));
 
     [Theory]
     [InlineData("present", "present other", false)]
