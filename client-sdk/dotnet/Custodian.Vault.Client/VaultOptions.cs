@@ -113,9 +113,9 @@ public sealed record VaultOptions
 
     /// <summary>
     /// Decides whether to use the classical key of a reader who has had a hybrid share from the user, and whose hybrid key the vault no
-    /// longer shows. If it returns false, the call fails with <see cref="VaultCause.NoHybridKey"/>. Default: always true.
+    /// longer shows. If it returns false, the call fails with <see cref="VaultCause.NoHybridKey"/>. Default: always false.
     /// </summary>
-    public Func<VaultContact, CancellationToken, Task<bool>> AllowDowngrade { get; init; } = (_, _) => Task.FromResult(true);
+    public Func<VaultContact, CancellationToken, Task<bool>> AllowDowngrade { get; init; } = (_, _) => Task.FromResult(false);
 
     /// <summary>How long a connection may take after the DNS lookup. Default 5 s.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(5);

@@ -30,7 +30,9 @@ public sealed class HybridSharingTests : IAsyncLifetime
         await _bank.PublishHybridKeyAsync();
         Assert.True((await ShareAsync(_anna)).IsHybrid);
         await _bank.RemoveHybridKeyAsync();
-        Assert.False((await ShareAsync(_anna)).IsHybrid);
+        VaultOptions options = _people.Vault.OptionsFor("anna") with { AllowDowngrade = (_, _) => Task.FromResult(true) };
+        using VaultClient lenient = await VaultClient.OpenAsync(People.RootOf("anna"), options);
+        Assert.False((await ShareAsync(lenient)).IsHybrid);
 
         await _bank.ReplaceKeysAsync();
 
@@ -99,6 +101,18 @@ public sealed class HybridSharingTests : IAsyncLifetime
         );
         await _bank.RefreshAsync();
         Assert.True(Assert.Single(await _bank.SharedWithMeAsync()).IsHybrid);
+    }
+
+    [Fact]
+    public async Task Share_VaultWithholdsTheKeyAfterAHybridShare_IsRefusedByDefault()
+    {
+        using VaultClient anna = await VaultClient.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"));
+        await _bank.PublishHybridKeyAsync();
+        await ShareAsync(anna);
+
+        _people.Vault.Script.HybridKey = _ => "";
+
+        Assert.Equal(VaultCause.NoHybridKey, (await Assert.ThrowsAsync<VaultException>(() => ShareAsync(anna))).Cause);
     }
 
     [Fact]

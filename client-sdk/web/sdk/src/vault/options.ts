@@ -82,7 +82,7 @@ export interface VaultOptions extends TransportOptions {
   readonly requireHybridKey?: boolean;
   /**
    * Decides whether to use the classical key of a reader who has had a hybrid share from the user, and whose hybrid key the vault no longer
-   * shows. If it returns false, the call fails with the cause `noHybridKey`. It must not change the vault. Default: always true.
+   * shows. If it returns false, the call fails with the cause `noHybridKey`. It must not change the vault. Default: always false.
    */
   readonly allowDowngrade?: (reader: VaultContact) => boolean | Promise<boolean>;
   /** Believes a vault that shows older data than the store has. Set it only when the user knows that a backup was restored. Default false. */

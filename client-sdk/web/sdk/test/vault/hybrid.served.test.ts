@@ -17,8 +17,9 @@ test("HybridShare_AfterTheKeyIsRemovedAndAllKeysAreNew_StaysReadable", async () 
   expect(await ben.vault.shares.sharedWithMe()).toMatchObject([{ isHybrid: true }]);
   expect(await sharedText(ben.vault)).toBe("1 Mill Lane");
   await meet(anna, "Ben", ben);
-  expect(await share()).toMatchObject({ isHybrid: false });
-  const strict = await anna.reopen(undefined, { requireHybridKey: true });
+  const allowDowngrade = () => true;
+  expect(await share(await anna.reopen(undefined, { allowDowngrade }))).toMatchObject({ isHybrid: false });
+  const strict = await anna.reopen(undefined, { requireHybridKey: true, allowDowngrade });
   for (const send of [() => share(strict), () => strict.asks.ask(toBen, "name", WORDS), () => strict.contacts.introduce(toBen)]) {
     await expect(send()).rejects.toMatchObject({ failure: "refused", cause: "noHybridKey" });
   }
@@ -98,6 +99,7 @@ test("Sending_VaultWithholdsTheKeyAfterAHybridShare_NeedsTheAppsConsentOnEveryDe
     await expect(send()).rejects.toMatchObject({ failure: "refused", cause: "noHybridKey" });
   }
   expect(asked[0]).toEqual(toBen);
+  await expect(share(), "without the option").rejects.toMatchObject({ failure: "refused", cause: "noHybridKey" });
   expect(await ben.vault.shares.sharedWithMe()).toHaveLength(2);
   isAllowed = true;
   expect(await share(device)).toMatchObject({ isHybrid: false });

@@ -23,7 +23,7 @@ export async function readingKeyOf(session: Session, contact: Contact, keys: Con
     return fromVault(() => hybridKeyOf(keys));
   }
   const [newest] = keys.reading;
-  const { requireHybridKey, allowDowngrade = () => true } = session.calls.options;
+  const { requireHybridKey, allowDowngrade = () => false } = session.calls.options;
   // The user's own grants show that the reader once had a hybrid key, so a new device needs no note of its own.
   const isDowngrade = session.state.given.some(({ grant }) => isSameUser(grant.reader, contact) && isHybrid(grant.reader.key));
   if (requireHybridKey || !newest || (isDowngrade && !(await allowDowngrade(contactOf(contact))))) {
