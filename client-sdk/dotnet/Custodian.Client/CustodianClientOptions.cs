@@ -64,9 +64,9 @@ public sealed class CustodianClientOptions
 
     /// <summary>
     /// How long a recovery keeps resending a try that too few nodes have answered, if some node may have charged it. An outage that ends
-    /// in this time then costs no attempt, but a failure takes longer. Set it to a minute where a person waits. Default zero; up to 24 h.
+    /// in this time then costs no attempt, but a failure takes longer. Default 1 minute; zero to 24 h.
     /// </summary>
-    public TimeSpan OutageTimeout { get; set; }
+    public TimeSpan OutageTimeout { get; set; } = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// How long <see cref="CustodianClient.PrepareRecoveryAsync"/> waits for slow nodes when enough others have answered. Slow nodes are

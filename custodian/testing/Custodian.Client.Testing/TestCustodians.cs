@@ -102,7 +102,7 @@ public sealed class TestCustodians : IAsyncDisposable
 
     /// <summary>
     /// Options for a client of one user: with tokens for the nodes, and a secret that is stretched quickly. The client waits up to 3
-    /// minutes for a slow node, so that a busy machine changes no result. It does not wait for a stopped node.
+    /// minutes for a slow node, so that a busy machine changes no result. It does not wait for a stopped node, or for the end of an outage.
     /// </summary>
     /// <param name="user">The user; each has an account of their own.</param>
     public static CustodianClientOptions OptionsFor(string user) =>
@@ -115,6 +115,7 @@ public sealed class TestCustodians : IAsyncDisposable
             AttemptTimeout = TestServer.TimeLimit,
             SlowNodeGrace = TestServer.TimeLimit,
             Patience = TestServer.TimeLimit,
+            OutageTimeout = TimeSpan.Zero,
         };
 
     /// <summary>The account of one user on a device that has nothing yet. Dispose it.</summary>

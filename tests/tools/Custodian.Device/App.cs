@@ -120,6 +120,7 @@ internal sealed class App(string setFile, string tokenPattern) : IAsyncDisposabl
                 AttemptTimeout = Patience,
                 SlowNodeGrace = Patience,
                 Patience = Patience,
+                OutageTimeout = TimeSpan.Zero,
             }
         );
         _clients.Add(client);

@@ -27,6 +27,9 @@ internal static class Patient
         {
             options.ConnectTimeout = options.AttemptTimeout = options.SlowNodeGrace = options.Patience = Patience.Limit;
         }
+
+        // A test ends its outage only after the call, and a measurement must count the failure.
+        options.OutageTimeout = TimeSpan.Zero;
     }
 
     internal static VaultOptions AppliedTo(VaultOptions options) =>

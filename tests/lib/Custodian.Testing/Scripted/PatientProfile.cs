@@ -17,6 +17,9 @@ internal static class PatientProfile
         options.SlowNodeGrace = Patience.Limit;
         options.Patience = Patience.Limit;
         options.TimeProvider = Clock;
+
+        // A scripted outage never ends.
+        options.OutageTimeout = TimeSpan.Zero;
         return options;
     }
 

@@ -2,7 +2,7 @@ using Custodian.Client.Recovery;
 
 namespace Custodian.Client.Tests;
 
-/// <summary>Three of five nodes answer Describe, and then fail at Evaluate.</summary>
+/// <summary>Three of five nodes answer Describe, and then fail at Evaluate. The client has the default outage timeout.</summary>
 public sealed class OutageTests : IAsyncLifetime
 {
     private static readonly TimeSpan Asked = TimeSpan.FromSeconds(10);
@@ -21,7 +21,7 @@ public sealed class OutageTests : IAsyncLifetime
         RecordedProgress progress = new();
         Task<RecoverResult> recovering = Client().RecoverAsync("secret", progress);
 
-        await PassPausesAsync(2);
+        await Task.WhenAny(PassPausesAsync(2), recovering);
 
         using RecoverResult recovered = await recovering;
         await recovered.Settlement;
@@ -105,7 +105,11 @@ public sealed class OutageTests : IAsyncLifetime
     }
 
     private CustodianClient Client() =>
-        _set.NewClient(options => (options.TimeProvider, options.MaxRetries, options.OutageTimeout) = (_clock, 0, TimeSpan.FromMinutes(1)));
+        _set.NewClient(options =>
+        {
+            (options.TimeProvider, options.MaxRetries) = (_clock, 0);
+            options.OutageTimeout = new CustodianClientOptions().OutageTimeout;
+        });
 
     private void Overload(int nodes, int times) =>
         Assert.All(_set.Nodes.Take(nodes), node =>

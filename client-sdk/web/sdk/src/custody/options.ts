@@ -48,7 +48,7 @@ export interface CustodianClientOptions extends TransportOptions {
   readonly patienceMs?: number;
   /**
    * How long a recovery keeps resending a try that too few nodes have answered, if some node may have charged it. An outage that ends in
-   * this time then costs no attempt, but a failure takes longer. Set it to a minute where a person waits. Default 0.
+   * this time then costs no attempt, but a failure takes longer. Default 1 minute.
    */
   readonly outageTimeoutMs?: number;
 }

@@ -3,8 +3,8 @@ import { resendsOf } from "../../src/custody/account/outage.js";
 import type { CustodyProgress, NodeOutcome } from "../../src/entries/custody.js";
 import { ALL, enrolled, OTHER_SECRET, SECRET } from "./enrolled.js";
 
-/** These nodes charge each try, and their answers are lost. */
-async function duringOutage(nodes: string[], outageTimeoutMs = 600_000) {
+/** These nodes charge each try, and their answers are lost. Without `outageTimeoutMs`, the client has its default. */
+async function duringOutage(nodes: string[], outageTimeoutMs?: number) {
   const { user, line } = await enrolled();
   line.on(nodes, "Evaluate", (_, send) => send().then(() => Promise.reject(new TypeError("the answer is lost"))));
   return { line, device: user.device({ fetch: line.fetch, maxRetries: 0, outageTimeoutMs }) };

@@ -12,7 +12,7 @@ export const realm = inject("realm");
 export const CHEAP = { memoryKib: 19456, iterations: 1, parallelism: 1 };
 
 /** Time-outs that no busy machine reaches. A line that a test cuts fails at once. */
-export const PATIENT = { attemptTimeoutMs: 120_000, patienceMs: 120_000, slowNodeGraceMs: 120_000, retryDelayMs: 0 };
+export const PATIENT = { attemptTimeoutMs: 120_000, patienceMs: 120_000, slowNodeGraceMs: 120_000, retryDelayMs: 0, outageTimeoutMs: 0 };
 
 /** A user whom no other test knows. */
 export class User {

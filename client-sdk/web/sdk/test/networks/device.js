@@ -9,7 +9,7 @@ const { VaultClient, VaultPlace } = await import(`${env.SDK}/dist/entries/vault.
 const say = (line) => stdout.write(`${line}\n`);
 const json = async (file) => JSON.parse(await readFile(file, "utf8"));
 const token = async (server) => (await readFile(`tokens/${server}.jwt`, "utf8")).trim();
-const custodians = new CustodianClient(CustodianSet.parse(await json("custodians.json")), { token, fetch: send, outageTimeoutMs: 60_000 });
+const custodians = new CustodianClient(CustodianSet.parse(await json("custodians.json")), { token, fetch: send });
 const open = async (root) => VaultClient.open(await readFile(root), { vault: VaultPlace.parse(await json("vault.json")), token });
 
 async function ask(question) {

@@ -58,7 +58,6 @@ export class Account {
       ...tokens.forNodes(),
       ...common,
       patienceMs: timeoutS * 500,
-      outageTimeoutMs: 60_000,
       attemptStore: this.device.attempts,
       stretching: cost && { memoryKib: cost.memory_kib, iterations: cost.iterations, parallelism: cost.parallelism },
     };

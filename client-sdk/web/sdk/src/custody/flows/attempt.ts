@@ -152,7 +152,7 @@ export class Attempt {
   /** Resends this try, because a new one would cost another attempt. An abort of the operation ends that after the running calls. */
   async #resendDuringOutage(): Promise<void> {
     const { operation, header } = this;
-    const end = performance.now() + (operation.settings.outageTimeoutMs ?? 0);
+    const end = performance.now() + (operation.settings.outageTimeoutMs ?? 60_000);
     while (this.mayBeCharged && !operation.signal?.aborted) {
       const pauses = resendsOf(this.#failures, header.threshold - this.goodAnswers, end - performance.now());
       if (pauses.size === 0) {
