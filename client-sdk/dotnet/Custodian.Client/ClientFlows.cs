@@ -158,7 +158,7 @@ internal sealed class ClientFlows(ClientCore core)
         }
 
         key.Options = key.Options with { IsRenewal = true };
-        return await ReplaceAsync(recovered, owners, key, new SecretBytes((unmarked ?? given).Span), progress, cancellation)
+        return await ReplaceAsync(recovered, owners, key, new SecretBytes((unmarked ?? given).Span), weakness: null, progress, cancellation)
             .ConfigureAwait(false);
     }
 
@@ -173,18 +173,21 @@ internal sealed class ClientFlows(ClientCore core)
         using SecretBytes utf8 = newSecret;
         using RecoverResult recovered = await RecoverAsync(oldSecret, awaitsSettlement: true, progress, cancellation).ConfigureAwait(false);
         KeyMaterial key = KeyMaterial.Copy(recovered.PrivateKey.Span, options.CompletedFrom(recovered.Label, recovered.ContentType));
-        EnrollResult changed = await ReplaceAsync(recovered, recovered.Owners(), key, utf8, progress, cancellation).ConfigureAwait(false);
+        EnrollResult changed = await ReplaceAsync(recovered, recovered.Owners(), key, utf8, weakness: null, progress, cancellation)
+            .ConfigureAwait(false);
         SettlementReport settlement = await recovered.Settlement.ConfigureAwait(false);
         changed.ForeignAttempts = ForeignAttemptCount.Sum([settlement.ForeignAttempts, changed.ForeignAttempts]);
         return changed;
     }
 
     /// <summary>Replaces the record that the user's secret has opened, even if that is not the newest record.</summary>
+    /// <remarks>It throws <paramref name="weakness"/>, unless the secret stays the same.</remarks>
     internal async Task<EnrollResult> ReplaceAsync(
         RecoverResult recovered,
         OwnerKeyRing ring,
         KeyMaterial material,
         SecretBytes secret,
+        UnsupportedSecretException? weakness,
         GuardedProgress progress,
         CancellationToken cancellation
     )
@@ -197,6 +200,10 @@ internal sealed class ClientFlows(ClientCore core)
         // task.
         key.KeptIn = recovered.Find(key.Key)?.KeptIn ?? [];
         using SecretBytes presentKey = new(recovered.PrivateKey.Span);
+        if (weakness is not null && !await IsSecretOfAsync(new(core, progress), recovered, utf8, cancellation).ConfigureAwait(false))
+        {
+            throw weakness;
+        }
 
         // The change waits for the recovery's Confirms, which activate the record where it was PENDING. The owner key of a PENDING record
         // cannot sign a replacement.
@@ -293,7 +300,7 @@ internal sealed class ClientFlows(ClientCore core)
         // replaced by one new record, which is then deleted. After a crash in between, this secret still recovers the key.
         EnrollOptions options = new EnrollOptions { RemoveOtherRecords = true }.CompletedFrom(recovered.Label, recovered.ContentType);
         KeyMaterial key = KeyMaterial.Copy(recovered.PrivateKey.Span, options);
-        using EnrollResult only = await ReplaceAsync(recovered, recovered.Owners(), key, utf8, progress, cancellation)
+        using EnrollResult only = await ReplaceAsync(recovered, recovered.Owners(), key, utf8, weakness: null, progress, cancellation)
             .ConfigureAwait(false);
         return await DeleteOwnedAsync(only.OwnerKey, progress, cancellation).ConfigureAwait(false);
     }

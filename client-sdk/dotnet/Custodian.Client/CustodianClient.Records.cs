@@ -20,7 +20,7 @@ public sealed partial class CustodianClient
     /// <exception cref="ArgumentException">The key is empty, or has only zeros; thrown at once.</exception>
     /// <exception cref="KeyTooLargeException">The key is too large; thrown at once.</exception>
     /// <exception cref="UnsupportedSecretException">
-    /// The secret cannot be used, or is weak and <see cref="CustodianClientOptions.AllowWeakSecret"/> is false; thrown at once.
+    /// The secret cannot be used, or is weak and <see cref="CustodianClientOptions.AllowWeakSecret"/> is false. Nothing was sent.
     /// </exception>
     /// <exception cref="AlreadyEnrolledException">
     /// The user has a record already. It may be stored, but not in effect yet: see <see cref="EnrollOptions.ReplacePending"/>. Also thrown
@@ -145,9 +145,11 @@ public sealed partial class CustodianClient
             ? KeyMaterial.CopyNew(key, options)
             : KeyMaterial.Copy(key, (options ?? new EnrollOptions()).CompletedFrom(chosen.Label, chosen.ContentType));
         material.GivenUp = recovered.Opened;
-        SecretBytes utf8 = NormaliseNewOr(material, secret);
+        SecretBytes utf8 = NormaliseNewOr(material, secret, mayBeKept: true);
+        bool mayBeWeak = _core.Options.AllowWeakSecret || material.Options.IsRenewal;
+        UnsupportedSecretException? weakness = mayBeWeak ? null : NewSecret.Weakness(NewSecret.WithoutMark(secret), utf8);
         OwnerKeyRing owners = CopyOr(recovered.Owners, material, utf8);
-        return CallAsync(progress, told => _flows.ReplaceAsync(recovered, owners, material, utf8, told, cancellation));
+        return CallAsync(progress, told => _flows.ReplaceAsync(recovered, owners, material, utf8, weakness, told, cancellation));
     }
 
     /// <summary>
@@ -202,7 +204,7 @@ public sealed partial class CustodianClient
         ArgumentNullException.ThrowIfNull(options);
         KeyMaterial.Copy([0], options).Dispose(); // Checks the options at once, with a key of one byte.
         SecretBytes old = Normalise(oldSecret);
-        SecretBytes utf8 = NormaliseNewOr(old, newSecret);
+        SecretBytes utf8 = NormaliseNewOr(old, newSecret, mayBeKept: newSecret.SequenceEqual(oldSecret));
         return CallAsync(progress, told => _flows.ChangeSecretAsync(old, utf8, options, told, cancellation));
     }
 
@@ -348,13 +350,13 @@ public sealed partial class CustodianClient
 
     /// <summary>
     /// Normalises and checks a new secret. If the secret is refused, disposes <paramref name="others"/>, so that no copy of a key or secret
-    /// stays in memory.
+    /// stays in memory. With <paramref name="mayBeKept"/>, it accepts a weak secret, because the user may be keeping their present one.
     /// </summary>
-    private SecretBytes NormaliseNewOr(IDisposable others, ReadOnlySpan<char> secret)
+    private SecretBytes NormaliseNewOr(IDisposable others, ReadOnlySpan<char> secret, bool mayBeKept = false)
     {
         try
         {
-            return _core.Options.IsOfService ? Normalise(secret) : NewSecret.Normalise(secret, _core.Options.AllowWeakSecret);
+            return _core.Options.IsOfService ? Normalise(secret) : NewSecret.Normalise(secret, mayBeKept || _core.Options.AllowWeakSecret);
         }
         catch
         {

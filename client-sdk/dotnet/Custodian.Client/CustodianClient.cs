@@ -64,8 +64,8 @@ namespace Custodian.Client;
 /// without the login. <see cref="SheetsAsync"/> shows the owner a claim, and <see cref="SheetHolder"/> is for whoever has the code.
 /// </para>
 /// <para>
-/// <b>Weak secrets.</b> Where people choose their secret, set <see cref="CustodianClientOptions.AllowWeakSecret"/> to false. After a wrong
-/// one, <see cref="SecretAdvice.AfterWrong"/> names what they may have overlooked, such as a blank at the end.
+/// <b>Weak secrets.</b> A weak new secret is refused, unless you set <see cref="CustodianClientOptions.AllowWeakSecret"/>. After a wrong
+/// secret, <see cref="SecretAdvice.AfterWrong"/> names what they may have overlooked, such as a blank at the end.
 /// </para>
 /// <para>
 /// Secrets are passed as spans and copied, before a method returns, into pinned memory that is zeroed; zero your own copies. Nothing here

@@ -116,11 +116,11 @@ public sealed class CustodianClientOptions
     public bool IsSetUnconfirmed { get; set; }
 
     /// <summary>
-    /// Whether a new record may have a secret that is hard to type again or easy to guess. Default true, since an app may have rules of
-    /// its own. With false, <see cref="SecretAdvice.ThrowIfWeak"/> says what enrolments and changes refuse. Set it to false where people
-    /// choose their secret. The secret of a record that exists is never refused for this.
+    /// Whether a new record may have a secret that is hard to type again or easy to guess. Default false: enrolments and changes refuse
+    /// what <see cref="SecretAdvice.ThrowIfWeak"/> refuses. Set it only if your app has rules of its own. A secret that has recovered the
+    /// key is never refused for this, so a renewal or a change can keep it.
     /// </summary>
-    public bool AllowWeakSecret { get; set; } = true;
+    public bool AllowWeakSecret { get; set; }
 
     /// <summary>
     /// Decides whether to try a secret a second time, with U+FEFF at its start. Text editors write this character at the start of a file,

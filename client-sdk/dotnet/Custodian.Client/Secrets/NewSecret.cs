@@ -51,7 +51,8 @@ internal static class NewSecret
                 _ => null,
             };
 
-    private static UnsupportedSecretException? Weakness(ReadOnlySpan<char> text, SecretBytes utf8) =>
+    /// <summary>Why a secret is hard to type again, or easy to guess; null if it is neither.</summary>
+    internal static UnsupportedSecretException? Weakness(ReadOnlySpan<char> text, SecretBytes utf8) =>
         HiddenCharacter.Find(text) is { } hidden
             ? new(SecretProblem.HiddenCharacter, $"the secret has {hidden}, which cannot be seen or typed")
         : EndWithBlank(text) is { } end ? new(SecretProblem.BlankAtEnd, $"a blank at the {end} is easily forgotten")

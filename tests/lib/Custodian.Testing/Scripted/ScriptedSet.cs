@@ -73,6 +73,7 @@ internal sealed class ScriptedSet : IAsyncDisposable
         {
             Token = (node, _) => ValueTask.FromResult(TestTokens.For(node.Value, subject)),
             Stretching = new StretchingCost(19456, 1, 1),
+            AllowWeakSecret = true,
             LoggerFactory = _logs,
         };
         options.BePatient();

@@ -123,6 +123,20 @@ public sealed class WalkTests
 
     [Fact]
     [Trait("Stage", "client")]
+    public async Task Move_WeakSecretBesideANewerRecord_RenewsUnderItToRemoveBoth()
+    {
+        await using Walker anna = await Walker.StartAsync(Custodians);
+        anna.Secret = "123456";
+        await using CustodianClient lenient = anna.NewDevice().Custodians!.With(options => options.AllowWeakSecret = true);
+        (await lenient.ChangeSecretAsync(Walker.FormerSecret, anna.Secret)).Dispose();
+        using RecoverResult recovered = await lenient.RecoverAsync(anna.Secret);
+        (await lenient.ReplaceAsync(recovered, "another key"u8, "another secret", new() { KeepFormerRecord = true })).Dispose();
+
+        await anna.AssertOverAsync(await anna.WalkAsync(Move, Custodians, Own), Own);
+    }
+
+    [Fact]
+    [Trait("Stage", "client")]
     public async Task Move_BeforeItAddsARoot_EndsNoGrantAndNoLogin()
     {
         await using Walker anna = await Walker.StartAsync(Service);

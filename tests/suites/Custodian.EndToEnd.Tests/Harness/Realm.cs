@@ -183,6 +183,7 @@ internal sealed class Realm : IAsyncDisposable
         {
             Token = (node, _) => ValueTask.FromResult(Issuer.TokenFor(node.Value, subject)),
             Stretching = Traffic.Cheap,
+            AllowWeakSecret = true,
         };
         Patient.ApplyTo(options);
         change?.Invoke(options);

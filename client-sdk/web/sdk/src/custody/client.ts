@@ -126,17 +126,24 @@ export class CustodianClient {
   /** Stores the same key under another secret. */
   async changeSecret(oldSecret: string, newSecret: string, options: ReplaceOptions = {}): Promise<EnrollResult> {
     // Validate the new secret before the recovery, so that a refused new secret costs no attempt.
-    this.newSecret(newSecret).dispose();
+    if (newSecret !== oldSecret) {
+      this.newSecret(newSecret).dispose();
+    }
     return this.#withRecovered(oldSecret, options, (recovered) => this.replace(recovered, recovered.privateKey, newSecret, options));
   }
 
   /**
-   * Replaces a recovered record by a new record with this key and this secret. The key or the secret may stay the same.
+   * Replaces a recovered record by a new record with this key and this secret. The key may stay the same, and so may even a weak secret.
    * @throws {SeveralKeysError | RecordChangedError | EnrollmentRefusedError | TooFewNodesError}
    */
   async replace(recovered: RecoverResult, key: Uint8Array, secret: string, options: ReplaceOptions = {}): Promise<EnrollResult> {
-    return this.#withKeyAndSecret(key, secret, options, (copy, typed) =>
-      recovered.use((opened) => this.#change(opened, copy, typed, options)),
+    return this.with({ allowWeakSecret: true }).#withKeyAndSecret(key, secret, options, (copy, typed) =>
+      recovered.use(async (opened) => {
+        if (!opened.wasOpenedBy(typed)) {
+          this.newSecret(secret).dispose();
+        }
+        return this.#change(opened, copy, typed, options);
+      }),
     );
   }
 

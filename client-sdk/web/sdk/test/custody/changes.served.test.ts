@@ -53,6 +53,22 @@ test("ChangeSecret_Usually_LeavesOneRecordThatIsNoWeaker", async () => {
   expect(kdf).toMatchObject(stretching);
 });
 
+test("NewRecord_UnderAWeakSecret_IsMadeOnlyIfThatIsThePresentOne", async () => {
+  const [user, weak] = [new User(), "123456"];
+  const device = user.device();
+  await expect(device.enroll(randomBytes(32), weak)).rejects.toMatchObject({ name: "UnsupportedSecretError" });
+  await user.device({ allowWeakSecret: true }).enroll(randomBytes(32), weak);
+  const recover = async () => (await settled(device, weak)).recovered;
+
+  await expect(device.changeSecret(weak, "654321")).rejects.toMatchObject({ name: "UnsupportedSecretError" });
+  await expect(device.replace(await recover(), randomBytes(32), "654321")).rejects.toMatchObject({ name: "UnsupportedSecretError" });
+  await device.renew(await recover(), weak);
+  await device.replace(await recover(), randomBytes(32), weak);
+  await device.changeSecret(weak, weak, { label: "another label" });
+
+  expect(await recover()).toMatchObject({ label: "another label", record: { generation: 4n } });
+});
+
 const DEATHS: [string, number][] = [
   ["Deposit", 3],
   ["Activate", 0],
