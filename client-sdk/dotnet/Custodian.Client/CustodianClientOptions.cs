@@ -162,8 +162,8 @@ public sealed class CustodianClientOptions
     /// <summary>For such a renewal: whether this device knows that a node has missed the record.</summary>
     internal bool SawDepositFail { get; set; }
 
-    /// <summary>Gets each new record before its first Deposit.</summary>
-    internal Action<RecordId>? OnDepositing { get; set; }
+    /// <summary>Gets each new record before its first Deposit, and the record that it replaces, if any.</summary>
+    internal Action<RecordId, RecordId?>? OnDepositing { get; set; }
 
     /// <summary>Gets each new record, and the present nodes that have not stored it.</summary>
     internal Action<RecordId, ImmutableArray<NodeId>>? OnStored { get; set; }

@@ -191,7 +191,7 @@ public sealed partial class CustodianAccount
 
         void Note(RecordId record)
         {
-            _device.Unfinished = new(record, isFreshStart ? start : null);
+            _device.Unfinished = new([$"{record}"], isFreshStart ? start : null);
             _device.NoteSignUp(record);
         }
     }
@@ -226,7 +226,7 @@ public sealed partial class CustodianAccount
         account.Keep(recovery);
 
         // Only the device that began a sign-up creates the missing vault. On any other device, the vault may have lost the account.
-        bool beginsVault = isJustEnrolled || recovery.Result.Record.Id == _device.OwnSignUp?.Id;
+        bool beginsVault = isJustEnrolled || _device.OwnSignUp?.Has(recovery.Result.Record.Id) == true;
         account.RenewLater(secret, isNewRecord: beginsVault);
         await account.BeginAsync(beginsVault, cancellation).ConfigureAwait(false);
         await account.SpreadSignUpAsync(secret, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -242,7 +242,7 @@ public sealed partial class CustodianAccount
             .ConfigureAwait(false);
 
         // The record of an interrupted sign-up may still be PENDING, so the vault waits until this recovery has put it into effect.
-        bool isOwnSignUp = recovered.Record.Id == _device.OwnSignUp?.Id;
+        bool isOwnSignUp = _device.OwnSignUp?.Has(recovered.Record.Id) == true;
         bool beginsVault = isJustEnrolled || (isOwnSignUp && (await recovered.Settlement.ConfigureAwait(false)).IsInEffect);
         UnlockedAccount account = new(_device, recovered.PrivateKey, RootHolder.Service, isFromLevel: true)
         {

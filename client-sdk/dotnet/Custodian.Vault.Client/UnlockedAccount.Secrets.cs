@@ -193,7 +193,7 @@ public sealed partial class UnlockedAccount
         bool wasFinished = Device.Unfinished is { } own && await own.FinishAsync(client, secret, Key, cancellation).ConfigureAwait(false);
         if (!wasFinished)
         {
-            (await Device.WatchAsync(store, record => Device.Unfinished = new(record, freshStart)).ConfigureAwait(false))?.Dispose();
+            (await Device.WatchAsync(store, record => Device.Unfinished = new([$"{record}"], freshStart)).ConfigureAwait(false))?.Dispose();
         }
 
         Device.Unfinished = null;

@@ -211,7 +211,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     {
         _recovered?.Dispose();
         _recovered = recovery.Result;
-        Device.Unfinished = Device.Unfinished?.Id == _recovered.Record.Id ? null : Device.Unfinished;
+        Device.Unfinished = Device.Unfinished?.Has(_recovered.Record.Id) == true ? null : Device.Unfinished;
         IsEndangered = recovery.IsEndangered;
         Level = RootHolder.Custodians;
         _isFromLevel = true;

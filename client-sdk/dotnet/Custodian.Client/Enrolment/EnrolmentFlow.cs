@@ -97,7 +97,7 @@ internal sealed class EnrolmentFlow
         {
             using NewRecord record = MakeRecord(plan, key);
             ReportFormerSecret(key, _owners.Replaced?.Participants.Select(p => p.Node) ?? []);
-            _options.OnDepositing?.Invoke(record.Header.RecordId);
+            _options.OnDepositing?.Invoke(record.Header.RecordId, _change?.Present.RecordId);
 
             // The task is tracked, so that the client's DisposeAsync waits for a change that has begun to store its record.
             EnrollResult result = await _operation.Core.Track(StoreAsync(record, prepared, cancellation)).ConfigureAwait(false);

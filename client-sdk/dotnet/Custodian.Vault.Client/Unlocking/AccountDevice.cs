@@ -63,7 +63,7 @@ internal sealed class AccountDevice : IAsyncDisposable
     /// <summary>The record that a failed call of this account may have left.</summary>
     internal OwnRecord? Unfinished { get; set; }
 
-    internal OwnRecord? OwnSignUp => RecordId.TryParse(Notes.Read().SignUp, out RecordId id) ? new(id) : null;
+    internal OwnRecord? OwnSignUp => Notes.Read().SignUp is { } records ? new(records.Split(' ')) : null;
 
     internal bool HasCustodians => Servers.Custodians is not null;
 
@@ -147,7 +147,8 @@ internal sealed class AccountDevice : IAsyncDisposable
 
     /// <summary>The number for a fresh start: that of an unfinished one, or else the lowest that is free.</summary>
     internal async Task<int> FreeStartAsync(CancellationToken cancellation) =>
-        Unfinished is { FreshStart: int own } && await Unfinished.IsNewestAsync(Custodians(own), cancellation).ConfigureAwait(false) ? own
+        Unfinished is { FreshStart: int own } && await Unfinished.FindAsync(Custodians(own), cancellation).ConfigureAwait(false) is not null
+            ? own
         : (await StartsAsync(cancellation).ConfigureAwait(false)).Free is [int lowest, ..] ? lowest
         : throw new AccountException(AccountProblem.NoFreeStart);
 
@@ -223,8 +224,19 @@ internal sealed class AccountDevice : IAsyncDisposable
         await (Servers.Service?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false);
     }
 
-    private void Bind(CustodianClientOptions options, SingleUser user) =>
-        (options.User, options.OnDepositing) = (user, record => _onDepositing.Value?.Invoke(record));
+    private void Bind(CustodianClientOptions options, SingleUser user) => (options.User, options.OnDepositing) = (user, NoteDeposit);
+
+    /// <summary>Keeps track of an unfinished call's record when this device replaces it, for example by a renewal.</summary>
+    private void NoteDeposit(RecordId record, RecordId? replaced)
+    {
+        if (OwnSignUp?.Has(replaced) == true)
+        {
+            Notes.Change(notes => notes with { SignUp = $"{replaced} {record}" });
+        }
+
+        Unfinished = Unfinished?.Has(replaced) == true ? Unfinished with { Ids = [$"{replaced}", $"{record}"] } : Unfinished;
+        _onDepositing.Value?.Invoke(record);
+    }
 
     private void Configure(CustodianClientOptions options)
     {

@@ -16,7 +16,7 @@ namespace Custodian.Vault.Unlocking;
 /// <param name="Missed">The nodes that failed to store the last record that this device made; null if all stored it.</param>
 /// <param name="FormerSecrets">Each record whose secret this device has changed, with the nodes that may still hold it.</param>
 /// <param name="SecretTyped">When the user last typed the right secret on this device.</param>
-/// <param name="SignUp">The record of this device's unfinished sign-up. Only under that record does it create a vault unasked.</param>
+/// <param name="SignUp">An unfinished sign-up's records, separated by a space. Only under these is a vault created unasked.</param>
 internal sealed record DeviceNotes(
     RootHolder? Level = null,
     int? Start = null,

@@ -2,15 +2,20 @@ using Custodian.Client;
 
 namespace Custodian.Vault.Unlocking;
 
-/// <summary>A record that a failed call may have left. A second try only recovers it, and so cannot replace another record.</summary>
-internal sealed record OwnRecord(RecordId Id, int? FreshStart = null)
+/// <summary>A record that a failed call may have left. A second try finishes it, and replaces no record of another device.</summary>
+/// <param name="Ids">The record, and its successor once this device begins to replace it, because the replacement may fail.</param>
+/// <param name="FreshStart">The enrolment's number, if the call was a fresh start.</param>
+internal sealed record OwnRecord(string[] Ids, int? FreshStart = null)
 {
-    /// <summary>Whether the nodes hold this record, and none that is newer. Throws if too few nodes answer to tell.</summary>
-    internal async Task<bool> IsNewestAsync(CustodianClient client, CancellationToken cancellation)
+    internal bool Has(RecordId? record) => record is not null && Ids.Contains($"{record}");
+
+    /// <summary>The newest record that the nodes hold; null unless it is this device's. Throws if too few nodes answer to tell.</summary>
+    internal async Task<RecordId?> FindAsync(CustodianClient client, CancellationToken cancellation)
     {
         AccountDescription kept = (await client.DescribeAsync(null, cancellation).ConfigureAwait(false)).Certain();
         LeftoverRecord? newer = kept.Leftovers.FirstOrDefault(other => other is { IsNewer: true, IsHeld: true });
-        return (newer?.Record ?? kept.Record)?.Id == Id;
+        RecordId? newest = (newer?.Record ?? kept.Record)?.Id;
+        return Has(newest) ? newest : null;
     }
 
     /// <summary>
@@ -20,7 +25,7 @@ internal sealed record OwnRecord(RecordId Id, int? FreshStart = null)
     internal async Task<bool> FinishAsync(CustodianClient client, TypedSecret secret, SecretBytes? key, CancellationToken cancellation)
     {
         // The record may never have arrived, or another device may have stored its own since.
-        if (!await IsNewestAsync(client, cancellation).ConfigureAwait(false))
+        if (await FindAsync(client, cancellation).ConfigureAwait(false) is not { } record)
         {
             return false;
         }
@@ -28,12 +33,18 @@ internal sealed record OwnRecord(RecordId Id, int? FreshStart = null)
         try
         {
             using RecoverySession session = await client.PrepareRecoveryAsync(null, cancellation).ConfigureAwait(false);
-            session.OnlyRecord = Id;
+            session.OnlyRecord = record;
             using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation).ConfigureAwait(false);
 
-            // The Confirms activate the record. If they are lost too, the next recovery sends them again.
-            await recovered.Settlement.ConfigureAwait(false);
-            return key is null || recovered.PrivateKey.FixedTimeEquals(key);
+            // The Confirms activate the record. If it is at fewer nodes than a first try needs, a renewal stores it at enough, or throws.
+            SettlementReport settled = await recovered.Settlement.ConfigureAwait(false);
+            bool isRightKey = key is null || recovered.PrivateKey.FixedTimeEquals(key);
+            if (isRightKey && settled.Confirmed.Length < client.Options.NodesNeeded(client.Custodians))
+            {
+                (await client.RenewAsync(recovered, secret.Span, null, cancellation).ConfigureAwait(false)).Dispose();
+            }
+
+            return isRightKey;
         }
         catch (WrongSecretException wrong)
         {

@@ -1,3 +1,4 @@
+using Custodian.Client.Secrets;
 using Custodian.Vault;
 using Grpc.Core;
 
@@ -78,6 +79,25 @@ public sealed class SecondTryTests : IAsyncLifetime
         isCut = false;
         await using CustodianAccount account = Start(service);
         await using UnlockedAccount finished = await (createsAgain ? account.CreateWithServiceAsync() : account.UnlockWithServiceAsync());
+
+        Assert.Empty(finished.Vault.List());
+    }
+
+    [Fact]
+    public async Task CreateWithService_RecordIsRenewedBeforeTheVaultAnswers_IsFinishedAfterARestart()
+    {
+        await using TestCustodians service = await TestCustodians.StartServiceAsync();
+        service.Nodes[0].Scripted.Script.After = call => Task.FromResult(_vault.Script.IsOverloaded |= call == "Activate");
+        await using (CustodianAccount first = Start(service))
+        {
+            await using UnlockedAccount created = await first.CreateWithServiceAsync();
+            using RecoverResult recovered = await created.Servers.Service!.RecoverAsync();
+            (await created.Servers.Service.Client.RenewAsync(recovered, NewSecret.Public)).Dispose();
+        }
+
+        _vault.Script.IsOverloaded = false;
+        await using CustodianAccount account = Start(service);
+        await using UnlockedAccount finished = await account.UnlockWithServiceAsync();
 
         Assert.Empty(finished.Vault.List());
     }

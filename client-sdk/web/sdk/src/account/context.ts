@@ -11,7 +11,7 @@ import type { VaultOptions } from "../vault/options.js";
 import { AccountError, rethrowForService } from "./errors.js";
 import { type AccountNotes, notesInMemory, type NoteStore } from "./notes.js";
 import type { AccountOptions } from "./options.js";
-import { isNewestRecord } from "./second-try.js";
+import { findOwnRecord } from "./second-try.js";
 import { requireKnownState, type Starts } from "./state.js";
 import type * as VaultCode from "./vault-code.js";
 
@@ -41,8 +41,8 @@ export class Context {
    * recovery has worked under it.
    */
   chosenStart: number | undefined;
-  /** The record that a failed call of this account may have left, and its number if it is a fresh start. */
-  unfinished: { readonly record: string; readonly freshStart?: number } | undefined;
+  /** The records that a failed call of this account may have left, and their number if it is a fresh start. */
+  unfinished: { readonly records: string[]; readonly freshStart?: number } | undefined;
 
   constructor(
     servers: UserServers,
@@ -59,12 +59,13 @@ export class Context {
     if (service && custodians && ownNameOf(service.custodians.id) === ownNameOf(custodians.custodians.id)) {
       throw new RangeError("the set_id of service should differ from that of custodians");
     }
+    const shared = { tokenCache: this.tokens, onSuccessor: this.#noteSuccessor.bind(this) };
     // `login: {}` binds each client to the user of its first token. The app may log in somebody else later, and this user's secret and key
     // must never go to that person's account.
     this.servers = {
       ...servers,
-      custodians: custodians?.with({ login: {}, tokenCache: this.tokens }),
-      service: service && new ServiceCustody(service.custodians, service.client.with({ login: {}, tokenCache: this.tokens }).settings),
+      custodians: custodians?.with({ login: {}, ...shared }),
+      service: service && new ServiceCustody(service.custodians, service.client.with({ login: {}, ...shared }).settings),
       vault: vault && { ...vault, login: {}, tokenCache: this.tokens },
     };
     this.notes = options.notes ?? notesInMemory();
@@ -109,9 +110,9 @@ export class Context {
     return this.notes.note(notes).catch(() => undefined);
   }
 
-  /** The record of the sign-up that this device has not finished, if there is one. */
-  async ownSignUp(): Promise<string | undefined> {
-    return (await this.notes.read().catch(() => undefined))?.signUp;
+  /** The records of the sign-up that this device has not finished, if there is one. */
+  async ownSignUp(): Promise<string[] | undefined> {
+    return (await this.notes.read().catch(() => undefined))?.signUp?.split(" ");
   }
 
   /** Notes which nodes may hold a record whose secret this device has changed. Without nodes, the record is forgotten. */
@@ -136,7 +137,7 @@ export class Context {
   /** The number for a fresh start: that of an unfinished one, or else the lowest that is free. */
   async freeStart(): Promise<number> {
     const own = this.unfinished;
-    if (own?.freshStart !== undefined && (await isNewestRecord(this.custodians(own.freshStart), own.record, this.reporting))) {
+    if (own?.freshStart !== undefined && (await findOwnRecord(this.custodians(own.freshStart), own.records, this.reporting))) {
       return own.freshStart;
     }
     const [start] = (await this.starts()).free;
@@ -167,6 +168,16 @@ export class Context {
     }
     const { present, older } = await (await vaultCode()).accountsOpenedBy(key, vault);
     return present !== "closed" || older === "opened";
+  }
+
+  /** Keeps track of an unfinished call's record when this device replaces it. Both are noted, because the replacement may fail. */
+  async #noteSuccessor(replaced: string, record: string): Promise<void> {
+    if (this.unfinished?.records.includes(replaced)) {
+      this.unfinished = { ...this.unfinished, records: [replaced, record] };
+    }
+    if ((await this.ownSignUp())?.includes(replaced)) {
+      await this.note({ signUp: `${replaced} ${record}` });
+    }
   }
 }
 

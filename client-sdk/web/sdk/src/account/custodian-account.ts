@@ -317,7 +317,7 @@ export class CustodianAccount {
       const custodians = context.custodians(start).with({
         // The note comes first. If the record never arrives, the note matches no record, and so has no effect.
         onDepositing: (record) => {
-          context.unfinished = { record, freshStart: isFreshStart ? start : undefined };
+          context.unfinished = { records: [record], freshStart: isFreshStart ? start : undefined };
           return context.note({ signUp: record });
         },
       });
@@ -373,7 +373,7 @@ export class CustodianAccount {
     const context = this.#context;
     this.#warmUpVault(false);
     // Load the code before the recovery. If the download failed after the user's last attempt, the recovered key would be lost.
-    const [start, signUp, Unlocked] = await Promise.all([context.start(), context.ownSignUp(), unlockedCode()]);
+    const [start, signUp = [], Unlocked] = await Promise.all([context.start(), context.ownSignUp(), unlockedCode()]);
     const recovery = this.#prepared?.start === start ? this.#prepared.recovery : context.custodians(start);
     const recovered = await recovery
       .recover(secret, { ...context.reporting, ...this.#optionsForVaultKey })
@@ -381,16 +381,16 @@ export class CustodianAccount {
     this.#prepared = undefined;
     this.#finder.hasNoRecord = this.#isNew = false;
     // Only the device that began a sign-up creates the missing vault. On any other device, the vault may have lost the account.
-    const beginsVault = recovered.record.id === signUp;
+    const beginsVault = signUp.includes(recovered.record.id);
     return this.#open((readAhead) => Unlocked.byRecovery(context, start, recovered, secret, { beginsVault, readAhead }));
   }
 
   async #recoverAtService(isJustEnrolled: boolean): Promise<UnlockedAccount> {
     this.#warmUpVault(isJustEnrolled);
-    const [signUp, Unlocked] = await Promise.all([this.#context.ownSignUp(), unlockedCode()]);
+    const [signUp = [], Unlocked] = await Promise.all([this.#context.ownSignUp(), unlockedCode()]);
     const recovered = await this.#context.service.recover(this.#optionsForVaultKey).catch(rethrowForService);
     // The record of an interrupted sign-up may still be PENDING, so the vault waits until this recovery has put it into effect.
-    const beginsVault = isJustEnrolled || (recovered.record.id === signUp && (await recovered.settlement).isInEffect);
+    const beginsVault = isJustEnrolled || (signUp.includes(recovered.record.id) && (await recovered.settlement).isInEffect);
     const source = { key: recovered.privateKey, level: "service", isFromHolder: true, mayBeginVault: !isBeingReplaced(recovered) } as const;
     return this.#open((readAhead) => Unlocked.byKey(this.#context, source, { beginsVault, readAhead, atService: recovered }));
   }

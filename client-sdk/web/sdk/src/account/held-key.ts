@@ -130,7 +130,7 @@ export class HeldKey {
   async keep(recovered: RecoverResult): Promise<void> {
     this.recovered?.dispose();
     this.recovered = recovered;
-    if (this.context.unfinished?.record === recovered.record.id) {
+    if (this.context.unfinished?.records.includes(recovered.record.id)) {
       this.context.unfinished = undefined;
     }
     this.level = "custodians";

@@ -8,7 +8,7 @@ export interface AccountNotes {
   readonly level?: RootHolder;
   /** Which of their enrolments at the custodians the user uses: 0 for the first, and 1 to 9 for a later one (a fresh start). */
   readonly restart?: number;
-  /** The record of a sign-up that this device has begun and not finished. Only under this record does it create a vault unasked. */
+  /** The records of a sign-up that this device has not finished, separated by a space. Only under these does it create a vault unasked. */
   readonly signUp?: string;
   /** When the user last typed the right secret on this device, in Unix ms. */
   readonly secretTyped?: number;

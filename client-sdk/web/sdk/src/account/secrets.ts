@@ -145,9 +145,9 @@ async function storeOrFinish(
 ): Promise<boolean> {
   const { context } = held;
   const custodians = context.custodians(freshStart ?? held.start).patient();
-  const wasFinished = await held.withKey((key) => finishOwnRecord(custodians, context.unfinished?.record, secret, key, context.reporting));
+  const wasFinished = await held.withKey((key) => finishOwnRecord(custodians, context.unfinished?.records, secret, key, context.reporting));
   if (!wasFinished) {
-    await store(custodians.with({ onDepositing: (record) => (context.unfinished = { record, freshStart }) }));
+    await store(custodians.with({ onDepositing: (record) => (context.unfinished = { records: [record], freshStart }) }));
   }
   context.unfinished = undefined;
   return wasFinished;

@@ -54,6 +54,7 @@ export class Enrolment {
       const deposits = await prepare(operation, record, secret, view.takers, operation.needed);
       const enrolment = new Enrolment(operation, view, record, deposits, replaced);
       await enrolment.#reportFormerSecret(replaced ? nodesOf(replaced.record.header) : []);
+      await (replaced && operation.settings.onSuccessor?.(replaced.record.header.id, record.header.id));
       await operation.settings.onDepositing?.(record.header.id);
       // A crash here leaves a PENDING record. If t nodes have it, its secret recovers it. Else the next enrolment displaces it.
       const stored = await enrolment.#deposit();

@@ -25,6 +25,8 @@ export interface Settings extends CustodianClientOptions {
   readonly onStretched?: (header: Header) => void;
   /** Called with a new record's id before its first Deposit. */
   readonly onDepositing?: (record: RecordId) => unknown;
+  /** Called before the first Deposit of a record that replaces another. */
+  readonly onSuccessor?: (replaced: RecordId, record: RecordId) => unknown;
   /** Called after an enrolment or a change, with the new record and the present nodes that have not stored it. */
   readonly onStored?: (record: RecordId, missed: NodeId[]) => Promise<void>;
   /**
