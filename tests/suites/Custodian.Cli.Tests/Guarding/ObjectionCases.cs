@@ -1,6 +1,5 @@
 using System.Reflection;
 using Custodian.Cli.Tests.Commands.Deployments;
-using Custodian.Vault;
 using Custodian.Vault.NewKeys;
 
 namespace Custodian.Cli.Tests.Guarding;
@@ -208,7 +207,11 @@ internal sealed partial class ObjectionCases(DeviceWithVault device) : IDisposab
     private static Task<ObjectionCase> Case(string secrets, params string[] command) =>
         Task.FromResult(new ObjectionCase(secrets, command));
 
-    private static string Sample(string name) => Repository.PathOf($"tests/suites/Custodian.Cli.Tests/KeyFiles/{name}");
+    private string Sample(string name)
+    {
+        File.Copy(Repository.PathOf($"tests/suites/Custodian.Cli.Tests/KeyFiles/{name}"), device.Folder["sample"]);
+        return device.Folder["sample"];
+    }
 
     private string[] MakeSheet(string key) => ["sheet", "make", device.Folder["sheet.html"], "--key", key];
 

@@ -1,8 +1,6 @@
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
-using Custodian.Cli.State.Setup;
-using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Enrolment;
 

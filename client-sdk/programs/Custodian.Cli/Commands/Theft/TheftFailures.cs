@@ -1,4 +1,3 @@
-using Custodian.Cli.Secrets;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Theft;

@@ -1,5 +1,3 @@
-using Custodian.Cli.Secrets;
-
 namespace Custodian.Cli.State.Keys;
 
 /// <summary>

@@ -1,4 +1,3 @@
-using Custodian.Cli.Secrets;
 using Custodian.Protocol.Sets;
 
 namespace Custodian.Cli.State.Setup;

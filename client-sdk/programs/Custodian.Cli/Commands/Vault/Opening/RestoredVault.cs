@@ -1,5 +1,4 @@
 using Custodian.Cli.Commands.Vault.Sharing;
-using Custodian.Cli.Secrets;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault.Opening;

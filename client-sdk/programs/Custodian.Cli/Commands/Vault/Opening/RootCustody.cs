@@ -2,7 +2,6 @@ using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
 using Custodian.Cli.State.Keys;
 using Custodian.Cli.State.Setup;
-using Custodian.Cli.State.Vaults;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault.Opening;

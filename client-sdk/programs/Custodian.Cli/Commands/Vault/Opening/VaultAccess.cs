@@ -1,4 +1,3 @@
-using Custodian.Cli.Commands.Vault.Sharing;
 using Custodian.Cli.State;
 using Custodian.Cli.State.Keys;
 using Custodian.Cli.State.Logins;
