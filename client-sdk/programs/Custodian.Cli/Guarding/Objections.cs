@@ -77,7 +77,8 @@ internal static class Objections
 
     internal static readonly Objection KeyUnchecked = new(
         "key_unchecked", "this device cannot check whether {file} is the key that your custodians keep, and they would destroy theirs",
-        "run custody start-over {path}, which destroys nothing", ReplaceKey, "if you are sure of the file");
+        "run custody start-over {path} with the same set and tokens, which destroys nothing",
+        ReplaceKey, "if you are sure of the file");
 
     internal static readonly Objection OtherRecords = new(
         "other_records", "this would also destroy {versions}, which an interrupted change has left, and which may hold another key",

@@ -92,6 +92,59 @@ public sealed class ScriptDefaultsTests : DeviceWithVaultTests
     }
 
     [Fact]
+    public async Task Put_WithASetUnderAnotherRootThanItsKey_BeginsNoVault()
+    {
+        File.Delete(Device.State("setup.json").Single());
+        await Device.DoAsync("secret\n", ["enroll", Device.Key("private"), .. WithSet]);
+        string[] put = ["vault", "put", "--name", "Born", "--text", "1990-04-17", "--vault", Device.VaultFile, .. WithSet, "--root"];
+
+        AssertSays(
+            ExitCode.Conflict,
+            "is not the key that your custodians keep",
+            await Device.ScriptAsync("", [.. put, Device.Key("other")])
+        );
+        await Device.DoAsync("", [.. put, Device.Key("private")]);
+    }
+
+    [Fact]
+    public async Task Put_AfterAChangeOfTheKeyWithASet_BeginsTheVaultOnlyUnderTheNewKey()
+    {
+        await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
+        await Device.DoAsync("secret\nsecret\n", ["change-secret", "--key", Device.Key("new"), .. WithSet]);
+        string[] put = ["vault", "put", "--name", "Born", "--text", "1990-04-17", "--vault", Device.VaultFile, "--root"];
+
+        AssertSays(
+            ExitCode.Conflict,
+            "is not the key that your custodians keep",
+            await Device.ScriptAsync("", [.. put, Device.Key("private")])
+        );
+        await Device.DoAsync("", [.. put, Device.Key("new")]);
+    }
+
+    [Fact]
+    public async Task Stolen_WithASet_ChangesTheSavedVaultAndKeepsItOpenOnThisDevice()
+    {
+        await Device.DoAsync("", "vault", "setup", Device.VaultFile);
+        using TheftStory theft = await TheftStory.CommitAsync(Device);
+
+        AssertSays(ExitCode.Done, "your vault have a new key", await TheftStory.RunAsync(Device, WithSet));
+
+        await theft.AssertOverAsync(Device);
+    }
+
+    [Fact]
+    public async Task Check_CustodiansDoNotLetAChangeFinish_EndsAsPartlyDone()
+    {
+        await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
+        Device.Custodians.Set.Refuse(RefusedCall.Because(RefusalReason.InvalidRequest), "Retire", "Delete");
+
+        AssertSays(ExitCode.Partial, "old secret may still work", await Device.ScriptAsync($"secret\n{Good}", "change-secret"));
+        AssertSays(ExitCode.Partial, "a change is not finished", await Device.ScriptAsync(Good, "check"));
+        Device.Custodians.Set.Heal();
+        await Device.DoAsync(Good, "check");
+    }
+
+    [Fact]
     public async Task StartOver_KeyFileHasOtherLineEndsThanTheVaultsRoot_IsRefused()
     {
         await Device.BeginVaultAsync();

@@ -74,7 +74,7 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
 
     private async Task EnrolAsync(PersonAtTerminal phone)
     {
-        await File.WriteAllTextAsync(phone["private.pem"], "the private key\n");
+        await File.WriteAllTextAsync(phone["private.pem"], SampleKey.Of("private"));
         string enrolled = await phone.RunAsync(
             AsShown("custody enroll private.pem"),
             ("without this device, I log in with: ", "backup codes in my desk"),
@@ -103,7 +103,7 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
         string recovered = await laptop.RunAsync(AsShown("custody recover private.pem"), ("secret: ", Secret));
 
         Assert.Contains("recovered the key to ", recovered, StringComparison.Ordinal);
-        Assert.Equal("the private key\n", await File.ReadAllTextAsync(laptop["private.pem"]));
+        Assert.Equal(SampleKey.Of("private"), await File.ReadAllTextAsync(laptop["private.pem"]));
     }
 
     private async Task MistypeAnHourAgoAsync(PersonAtTerminal laptop)

@@ -82,6 +82,11 @@ internal static class ChangeSecretCommand
                 call.Parsed.GetValue(forgotten) ? await blind.WithStoredOwnerKeyAsync(cancellation)
                 : call.Parsed.GetValue(ownerKey) is { } path ? await blind.WithOwnerKeyFileAsync(path, cancellation)
                 : await ChangeWithSecretAsync(call, key, cancellation);
+            if (call.Parsed.GetValue(key.File) is { } file)
+            {
+                EnrollCommand.RememberFile(call, file);
+            }
+
             if (call.Parsed.GetResult(ownerKey) is not null)
             {
                 key.WarnOfLostText(call);

@@ -143,11 +143,11 @@ internal static class EnrollCommand
         return enrolled;
     }
 
-    private static void RememberFile(KeyCommandContext call, string path)
+    internal static void RememberFile(KeyCommandContext call, string path)
     {
-        if (call.State is not null && path != KeyOptions.StandardInput)
+        if (path != KeyOptions.StandardInput)
         {
-            SavedKeyFile.Offer(call.Environment, path);
+            call.RememberFile(path);
         }
     }
 
@@ -177,7 +177,12 @@ internal static class EnrollCommand
         EnrollResult enrolled = await key.WithBytes(bytes => client.EnrollAsync(bytes, secret.Span, how, call.Progress, cancellation));
         call.State?.KeepFreshStart(call.Reporter, freshStart);
         call.Remember(enrolled.Record.Id, key);
-        call.Roots.NoteKey(enrolled.Record.Id, key, call.Keyrings);
+        // With --set, the device does not go over to a fresh start.
+        if (call.State is not null || (freshStart is null && call.IsKeyInUse))
+        {
+            call.Roots.NoteKey(enrolled.Record.Id, key, call.Keyrings);
+        }
+
         return enrolled;
     }
 

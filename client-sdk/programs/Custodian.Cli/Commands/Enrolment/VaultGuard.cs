@@ -173,7 +173,7 @@ internal static class VaultGuard
 
     /// <summary>Whether the command is about the key in use, and this device has never seen that key open the vault.</summary>
     private static bool IsApart(KeyCommandContext call, KnownVault vault) =>
-        call.State?.IsKeyInUse == true && call.Roots.Comparisons.Of(vault.Id)?.State == RootMatch.Apart;
+        call.IsKeyInUse && call.Roots.Comparisons.Of(vault.Id)?.State == RootMatch.Apart;
 
     private static KnownVault? SetUp(KeyCommandContext call) => IsWaived(call) ? null : call.SavedVault;
 

@@ -57,7 +57,14 @@ internal static class CheckCommand
         await RecentEventsNotice.TellAsync(call, begun, cancellation);
         bool isRenewed =
             mayRenew && settlement.IsRenewalDue && await RenewalOffer.OfferAsync(call, recovered, secret, ownerKeyPath: null, cancellation);
-        return isRenewed || await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
+        bool isAlone = isRenewed || await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
+        if (!isRenewed && (!settlement.IsHeld || settlement.StillHoldingOld.Length >= recovered.Record.Threshold))
+        {
+            // The report has said that the key is not safely kept, or that a change is still unfinished.
+            call.Reporter.ExitStatus = ExitCode.Partial;
+        }
+
+        return isAlone;
     }
 
     private static void WarnOfBareRoot(KeyCommandContext call, SecretBytes key)

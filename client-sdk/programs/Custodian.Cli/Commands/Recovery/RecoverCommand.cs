@@ -1,6 +1,5 @@
 using Custodian.Cli.Commands.Sheets;
 using Custodian.Cli.Secrets;
-using Custodian.Cli.State.Keys;
 
 namespace Custodian.Cli.Commands.Recovery;
 
@@ -94,9 +93,9 @@ internal static class RecoverCommand
         call.State?.Keep(call.Reporter, recovered);
         call.NoteAndWarn(recovered);
         call.WarnOfKeptRecords(!session.Account.Leftovers.IsEmpty);
-        if (call.State is not null && output.Path is { } file && recovered is { IsOlderRecord: false, OtherKeys.IsEmpty: true })
+        if (output.Path is { } file && recovered is { IsOlderRecord: false, OtherKeys.IsEmpty: true })
         {
-            SavedKeyFile.Offer(call.Environment, file);
+            call.RememberFile(file);
         }
 
         await SheetPassRepair.AfterAsync(call, sheets, recovered, cancellation);

@@ -1,7 +1,6 @@
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.State.Keys;
 using Custodian.Cli.State.Vaults;
-using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Recovery;
 
@@ -23,9 +22,9 @@ internal static class StatusCommand
         Only the vault knows of a reset, so give this command a token for it too. Let your system run this every day:
         custody status --check --quiet
 
-        With --json, the result has renewal_for, exhausted_at, unknown_nodes, vault_reset, and sheets as in custody sheet list. For each
-        vault, vault_roots says whether the custodians' key opens it: kept if it does, parted if it once did, apart if it never did, own, or
-        unknown.
+        With --json, the result has renewal_for, exhausted_at, unknown_nodes, vault_answered, vault_reset, and sheets as in custody sheet
+        list. For each vault, vault_roots says whether the custodians' key opens it: kept if it does, parted if it once did, apart if it
+        never did, own, or unknown.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -57,7 +56,7 @@ internal static class StatusCommand
         if (key is not null && SheetReport.Live(overview) is not [])
         {
             // Only the key shows which key a sheet holds.
-            overview = await new UserServers { Custodians = call.Client }.SheetsAsync(key, cancellation);
+            overview = await BackgroundSheetQuery.AskAsync(call, cancellation, key) ?? overview;
         }
 
         ForeignAttempts.Warn(call.Reporter, account.ForeignAttempts, account.Record.Threshold);
@@ -114,9 +113,10 @@ internal static class StatusCommand
     private static void Report(KeyCommandContext call, AccountDescription account, SheetOverview? sheets)
     {
         JsonObject members = AccountReport.ToJson(account, call.Set);
-        IEnumerable<KnownVault> vaults = call.State?.IsKeyInUse == true ? KnownVault.All(call.Environment) : [];
+        IEnumerable<KnownVault> vaults = call.IsKeyInUse ? KnownVault.All(call.Environment) : [];
         members["vault_roots"] = RootReport.ToJson(vaults, call.Roots.Comparisons, account.Record!.Id.ToString());
         members["leftovers"] = LeftoverReport.ToJson(account.Leftovers);
+        members["vault_answered"] = call.Keyrings is not null;
         members["vault_reset"] = SheetReport.Iso(call.Keyrings?.ResetTime);
         members["sheets"] = SheetReport.ToJson(sheets?.Sheets ?? []);
         string named = SheetReport.Live(sheets) is { Length: > 0 } live

@@ -1,3 +1,5 @@
+using Custodian.Vault;
+
 namespace Custodian.Cli.Commands.Running;
 
 /// <summary>
@@ -22,11 +24,12 @@ internal sealed class BackgroundSheetQuery : IAsyncDisposable
     internal SheetOverview? SoFar => Answer.IsCompletedSuccessfully ? Answer.Result : null;
 
     /// <summary>Asks, and waits for the answer; null if the custodians cannot be asked.</summary>
-    internal static async Task<SheetOverview?> AskAsync(KeyCommandContext call, CancellationToken cancellation)
+    /// <param name="key">With it, each sheet says whether it holds this key.</param>
+    internal static async Task<SheetOverview?> AskAsync(KeyCommandContext call, CancellationToken cancellation, SecretBytes? key = null)
     {
         try
         {
-            return await call.Client.SheetsAsync(default, cancellation);
+            return await new UserServers { Custodians = call.Client }.SheetsAsync(key, cancellation);
         }
         catch (CustodyException)
         {

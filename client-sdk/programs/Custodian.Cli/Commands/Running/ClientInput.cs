@@ -21,6 +21,9 @@ internal sealed record ClientInput(
     /// <summary>Null if the command line names a set.</summary>
     internal SavedSetup? Setup { get; init; }
 
+    /// <summary>The user's saved account, if the command line names the same custodians as <c>custody setup</c>; otherwise null.</summary>
+    internal SavedAccount? AccountOfNamedSet { get; init; }
+
     /// <summary>How a client of these custodians works on this device.</summary>
     internal CustodianClientOptions NewOptions(CommandEnvironment environment, Reporter reporter)
     {

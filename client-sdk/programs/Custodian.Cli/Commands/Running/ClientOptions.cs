@@ -89,7 +89,7 @@ internal sealed class ClientOptions
     {
         SystemRoots.ReadAhead();
         ClientInput input = caller.Parsed.GetValue(_set) is { } path
-            ? ReadFiles(path, caller, isLoginNeeded)
+            ? await ReadFilesAsync(path, caller, isLoginNeeded, cancellation)
             : await ReadSetupAsync(caller, cancellation);
         foreach (SetMistake warning in input.Set.Warnings)
         {
@@ -102,11 +102,29 @@ internal sealed class ClientOptions
         return input;
     }
 
-    private ClientInput ReadFiles(string path, Caller caller, bool isLoginNeeded)
+    private async Task<ClientInput> ReadFilesAsync(string path, Caller caller, bool isLoginNeeded, CancellationToken cancellation)
     {
         SetInput set = ReadSet(_set.Name, path);
         var login = LoginInput.Read(set, isLoginNeeded, caller.Reporter);
-        return new ClientInput(set.Set, login, ContinuedTokens.Of(FindTokens(caller), login)!, set.Files, State: null);
+        ClientInput input = new(set.Set, login, ContinuedTokens.Of(FindTokens(caller), login)!, set.Files, State: null);
+        if (SavedSetup.SetOf(caller.Environment) != set.Set.Id)
+        {
+            return input;
+        }
+
+        StateFolder folder = StateFolder.Required(caller.Environment);
+        OpenIdUser? user = await TokenUser.FindAsync(
+            folder,
+            input.Tokens,
+            set.Set,
+            login?.SubjectClaim ?? "sub",
+            caller.Environment.Time,
+            cancellation
+        );
+        return input with
+        {
+            AccountOfNamedSet = user is null ? null : new(folder, AccountId.Derive(set.Set.Id, user.Issuer, user.Subject)),
+        };
     }
 
     private async Task<ClientInput> ReadSetupAsync(Caller caller, CancellationToken cancellation)

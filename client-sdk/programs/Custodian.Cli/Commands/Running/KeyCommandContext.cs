@@ -51,7 +51,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
             .. Environment.Redirected.Where(f => Secrets.IsStandardInput && f.Use == CommandEnvironment.InputName),
         ];
 
-    /// <summary>The state folder. Null with <c>--set</c>: the command then keeps only its attempts and the MACs of keys.</summary>
+    /// <summary>The state folder. Null with <c>--set</c>: the command then keeps no owner key, and remembers no fresh start.</summary>
     internal CommandState? State => _key.State;
 
     /// <summary>Where the access tokens come from.</summary>
@@ -72,14 +72,22 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     /// <summary>Says each step of the operation.</summary>
     internal ProgressLines Progress { get; }
 
-    /// <summary>How the roots of this device's vaults stand to the person's key. With <c>--set</c>, nothing is known.</summary>
-    internal RootWatch Roots => State?.Roots(Environment) ?? new RootWatch(Environment, account: null);
+    /// <summary>How the roots of this device's vaults stand to the person's key. Only the custodians of its setup count for that.</summary>
+    internal RootWatch Roots => State?.Roots(Environment) ?? new RootWatch(Environment, _input.AccountOfNamedSet);
+
+    /// <summary>Whether the command is about the key that this device's commands mean by default.</summary>
+    internal bool IsKeyInUse => State?.IsKeyInUse ?? (_input.AccountOfNamedSet is { } account && CopyNumber == (account.FreshStart ?? 0));
 
     /// <summary>The saved vault's last answer in this command; null if it has given none.</summary>
     internal VaultKeyrings? Keyrings { get; set; }
 
-    /// <summary>False if <c>--set</c> names other custodians than those of <c>custody setup</c>. The key is then another app's.</summary>
-    internal bool UsesOwnCustodians => State is not null || SavedSetup.SetOf(Environment) is not { } saved || saved == _input.Set.Id;
+    /// <summary>
+    /// False if the key is another app's: <c>--set</c> names other custodians than <c>custody setup</c> did. A device without a setup has
+    /// no other custodians, so they count as its own unless its vault has a root of its own.
+    /// </summary>
+    internal bool UsesOwnCustodians =>
+        State is not null
+        || (SavedSetup.SetOf(Environment) is { } saved ? saved == _input.Set.Id : KnownVault.SetUp(Environment)?.HasOwnRoot != true);
 
     /// <summary>The vault that is set up on this device; null if there is none, or if the key is another app's.</summary>
     internal KnownVault? SavedVault => KnownVault.SetUp(Environment) is { } vault && UsesOwnCustodians ? vault : null;
@@ -149,6 +157,15 @@ internal sealed class KeyCommandContext : IAsyncDisposable
         }
     }
 
+    /// <summary>Has this device remember a file with the key that it has just noted.</summary>
+    internal void RememberFile(string path)
+    {
+        if (State is not null || IsKeyInUse)
+        {
+            SavedKeyFile.Offer(Environment, path);
+        }
+    }
+
     /// <summary>Makes a record in the place of the present one, and has this device remember which key it holds.</summary>
     /// <param name="replace">Makes the record.</param>
     internal async Task<EnrollResult> ReplaceAsync(SecretBytes key, SecretBytesReading.Reading<Task<EnrollResult>> replace)
@@ -156,7 +173,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
         State?.Keeper.NextKey = key;
         EnrollResult made = await key.WithBytes(replace);
         Remember(made.Record.Id, key);
-        if (State?.IsKeyInUse == true)
+        if (IsKeyInUse)
         {
             Roots.NoteKey(made.Record.Id, key, Keyrings);
             WarnOfVaults(made.Record.Id);
@@ -169,7 +186,7 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     internal void Note(RecoverResult recovered)
     {
         Remember(recovered.Record.Id, recovered.PrivateKey);
-        if (State?.IsKeyInUse == true && !recovered.IsOlderRecord)
+        if (IsKeyInUse && !recovered.IsOlderRecord)
         {
             Roots.NoteKey(recovered.Record.Id, recovered.PrivateKey);
         }
@@ -187,7 +204,8 @@ internal sealed class KeyCommandContext : IAsyncDisposable
 
     /// <summary>Warns of vaults that the key in this record does not open, or may not. Returns whether there are any.</summary>
     internal bool WarnOfVaults(RecordId record) =>
-        State is { IsKeyInUse: true, Account: not null }
+        IsKeyInUse
+        && State is not { Account: null }
         && RootReport.Warn(Reporter, KnownVault.All(Environment), Roots.Comparisons, record.ToString());
 
     /// <summary>Ends the command if the login has ended, before a person types a secret in vain.</summary>

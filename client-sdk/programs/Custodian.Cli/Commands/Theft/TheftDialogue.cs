@@ -3,7 +3,6 @@ using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
-using Custodian.Cli.State.Keys;
 using Custodian.Cli.State.Setup;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
@@ -278,11 +277,8 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         }
 
         string file = files.KeepNew(key);
-        if (call.State is not null)
-        {
-            call.State.Keeper.NextKey = key;
-            SavedKeyFile.Offer(environment, file);
-        }
+        call.State?.Keeper.NextKey = key;
+        call.RememberFile(file);
 
         if (
             choices.UsesSavedVault
@@ -302,7 +298,7 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
     private async Task ForgetFormerAsync(NewKeyResult done, CancellationToken cancellation)
     {
         RecordSummary staying = done.Record!;
-        if (call.State?.IsKeyInUse == true)
+        if (call.IsKeyInUse)
         {
             call.Roots.NoteKey(staying.Id, done.Key);
         }

@@ -11,7 +11,7 @@ internal sealed class KnownKeys(CommandState? state, CommandEnvironment environm
 {
     private readonly SecretBytes?[] _inFiles =
     [
-        SecretFile.TryRead(state is null ? SavedKeyFile.Find(environment) : state.Roots(environment).KeyFile),
+        SecretFile.TryRead(state is null ? SavedKeyFile.Remembered(environment) : state.Roots(environment).KeyFile),
         SecretFile.TryRead(KnownVault.SetUp(environment)?.Saved?.RootPath),
     ];
 

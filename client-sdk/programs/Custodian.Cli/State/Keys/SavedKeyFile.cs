@@ -3,14 +3,20 @@ using Custodian.Cli.State.Setup;
 namespace Custodian.Cli.State.Keys;
 
 /// <summary>
-/// The file that this device enrolled or recovered last. It only spares the commands of a vault the way to the custodians, and counts only
-/// while it holds the key that this device last saw there. So a crash, or a file that is moved or changed, costs a question for the secret
-/// and no more. Before the file begins a vault, the custodians must confirm that key.
+/// The file that this device enrolled or recovered last. It counts only while it holds the key that this device last saw at the custodians.
+/// So a crash, or a file that is moved or changed, costs a question for the secret and no more. Before the file begins a vault, the
+/// custodians must confirm that key.
 /// </summary>
 internal static class SavedKeyFile
 {
+    /// <summary>
+    /// The file, to spare a command the way to the custodians. Another device may have replaced its key, and only a vault would show that.
+    /// So it is null without a vault.
+    /// </summary>
+    internal static string? Find(CommandEnvironment environment) => SavedVault.Find(environment) is null ? null : Remembered(environment);
+
     /// <summary>The file; null if there is none, or if it is not known to hold the custodians' key.</summary>
-    internal static string? Find(CommandEnvironment environment)
+    internal static string? Remembered(CommandEnvironment environment)
     {
         try
         {
@@ -30,7 +36,7 @@ internal static class SavedKeyFile
     {
         try
         {
-            if (SavedVault.Find(environment) is not null && Find(environment) is null && IsLasting(path))
+            if (Remembered(environment) is null && IsLasting(path))
             {
                 RootWatch.OfLastUser(environment).KeepKeyFile(Path.GetFullPath(path));
             }

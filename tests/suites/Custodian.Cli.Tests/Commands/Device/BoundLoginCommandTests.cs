@@ -169,6 +169,8 @@ public sealed partial class BoundLoginCommandTests : IAsyncLifetime
         string[] list = ["vault", "contact", "--root", await _device.EnrolAsync()];
         _device.Pass(TimeSpan.FromHours(2));
         await _device.DoAsync("", list);
+        File.Move(list[^1], _device.Folder["moved.pem"]);
+        list[^1] = _device.Folder["moved.pem"];
         var withoutRoot = await _device.PersonAsync(list[..2], ("your key: ", Types(Secret, () => Assert.Equal(2, _device.Logins))));
         _device.Pass(TimeSpan.FromHours(12) - TimeSpan.FromMinutes(3));
         var ending = await _device.ScriptAsync("", list);

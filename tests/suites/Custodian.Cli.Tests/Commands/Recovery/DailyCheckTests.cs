@@ -55,6 +55,8 @@ public sealed class DailyCheckTests : DeviceWithSheetsTests
         }
 
         await AssertFailsAsync("does not open your vault");
+        File.Delete(Device.Key("private"));
+        await AssertFailsAsync("does not open your vault", WithSet);
     }
 
     [Fact]
@@ -83,6 +85,16 @@ public sealed class DailyCheckTests : DeviceWithSheetsTests
         await AssertFailsAsync("your recovery sheet 1 holds another key");
         await Device.DoAsync("", "sheet", "delete", "1", "--yes", "--key", KeyFile);
         await AssertSilentAsync();
+    }
+
+    [Fact]
+    public async Task Check_SheetOfAUserWithoutAVaultHoldsAFormerKey_Fails()
+    {
+        await Device.DoAsync("secret\n", "enroll", "--new-key", KeyFile);
+        await MakeAsync("--key", KeyFile, "--allow", "silent_sheet");
+        await Device.DoAsync("secret\nsecret\n", "change-secret", "--key", Device.Key("new"));
+
+        await AssertFailsAsync("your recovery sheet 1 holds another key");
     }
 
     [Fact]

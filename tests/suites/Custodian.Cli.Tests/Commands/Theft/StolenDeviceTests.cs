@@ -154,11 +154,11 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime
         Assert.Contains(warning, after.Messages, StringComparison.Ordinal);
     }
 
-    /// <summary>With a set, the check concerns the key of that set. The secret was right in both cases.</summary>
+    /// <summary>The set names the saved custodians. The secret was right in both cases.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Check_WithASetOrAnUnreadableRoot_WarnsOfTheVaultOnlyWithoutTheSet(bool isWithSet)
+    public async Task Check_WithASetOrAnUnreadableRoot_WarnsOfTheVault(bool isWithSet)
     {
         await DoAsync("the old secret\nthe new secret\n", "change-secret", "--key", _home.Folder["new.pem"], "--without-vault");
         using FileStream? locked = isWithSet ? null : new(_home.Folder["private.pem"], FileMode.Open, FileAccess.ReadWrite, FileShare.None);
@@ -169,7 +169,7 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime
         );
 
         Assert.Equal(ExitCode.Done, check.Status);
-        Assert.Equal(!isWithSet, check.Messages.Contains("your vault", StringComparison.Ordinal));
+        Assert.Contains("your vault", check.Messages, StringComparison.Ordinal);
     }
 
     /// <summary>This device does not know of the change yet, so it warns. Its advice must end the warning.</summary>

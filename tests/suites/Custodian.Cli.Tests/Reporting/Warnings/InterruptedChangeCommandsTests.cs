@@ -170,7 +170,7 @@ public sealed class InterruptedChangeCommandsTests : CustodyTests
         Set.Heal();
         (int late, JsonElement finished) = await RecoverAsync("new");
 
-        Assert.Equal((ExitCode.Done, ExitCode.Done), (early, late));
+        Assert.Equal((ExitCode.Partial, ExitCode.Done), (early, late));
         Assert.NotEmpty(unfinished.GetProperty("still_holding_old").EnumerateArray());
         Assert.Empty(unfinished.GetProperty("retired").EnumerateArray());
         Assert.Equal(

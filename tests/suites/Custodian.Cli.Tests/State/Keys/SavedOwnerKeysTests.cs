@@ -107,15 +107,11 @@ public sealed class SavedOwnerKeysTests : IAsyncLifetime
 
     /// <summary>A script may enrol the keys of many people, and an owner key could delete each of them.</summary>
     [Fact]
-    public async Task Enroll_WithSet_SavesOnlyTheMacOfTheKey()
+    public async Task Enroll_WithSet_SavesNoOwnerKey()
     {
         await DoneAsync("secret\n", "enroll", "--set", _custody.Folder["set.json"], "--key", _custody.Folder["key.pem"]);
 
-        Assert.EndsWith(
-            ".key-mark",
-            Assert.Single(Directory.GetFiles(Accounts, "*", SearchOption.AllDirectories)),
-            StringComparison.Ordinal
-        );
+        Assert.Empty(OwnerKeys());
     }
 
     /// <summary>The tokens do not say whose they are, and the device has keys of several people.</summary>

@@ -191,7 +191,7 @@ public sealed class SetVoteTests : DeviceWithVaultTests
         await Device.DoAsync("", "setup", Next);
 
         string said = await Device.DoAsync("secret\n", "recover", Device.Folder["again"]);
-        await Device.DoAsync("secret\n", "check");
+        Assert.Equal(ExitCode.Partial, (await Device.ScriptAsync("secret\n", "check")).Status);
 
         Assert.Equal(0, Nodes.Nodes.Sum(node => node.Script.Count("Retire")));
         Assert.Contains(Kept, said, StringComparison.Ordinal);

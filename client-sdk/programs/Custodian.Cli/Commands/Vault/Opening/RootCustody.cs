@@ -141,6 +141,14 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         return recovered.IsKept && recovered.StandsFor(root) ? Tristate.Yes : Tristate.No;
     }
 
+    /// <summary>The key that the custodians of <c>--set</c> keep now; null without that option, or if they show none.</summary>
+    internal async Task<KeptKey?> KeyOfNamedSetAsync(CancellationToken cancellation) =>
+        custodians.NamesSet(caller.Parsed)
+        && StateFolder.Of(caller.Environment) is { } folder
+        && await DescribeAsync(cancellation) is { Record: { } record }
+            ? new KeptKey(folder, record.Id)
+            : null;
+
     /// <summary>Whether a record is in effect, and no newer one can still take its place.</summary>
     private static bool IsFinal(AccountDescription account, RecordSummary record) =>
         account.AtNodes.Values.Count(records => records.Any(at => at.Record.Id == record.Id && at.State == RecordState.Active))

@@ -72,7 +72,8 @@ internal static class VaultCommandRunner
         {
             reporter.Warn(
                 $"somebody with your login had your vault reset; it is set aside on {Wording.Time(time)}",
-                "custody vault undo-reset keeps it; if it was not you, change the password of your login too"
+                "custody vault undo-reset keeps it; if it was not you, change the password of your login too. If you want the reset, "
+                    + "custody vault put begins a new vault from that day on"
             );
         }
 

@@ -43,7 +43,7 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
 
             caller.Object(await custody.OfSavedKeyFileAsync(root, cancellation));
             using IDisposable wait = caller.Reporter.Wait("the vault");
-            VaultClient client = await BeginAsync(cancellation);
+            VaultClient client = await BeginAsync(root.IsRecovered ? null : await custody.KeyOfNamedSetAsync(cancellation), cancellation);
             await custody.KeepOwnerKeyAsync(root, _watch.LastKey, options, cancellation);
             return client;
         }
@@ -73,7 +73,8 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
         throw first!;
     }
 
-    private async Task<VaultClient> BeginAsync(CancellationToken cancellation)
+    /// <param name="ofNamedSet">The key at the custodians of <c>--set</c>. It comes before the key that this device saw last.</param>
+    private async Task<VaultClient> BeginAsync(KeptKey? ofNamedSet, CancellationToken cancellation)
     {
         if (root.IsOfService)
         {
@@ -86,7 +87,7 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
         caller.Object([
             .. NewRoot.OfContent(root),
             .. NewRoot.OfChangedFile(caller, root, _watch.LastKey),
-            .. isOwn ? [] : NewRoot.OfCustody(root, _watch.LastKey),
+            .. isOwn ? [] : NewRoot.OfCustody(root, ofNamedSet ?? _watch.LastKey),
         ]);
         VaultClient client = await VaultClient.OpenAsync(root.Bytes, options, cancellation);
         if (KnownVault.Find(caller.Environment, options.Vault)?.Stores.Length == 1)
