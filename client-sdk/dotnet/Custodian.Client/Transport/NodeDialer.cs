@@ -7,7 +7,7 @@ using Custodian.Protocol.Sets;
 
 namespace Custodian.Client.Transport;
 
-/// <summary>Makes encrypted connections to one node. A proxy sees only what any router sees, since TLS goes through it. Thread-safe.</summary>
+/// <summary>Makes encrypted connections to one node. A proxy sees no more than a router, since TLS goes through it. Thread-safe.</summary>
 /// <param name="node">The node.</param>
 /// <param name="network">The name resolution and the proxy of the device.</param>
 /// <param name="time">The clock.</param>

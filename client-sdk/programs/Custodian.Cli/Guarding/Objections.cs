@@ -137,7 +137,8 @@ internal static class Objections
 
     internal static readonly Objection OtherSpelling = OfVault(
         "other_spelling",
-        "this key opens your vault {vault} only with other line ends, or without a byte-order mark or empty lines, so the app could not open it",
+        "this key opens your vault {vault} only with other line ends, or without a byte-order mark or empty lines, "
+            + "so the app could not open it",
         "a program has changed the file, so name an unchanged copy, such as the one that custody recover writes");
 
     // The root of a new vault, or the one on which a vault settles.
@@ -224,12 +225,14 @@ internal static class Objections
         ConfirmContact, "if it is", IsAsked: true, Outcome: NotShared);
 
     internal static readonly Objection OtherKeyOfBusiness = new(
-        "other_key", "{domain} has another key than your contact had: it may have replaced its keys, or somebody has taken over its website",
+        "other_key",
+        "{domain} has another key than your contact had: it may have replaced its keys, or somebody has taken over its website",
         "ask the business, by a way that you knew before", ConfirmContact, "if the key is theirs", IsAsked: true, Outcome: NotShared);
 
     internal static readonly Objection ClassicalShare = new(
         "classical_share", "{name} had a hybrid key, and the vault now shows none: it was removed or lost, or is withheld",
-        "ask them to publish it again, because a future quantum computer could break classical encryption", IsAsked: true, Outcome: NotShared);
+        "ask them to publish it again, because a future quantum computer could break classical encryption",
+        IsAsked: true, Outcome: NotShared);
 
     internal static readonly Objection VaultRestored = new(
         "vault_restored", "your vault was restored from a backup; after this change, your contacts can read this again: {shares}",
@@ -244,7 +247,8 @@ internal static class Objections
 
     internal static readonly Objection KeyGuessable = new(
         "key_not_random", "the key holds {content}, and a sheet lets each custodian test guesses at it",
-        "a sheet takes only a private key with 32 random bytes or more", Option: null, ExitStatus: ExitCode.Usage, Outcome: "no sheet was made");
+        "a sheet takes only a private key with 32 random bytes or more",
+        Option: null, ExitStatus: ExitCode.Usage, Outcome: "no sheet was made");
 
     internal static readonly Objection SilentSheet = new(
         "silent_sheet", "somebody could claim this sheet unnoticed, because you get no message from {custodians}",

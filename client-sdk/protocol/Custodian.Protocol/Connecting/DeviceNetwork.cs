@@ -46,7 +46,7 @@ internal sealed record DeviceNetwork(Func<string, CancellationToken, Task<IPAddr
     /// <summary>The system's proxy for a server, if any. Some systems search the network for it, and block for seconds.</summary>
     internal Uri? FindProxy(Uri server) => SystemProxy.IsBypassed(server) ? null : SystemProxy.GetProxy(server);
 
-    /// <summary>Makes a plain connection from a device to a server. If a proxy is configured for that server, no other way is tried.</summary>
+    /// <summary>Makes a plain connection from a device to a server. If that server has a proxy, no other way is tried.</summary>
     /// <returns>The connection, and the name of its proxy if it has one.</returns>
     /// <exception cref="ProxyException">The proxy cannot be used.</exception>
     internal async Task<(Stream Line, string? Proxy)> ConnectAsync(Uri server, Traffic traffic, CancellationToken cancellation)

@@ -4,7 +4,7 @@ using Custodian.Vault.NewKeys;
 
 namespace Custodian.Cli.Tests.Guarding;
 
-/// <summary>Each public method arranges the situation of the objection after which it is named. This part has those of keys and sets.</summary>
+/// <summary>Each public method arranges the situation of the objection of its name. This part is for keys and sets.</summary>
 internal sealed partial class ObjectionCases(DeviceWithVault device) : IDisposable
 {
     private const string Old = "secret\n";

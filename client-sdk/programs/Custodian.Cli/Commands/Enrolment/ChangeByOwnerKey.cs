@@ -61,7 +61,7 @@ internal sealed class ChangeByOwnerKey(KeyCommandContext call, KeyOptions option
         return isSame;
     }
 
-    /// <summary>A device that has never seen the record asks the vault, which keeps the record's owner key under the record's key.</summary>
+    /// <summary>A device that never saw the record asks the vault, which keeps the record's owner key under the record's key.</summary>
     private async Task<Tristate> CompareAsync(RecordId record, SecretBytes key, CancellationToken cancellation)
     {
         Tristate isSame = call.Holds(record, key);

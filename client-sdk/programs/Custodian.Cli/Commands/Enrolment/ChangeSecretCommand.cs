@@ -22,10 +22,12 @@ internal static class ChangeSecretCommand
 
         With another private key, your custodians destroy the one that they kept. With the old secret, this command first writes that one
         beside the new key's file, such as new.pem.2. With --forgotten or --owner-key it cannot: without the old secret, nobody can read
-        it. So custody refuses unless it knows that the file is the present key, or you add --replace-key. It knows that on a device that has
-        enrolled, checked or recovered the key since the last change. Elsewhere, custody start-over is safe, because it destroys nothing. If you have a vault, begin with
-        custody vault change-root: otherwise the vault does not open with the new key. So custody asks the vault, and refuses if it may need
-        the present key or does not answer.
+        it. So custody refuses unless it knows that the file is the present key, or you add --replace-key. It knows that on a device that
+        has enrolled, checked or recovered the key since the last change. Elsewhere, custody start-over is safe, because it destroys
+        nothing.
+
+        If you have a vault, begin with custody vault change-root: otherwise the vault does not open with the new key. So custody asks the
+        vault, and refuses if it may need the present key or does not answer.
 
         An interrupted change can leave several versions of the key. A change is refused while one of them may hold another key. Then name
         the key to keep with --key. All other versions are removed.

@@ -161,7 +161,7 @@ internal static class VaultGuard
         return root is null ? need : (keys with { Staying = [.. keys.Staying, root] }).NeedOf(answer);
     }
 
-    /// <summary>Objects if this device's files show that the key opens a vault only in another spelling, which the app does not try.</summary>
+    /// <summary>Objects if the key is known to open a vault only in another spelling, which the app does not try.</summary>
     private static IEnumerable<Objection> OfSpelling(KeyCommandContext call, SecretBytes key) =>
         from vault in KnownOnlyFromFiles(call)
         where key.WithBytes(vault.OpensOnlyWithOtherSpellingOf)

@@ -74,7 +74,7 @@ internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores
         return answers.Contains(Tristate.Yes) ? Tristate.Yes : answers.FirstOrDefault(answer => answer == Tristate.Unknown, Tristate.No);
     }
 
-    /// <summary>Whether this device's files show that only a variant of the key's text opens the vault, such as with other line ends.</summary>
+    /// <summary>Whether this device's files show that only another spelling of the key opens the vault.</summary>
     internal bool OpensOnlyWithOtherSpellingOf(ReadOnlySpan<byte> key)
     {
         using var spellings = RootSpellings.Of(key);

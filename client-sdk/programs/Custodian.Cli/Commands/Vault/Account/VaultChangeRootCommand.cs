@@ -94,7 +94,8 @@ internal static class VaultChangeRootCommand
 
         call.Reporter.Result(
             new JsonObject { ["finished"] = false },
-            $"both private keys open your vault now\nnext: custody change-secret --key {Wording.Argument(root.Name)}\nthen: custody recover recovered.pem\n"
+            $"both private keys open your vault now\nnext: custody change-secret --key {Wording.Argument(root.Name)}\n"
+                + "then: custody recover recovered.pem\n"
         );
     }
 

@@ -38,7 +38,7 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
             ? new VaultForKeyCommand(call, access)
             : null;
 
-    /// <summary>The same for a command that may harm the vault. <c>--set</c> leaves the saved vault out only for another app's key.</summary>
+    /// <summary>The same for a command that may harm the vault. <c>--set</c> omits the saved vault only for another app's key.</summary>
     internal static VaultForKeyCommand? FindToProtect(KeyCommandContext call, VaultAccess access) =>
         Find(call, access) ?? (call.SavedVault is null ? null : new VaultForKeyCommand(call, access));
 
@@ -95,7 +95,7 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
         return _call.Keyrings.HasAccount;
     }
 
-    /// <summary>Asks the vault for its keyrings, and keeps them in the command's context. Returns why it has not answered, or null.</summary>
+    /// <summary>Asks the vault for its keyrings, and keeps them in the context. Returns why it has not answered, or null.</summary>
     internal async Task<CommandFailedException?> AskAsync(CancellationToken cancellation)
     {
         try

@@ -14,7 +14,7 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
     private readonly RootWatch _watch = RootWatch.OfLastUser(caller.Environment);
 
     /// <param name="mayBegin">Whether the command stores something, and so may create the vault.</param>
-    /// <exception cref="CommandFailedException">There is no vault and none may be begun, or the root is not safe to store under.</exception>
+    /// <exception cref="CommandFailedException">There is no vault and none may be begun, or the root is unsafe.</exception>
     /// <exception cref="VaultException">The vault does not open.</exception>
     internal async Task<VaultClient> OpenOrBeginAsync(RootCustody custody, bool mayBegin, CancellationToken cancellation)
     {
