@@ -64,7 +64,7 @@ internal static class OwnerKeyFile
         {
             reporter.LeaveUndone(
                 $"the owner key is not written: {failure.Message}",
-                "the key is enrolled, and its secret recovers it; custody recover --owner-key FILE gets the owner key again"
+                "the key is enrolled, and its secret recovers it; custody recover KEY --owner-key FILE gets the owner key again"
             );
             return null;
         }

@@ -45,7 +45,9 @@ internal sealed record Caller(ParseResult Parsed, CommandEnvironment Environment
                 string name in result.Tokens.Select(token => token.Value).Where(name => !Objections.All.Any(each => Allows(name, each.Row)))
             )
             {
-                result.AddError($"{Objection.AllowName} does not take '{name}': use the option with which the refusal's hint ends");
+                result.AddError(
+                    $"{Objection.AllowName} does not take '{name}': if the objection has a waiver, the refusal's hint ends with it"
+                );
             }
         });
         return allow;

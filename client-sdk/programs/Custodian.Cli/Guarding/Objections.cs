@@ -168,7 +168,8 @@ internal static class Objections
 
     internal static readonly Objection LastRootUnchecked = new(
         "root_unchecked", "this device cannot check whether your custodians keep the key in {file}",
-        "get the key with custody recover FILE on this device, and name that file; or pass the secret with --secret-stdin",
+        "get the key with custody recover FILE on this device, and name that file, with the same --set if you use one; or pass the "
+            + "secret with --secret-stdin",
         OwnRoot, "if you keep this root yourself");
 
     internal static readonly Objection RootChanged = new(

@@ -133,6 +133,24 @@ public sealed class ScriptDefaultsTests : DeviceWithVaultTests
     }
 
     [Fact]
+    public async Task Stolen_WithoutATokenForTheVaultBesideTheSet_EndsTheLoginsAndKeepsTheKey()
+    {
+        await Device.BeginVaultAsync();
+        await using DeviceWithVault job = await Device.AnotherAsync();
+        job.PublishVaultFile();
+        job.HasVaultToken = false;
+
+        AssertSays(
+            ExitCode.TokenRefused,
+            "no access token for the vault",
+            await job.ScriptAsync($"secret\n{Good}", ["stolen", "--new-key", job.Folder["new.pem"], .. WithSet])
+        );
+
+        Assert.All(Device.Custodians.Set.Nodes, node => Assert.NotEqual(0, node.Script.Count("EndLogins")));
+        await job.DoAsync("secret\n", "check");
+    }
+
+    [Fact]
     public async Task Check_CustodiansDoNotLetAChangeFinish_EndsAsPartlyDone()
     {
         await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
@@ -142,6 +160,35 @@ public sealed class ScriptDefaultsTests : DeviceWithVaultTests
         AssertSays(ExitCode.Partial, "a change is not finished", await Device.ScriptAsync(Good, "check"));
         Device.Custodians.Set.Heal();
         await Device.DoAsync(Good, "check");
+    }
+
+    [Fact]
+    public async Task Destruction_WithASetOnADeviceWithoutAVault_AsksTheVaultWhoseFileLiesBesideTheSet()
+    {
+        await Device.BeginVaultAsync();
+        await using DeviceWithVault job = await Device.AnotherAsync();
+        job.PublishVaultFile();
+        string[] delete = ["delete", "--yes", .. WithSet];
+        string[] change = ["change-secret", "--key", job.Key("other"), .. WithSet];
+
+        AssertSays(ExitCode.Conflict, "needs this key", await job.ScriptAsync("secret\n", delete));
+        AssertSays(ExitCode.Conflict, "needs the present key", await job.ScriptAsync("secret\nsecret\n", change));
+        job.HasVaultToken = false;
+        AssertSays(ExitCode.TokenRefused, "custody cannot ask it", await job.ScriptAsync("secret\n", delete));
+        await job.DoAsync("secret\nsecret\n", ["change-secret", .. WithSet]);
+        await job.DoAsync("secret\n", [.. delete, "--without-vault"]);
+    }
+
+    [Fact]
+    public async Task Script_OfAUserWithoutAVaultWhoseSetHasAVaultFile_NeedsNoWaiver()
+    {
+        Device.PublishVaultFile();
+        Device.HasVaultToken = false;
+        await Device.DoAsync("secret\n", ["enroll", "--new-key", Device.Folder["new.pem"], .. WithSet]);
+        Assert.Equal("", await Device.DoAsync("", ["status", "--check", "--quiet", .. WithSet]));
+
+        Device.HasVaultToken = true;
+        await Device.DoAsync("secret\n", ["delete", "--yes", .. WithSet]);
     }
 
     [Fact]

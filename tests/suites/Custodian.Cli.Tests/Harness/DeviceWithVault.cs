@@ -48,6 +48,9 @@ internal sealed class DeviceWithVault : IAsyncDisposable
         return Custodians.Folder.Write("next.json", set.ToJsonString());
     }
 
+    /// <summary>Puts the vault's file beside the set file, as an app publishes it.</summary>
+    internal void PublishVaultFile() => File.Copy(VaultFile, Custodians.Folder["vault.json"]);
+
     /// <summary>From now on, a script's commands get no waiver for a weak secret.</summary>
     internal void RefuseShortSecrets() => _home.AllowsShortSecrets = false;
 

@@ -1,6 +1,7 @@
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
@@ -45,7 +46,9 @@ internal static class FirstKey
     internal static async Task RefuseVaultAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         await using VaultForKeyCommand? vault =
-            call.SavedVault?.HasOwnRoot == true ? null : VaultForKeyCommand.FindToProtect(call, new VaultAccess());
+            call.SavedVault?.HasOwnRoot != true && SavedVault.IsAny(call.Environment)
+                ? VaultForKeyCommand.FindToProtect(call, new VaultAccess())
+                : null;
         if (vault is not null && await vault.AskAsync(cancellation) is { } cause)
         {
             call.Caller.Object(Objections.VaultUnknown.Because(cause));

@@ -28,7 +28,7 @@ internal static class VaultGuard
         CancellationToken cancellation
     )
     {
-        KnownVault? saved = SetUp(call) is { HasOwnRoot: false } vault ? vault : null;
+        KnownVault? saved = !IsWaived(call) && call.SavedVault is { HasOwnRoot: false } vault ? vault : null;
         VaultKeyrings? answer = saved is null ? null : call.Keyrings ?? await VaultForKeyCommand.TryKeyringsAsync(call, cancellation);
         bool? isInRecord = beside?.Record is { } record ? call.Holds(record.Id, key).OrNull() : null;
 
@@ -175,7 +175,7 @@ internal static class VaultGuard
     private static bool IsApart(KeyCommandContext call, KnownVault vault) =>
         call.IsKeyInUse && call.Roots.Comparisons.Of(vault.Id)?.State == RootMatch.Apart;
 
-    private static KnownVault? SetUp(KeyCommandContext call) => IsWaived(call) ? null : call.SavedVault;
+    private static KnownVault? SetUp(KeyCommandContext call) => IsWaived(call) ? null : call.GuardedVault;
 
     /// <summary>The vaults that have not answered, or whose answer may be about another account than this device's files.</summary>
     private static IEnumerable<KnownVault> KnownOnlyFromFiles(KeyCommandContext call) =>

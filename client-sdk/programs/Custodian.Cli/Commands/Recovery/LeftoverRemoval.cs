@@ -38,7 +38,7 @@ internal static class LeftoverRemoval
             return null;
         }
 
-        KnownVault? saved = call.SavedVault;
+        KnownVault? saved = call.GuardedVault;
         using SecretBytes? ownRoot = saved?.ReadOwnRoot();
         KeyDestruction removal = new([], HasUnknownKey: true, ownRoot is null ? [recovered.PrivateKey] : [recovered.PrivateKey, ownRoot]);
         VaultKeyrings? answer = saved is null ? null : await VaultForKeyCommand.TryKeyringsAsync(call, cancellation);

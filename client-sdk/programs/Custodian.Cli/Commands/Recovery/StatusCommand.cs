@@ -40,7 +40,7 @@ internal static class StatusCommand
     private static async Task RunAsync(KeyCommandContext call, bool isCheck, CancellationToken cancellation)
     {
         await using BackgroundSheetQuery sheets = new(call, cancellation);
-        Task vault = call.SavedVault is null ? Task.CompletedTask : VaultForKeyCommand.TryKeyringsAsync(call, cancellation);
+        Task vault = call.GuardedVault is null ? Task.CompletedTask : VaultForKeyCommand.TryKeyringsAsync(call, cancellation);
         Task<AccountDescription> held = call.Client.DescribeAsync(call.Progress, cancellation);
         await Task.WhenAll(held, vault);
         AccountDescription account = await held;

@@ -92,6 +92,13 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     /// <summary>The vault that is set up on this device; null if there is none, or if the key is another app's.</summary>
     internal KnownVault? SavedVault => KnownVault.SetUp(Environment) is { } vault && UsesOwnCustodians ? vault : null;
 
+    /// <summary>
+    /// The vault to ask before a key is destroyed. On a device without one, it is the vault whose file lies beside that of <c>--set</c>,
+    /// which <c>custody setup</c> would have taken.
+    /// </summary>
+    internal KnownVault? GuardedVault =>
+        KnownVault.SetUp(Environment) is null && Parsed.GetValue<string>("--set") is { } set ? KnownVault.Beside(set) : SavedVault;
+
     /// <summary>The objection to storing a key or a sheet with a set that nobody has confirmed; null if it is confirmed.</summary>
     internal Objection? UnconfirmedSet =>
         _input.Setup is not { } setup || setup.IsConfirmed()

@@ -9,8 +9,9 @@ internal static class RootReport
 
     private const string Repair =
         "if you replaced your key on another device, run custody recover FILE and custody vault list: if it shows your items, all is well; "
-        + $"{Objections.RootChangedElsewhere}; if not, run custody recover kept.pem, custody vault change-root kept.pem, and the same "
-        + "with --finish; if you keep the root yourself, run custody vault setup FILE --root KEY --own-root";
+        + $"{Objections.RootChangedElsewhere}; if not, run custody recover kept.pem, custody vault change-root kept.pem --root KEY "
+        + "with the vault's present root, and the same with --finish; "
+        + "if you keep the root yourself, run custody vault setup FILE --root KEY --own-root";
 
     /// <summary>Warns of each vault that the key does not open, or may not.</summary>
     /// <param name="record">The record that the custodians hold now.</param>

@@ -63,7 +63,7 @@ internal static class RecordReport
         reporter.Result(
             members,
             $"{Done(cause, keptFile)}: any {record.Threshold} of {Wording.Count(record.Participants.Length, "custodian")} and your secret give the key back, "
-                + $"and {Wording.Count(record.MaxAttempts, "wrong secret")} in a row lock it\n{owner}{formerOwner}"
+                + $"and {Wording.Count(record.MaxAttempts, "wrong secret")} in a row {(record.MaxAttempts == 1 ? "locks" : "lock")} it\n{owner}{formerOwner}"
                 + (
                     freshStart is { } number
                         ? $"on a new device, get it back with custody recover FILE --started-over {number}{(isLoggedIn ? "" : " --tokens PATTERN")}\n"

@@ -43,6 +43,13 @@ internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores
     internal static KnownVault? SetUp(CommandEnvironment environment) =>
         FindSaved(environment) is { } saved ? Find(environment, saved.Place.Id) ?? new KnownVault(saved.Place.Id, [], saved) : null;
 
+    /// <summary>The vault whose file lies beside a set file; null if there is no usable one.</summary>
+    internal static KnownVault? Beside(string setPath) =>
+        Usable(() => SavedVault.Load(Path.Combine(Path.GetDirectoryName(setPath) ?? "", CompanionFiles.VaultName), rootPath: null))
+            is { } file
+            ? new KnownVault(file.Place.Id, [], file)
+            : null;
+
     /// <summary>The vault with this id; null if this device does not know it.</summary>
     internal static KnownVault? Find(CommandEnvironment environment, VaultId id) =>
         All(environment).FirstOrDefault(vault => vault.Id == id);
@@ -118,15 +125,17 @@ internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores
         }
     }
 
+    private static SavedVault? FindSaved(CommandEnvironment environment) => Usable(() => SavedVault.Find(environment));
+
     /// <summary>
-    /// The vault's saved settings; null if they are missing or damaged. Damaged settings must not stop anybody from recovering their key,
-    /// so only the vault's commands report them.
+    /// A vault's settings; null if they are missing or damaged. Damaged settings must not stop anybody from recovering their key, so only
+    /// the vault's commands report them.
     /// </summary>
-    private static SavedVault? FindSaved(CommandEnvironment environment)
+    private static SavedVault? Usable(Func<SavedVault?> read)
     {
         try
         {
-            return SavedVault.Find(environment);
+            return read();
         }
         catch (CommandFailedException)
         {

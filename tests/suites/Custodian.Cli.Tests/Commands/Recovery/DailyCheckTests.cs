@@ -36,6 +36,9 @@ public sealed class DailyCheckTests : DeviceWithSheetsTests
 
         await AssertFailsAsync("had your vault reset");
         await AssertFailsAsync("had your vault reset", WithSet);
+        await using DeviceWithVault job = await Device.AnotherAsync();
+        job.PublishVaultFile();
+        AssertSays(ExitCode.NeedsYou, "had your vault reset", await job.ScriptAsync("", ["status", "--check", .. WithSet]));
         await Device.DoAsync("", "vault", "undo-reset");
         await AssertSilentAsync();
     }

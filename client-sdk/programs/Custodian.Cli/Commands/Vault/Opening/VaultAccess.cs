@@ -50,6 +50,9 @@ internal sealed class VaultAccess
 
     private SavedVault? _read;
 
+    /// <summary>The vault to use in place of the saved one, unless <c>--vault</c> names another.</summary>
+    internal SavedVault? Default { get; set; }
+
     /// <summary>The options for the custodians and the tokens.</summary>
     internal ClientOptions Custodians { get; } = new();
 
@@ -244,7 +247,7 @@ internal sealed class VaultAccess
     {
         if (_read is null)
         {
-            SavedVault? saved = SavedVault.Find(caller.Environment);
+            SavedVault? saved = Default ?? SavedVault.Find(caller.Environment);
             _read = caller.Parsed.GetValue(_vault) is { } path
                 ? SavedVault.Load(path, saved?.RootPath)
                 : saved

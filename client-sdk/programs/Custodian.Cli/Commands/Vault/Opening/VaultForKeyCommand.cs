@@ -38,9 +38,12 @@ internal sealed class VaultForKeyCommand : IAsyncDisposable
             ? new VaultForKeyCommand(call, access)
             : null;
 
-    /// <summary>The same for a command that may harm the vault. <c>--set</c> omits the saved vault only for another app's key.</summary>
-    internal static VaultForKeyCommand? FindToProtect(KeyCommandContext call, VaultAccess access) =>
-        Find(call, access) ?? (call.SavedVault is null ? null : new VaultForKeyCommand(call, access));
+    /// <summary>The same for a command that may harm the vault. See <see cref="KeyCommandContext.GuardedVault"/>.</summary>
+    internal static VaultForKeyCommand? FindToProtect(KeyCommandContext call, VaultAccess access)
+    {
+        access.Default = call.GuardedVault?.Saved;
+        return access.Default is null ? Find(call, access) : new VaultForKeyCommand(call, access);
+    }
 
     /// <summary>
     /// Runs an optional task at the custodians and this device's vault, with a timeout of a few seconds. Failures are ignored.
