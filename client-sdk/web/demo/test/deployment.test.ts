@@ -73,6 +73,8 @@ test("ServerBlock_InNginx_ServesTheAppAndThePublishedFilesAndNothingElse_AlsoUnd
     tls_key: "tls.key",
     former_addresses: [{ address: formerHost, tls_certificate: "tls.pem", tls_key: "tls.key" }, `${formerPath}/`],
   };
+  // After the deployment of another test, this one would be a move that drops the app's address.
+  rmSync(join(folder, "out"), { recursive: true, force: true });
   await makeDeployment(folder, { ...description, app }, "app");
   onTestFinished(await startNginx(folder, "include out/current/server.conf;"));
 
