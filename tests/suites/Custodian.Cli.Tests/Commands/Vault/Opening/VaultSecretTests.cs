@@ -64,7 +64,7 @@ public sealed class VaultSecretTests : IAsyncLifetime
 
     /// <summary>Its server could use up the person's attempts with that custodian's token.</summary>
     [Fact]
-    public async Task Open_VaultCallsItselfACustodianOfTheNamedSet_IsRefused()
+    public async Task List_VaultCallsItselfACustodianOfTheNamedSet_IsRefused()
     {
         string address = _vault.OptionsFor("anna").Address.GetLeftPart(UriPartial.Authority);
         string vault = _home.Folder.Write("vault.json", $$"""{ "vault_id": "node-1", "address": "{{address}}" }""");
