@@ -19,9 +19,9 @@ VaultItem item = await anna.Vault.PutAsync(date, new VaultCard("Date of birth", 
 VaultFolders folders = await VaultFolders.OpenAsync(anna.Vault);
 await folders.EditAsync([FolderEdit.MakeFolder("Papers")]);
 
-await ShareAsync("rsa", options => options);
-await ShareAsync("p-256", options => options with { ReadingKeyBits = 0 });
-await ShareAsync("hybrid", options => options with { ReadingKeyBits = 0, PublishHybridKey = true });
+await ShareAsync("rsa", options => options with { PublishHybridKeyIfNew = false });
+await ShareAsync("p-256", options => options with { ReadingKeyBits = 0, PublishHybridKeyIfNew = false });
+await ShareAsync("hybrid", options => options with { ReadingKeyBits = 0 });
 
 Require((await anna.Vault.HistoryAsync()).Evidence.Contains("\"entries\""), "the history has the vault's log as JSON");
 await anna.Vault.ExportAsync("export");

@@ -73,4 +73,7 @@ public enum VaultCause
 
     /// <summary>The vault's copy of one content is damaged or forged. Other items may be fine, and its operator may have a backup.</summary>
     ContentDamaged,
+
+    /// <summary>The user must first confirm or withdraw their paused shares. See <see cref="VaultClient.IsPaused"/>.</summary>
+    SharingPaused,
 }

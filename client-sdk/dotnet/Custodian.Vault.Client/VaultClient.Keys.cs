@@ -115,7 +115,7 @@ public sealed partial class VaultClient
     public Task<bool> IsHybridKeyPublishedAsync(CancellationToken cancellation = default) =>
         new HybridKeyFlow(_session).IsPublishedAsync(cancellation);
 
-    /// <summary>Publishes the user's hybrid key, in place of any other. Read <see cref="VaultOptions.PublishHybridKey"/> first.</summary>
+    /// <summary>Publishes the user's hybrid key, in place of any other. A new account has one by default.</summary>
     public Task PublishHybridKeyAsync(CancellationToken cancellation = default) => new HybridKeyFlow(_session).PublishAsync(cancellation);
 
     /// <summary>Has others encrypt for the classical key again. The user still reads what was shared for the hybrid key.</summary>

@@ -149,8 +149,21 @@ public sealed partial class VaultClient
         return _dismissal.DeclineAsync(ask, cancellation);
     }
 
-    /// <summary>Ends a grant. The contact keeps any copy that was read before.</summary>
+    /// <summary>
+    /// Ends the reader's access to the version that this grant is for. It also withdraws their other grants of that version, even one that
+    /// another device has just given. The reader keeps any copy that was read before.
+    /// </summary>
     public Task WithdrawAsync(GrantId grant, CancellationToken cancellation = default) => _sharing.WithdrawAsync(grant, cancellation);
+
+    /// <summary>Ends just this grant. If the reader has another grant of the same version, they can still read it.</summary>
+    public Task WithdrawOnlyAsync(GrantId grant, CancellationToken cancellation = default) =>
+        _sharing.WithdrawOnlyAsync(grant, cancellation);
+
+    /// <summary>
+    /// Makes all paused shares readable again; see <see cref="IsPaused"/>. Call it only after the user has reviewed <see cref="Shares"/>,
+    /// and has withdrawn those that they no longer want. It does nothing if sharing is not paused.
+    /// </summary>
+    public Task ConfirmSharesAsync(CancellationToken cancellation = default) => _sharing.ConfirmAsync(cancellation);
 
     /// <summary>
     /// The items that contacts share with the user, as of the last <see cref="RefreshAsync"/>. Reads a long list in parts.

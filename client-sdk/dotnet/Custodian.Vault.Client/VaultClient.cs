@@ -65,8 +65,9 @@ public sealed partial class VaultClient : IDisposable
     public DateTimeOffset? ResetTime => _session.Received.State.ResetMs is > 0 and var ms ? VaultTime.Of(ms) : null;
 
     /// <summary>
-    /// Whether the vault was restored from a backup, and lets nobody read what the user shares until the next change of the account. The
-    /// backup may have grants that the user has withdrawn since. Show the user <see cref="Shares"/> before that change.
+    /// Whether nobody can read what the user shares, usually because the vault was restored from a backup. The backup may have grants that
+    /// the user has since withdrawn. So the pause lasts, and nothing new can be shared, until <see cref="ConfirmSharesAsync"/>. A change
+    /// that leaves no paused share ends it too.
     /// </summary>
     public bool IsPaused => _session.Received.State.Paused;
 

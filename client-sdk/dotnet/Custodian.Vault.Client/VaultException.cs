@@ -199,6 +199,12 @@ public sealed class VaultException : Exception
             Cause = VaultCause.NoHybridKey,
         };
 
+    internal static VaultException SharingPaused(string outcome) =>
+        new(VaultFailure.Refused, $"{outcome}: your shares are paused since a backup was restored, and you must confirm them first")
+        {
+            Cause = VaultCause.SharingPaused,
+        };
+
     /// <summary>The root opens no keyring of the account.</summary>
     internal static VaultException WrongRoot() => new(VaultFailure.WrongRoot, "this root does not open the account");
 

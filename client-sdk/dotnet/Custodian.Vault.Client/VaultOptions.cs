@@ -50,8 +50,8 @@ public sealed record VaultOptions
     /// <summary>
     /// Whether <see cref="VaultClient.OpenAsync"/> discards the text in <see cref="Store"/>, and believes the vault as a new device does.
     /// Set it for one start, if the vault's operator says that it was restored from a backup, or if another device of the user deleted the
-    /// account. Grants that this device saw withdrawn are withdrawn again. If there was none, others can read what the user shares again
-    /// only after the next change of the account. Show the user <see cref="VaultClient.Shares"/> before that change. Default false.
+    /// account. Grants that this device saw withdrawn are withdrawn again. The others stay paused; see
+    /// <see cref="VaultClient.IsPaused"/>. Default false.
     /// </summary>
     public bool DiscardStore { get; init; }
 
@@ -99,9 +99,13 @@ public sealed record VaultOptions
     public int ReadingKeyBits { get; init; } = 3072;
 
     /// <summary>
-    /// Publishes the account's hybrid key whenever the client opens the account and finds none, or a foreign one. Others then share so
-    /// that a quantum computer cannot read it later. Set it only if no program of version 1.4 or earlier reads for this account: such a
-    /// program skips these shares. If publishing fails, the account still opens. Default false.
+    /// Publishes the hybrid key of an account that this client creates. Others then share with the user in a way that a future quantum
+    /// computer cannot decrypt. If publishing fails, the account still opens. Default true.
+    /// </summary>
+    public bool PublishHybridKeyIfNew { get; init; } = true;
+
+    /// <summary>
+    /// Also publishes the hybrid key whenever the client opens an existing account and finds none, or a foreign one. Default false.
     /// </summary>
     public bool PublishHybridKey { get; init; }
 

@@ -86,7 +86,7 @@ internal sealed class ChangeFlow(
                 store.Contents.Spare.ReleaseIfNeeded();
             }
 
-            await store.WriteAsync((sql, events) => Apply(sql, events, ready, scope), end);
+            await store.WriteAsync((sql, events) => Apply(sql, events, ready with { KeepsPause = wire.KeepPause }, scope), end);
             if (ready.Change.DeleteAccount)
             {
                 await accounts.TryRunAsync(row, CancellationToken.None);

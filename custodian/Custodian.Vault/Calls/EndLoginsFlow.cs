@@ -5,7 +5,7 @@ namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
 /// Handles EndLogins (docs/spec/login.md, "Ending logins"). While two roots open the account, its owner cannot withdraw a grant without
-/// dropping a root. So the call then also pauses the grants until the next Change, as a restore does.
+/// dropping a root. So the call then also pauses the grants, as a restore does.
 /// </summary>
 internal sealed class EndLoginsFlow(VaultProfile profile, VaultStore store, LoginEnding logins)
 {

@@ -99,7 +99,11 @@ internal static class AccountTable
         return head;
     }
 
-    /// <summary>Lets nobody read an account's grants until its next Change. Returns false if they are paused already.</summary>
+    /// <summary>If an account's grants are paused, extends the pause over its next Change. Call it before that Change is written.</summary>
+    internal static void KeepPause(Sql sql, long account, long nextCounter) =>
+        sql.Run("UPDATE accounts SET restored_counter = ?2 WHERE id = ?1 AND counter <= restored_counter", account, nextCounter);
+
+    /// <summary>Pauses an account's grants, so that nobody can read them. Returns false if they are paused already.</summary>
     internal static bool TryPause(Sql sql, long account) =>
         sql.Finds("UPDATE accounts SET restored_counter = counter WHERE id = ?1 AND restored_counter < counter RETURNING id", account);
 

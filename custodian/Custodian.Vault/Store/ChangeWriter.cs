@@ -9,6 +9,9 @@ namespace Custodian.Vault.Service.Store;
 internal sealed record ReadyChange(AcceptedChange Accepted, byte[] Signed, AccountHead Head, bool Begins, ReceivedChangeObjects Brought)
 {
     internal VaultChange Change => Accepted.Change;
+
+    /// <summary>Whether the account's grants stay paused, if they are paused.</summary>
+    internal bool KeepsPause { get; init; }
 }
 
 /// <summary>Applies one Change inside the writer's transaction. If it throws, the whole Change is undone.</summary>
@@ -63,6 +66,11 @@ internal sealed class ChangeWriter(
         if (AccountRemoval.IsGoingOn(sql, head.Id))
         {
             throw new RefusedException(RefusalReason.Changed);
+        }
+
+        if (ready.KeepsPause)
+        {
+            AccountTable.KeepPause(sql, head.Id, ready.Change.Counter);
         }
 
         head = AccountTable.Write(sql, Follow(EndReset(head, ready), ready));

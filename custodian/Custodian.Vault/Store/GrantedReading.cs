@@ -81,7 +81,7 @@ internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
 
     /// <summary>
     /// Finds the name of the owner's row, and whether the owner's grants count. They do not count while the account is set aside or
-    /// suspended, after it was deleted, nor from a restore or a pause by EndLogins until the owner's next Change.
+    /// suspended, after it was deleted, nor while a restore or EndLogins has paused them.
     /// </summary>
     private (byte[] Row, bool GrantsCount) FindOwner(long account)
     {

@@ -125,6 +125,7 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
             ResetMs = head.ResetMs,
             Grants = HasGrants ? (ulong)GrantTable.CountFor(sql, head.Row) : 0,
             Paused = sql.Number("SELECT count(*) FROM accounts WHERE id = ?1 AND counter <= restored_counter", head.Id) > 0,
+            CanKeepPause = true,
             Quota = withQuota ? ReadQuota() : null,
         };
         state.Keyrings.Add(KeyringsOf(head).Select(keyring => ByteString.CopyFrom(ObjectHash.Of(keyring).ToArray())));

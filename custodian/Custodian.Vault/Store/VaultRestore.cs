@@ -4,14 +4,14 @@ namespace Custodian.Vault.Service.Store;
 
 /// <summary>
 /// A vault's part of a restore. The vault refuses Change and Read until the operator has accepted the loss. Each owner's grants are paused
-/// until that owner's next Change, because the backup may lack their withdrawal.
+/// until that owner confirms them, because the backup may lack their withdrawal.
 /// </summary>
 internal sealed class VaultRestore(VaultIdentity identity, TimeProvider time) : RestoreSteps(Words, time)
 {
     private static readonly RestorationWords Words = new(
         "changes made",
         "people's devices will warn them, and what was stored since then must be stored again",
-        "nobody can read what a person shared until that person's next change",
+        "nobody can read what a person shared until that person confirms their shares",
         "vault",
         "Change and Read",
         "custodian-vault restore"

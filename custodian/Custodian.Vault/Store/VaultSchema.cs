@@ -12,7 +12,8 @@ namespace Custodian.Vault.Service.Store;
 /// included.</para>
 /// <para><c>row</c>, <c>reader</c>, <c>owner</c> and <c>asker</c> are names of accounts (<see cref="AccountRows"/>). An account that was
 /// deleted keeps its row with the counter, so that nobody can replay its old Changes. <c>restored_counter</c> is the counter that the
-/// account had when the vault was last restored, or when EndLogins paused it. Its grants count again after its next Change.</para>
+/// account had when the vault was last restored, or when EndLogins paused it. A Change that keeps the pause raises it. The account's
+/// grants count again once its counter is higher.</para>
 /// <para><c>uploads.file</c> and <c>versions.file</c> name files of <see cref="ContentFolder"/>. <c>removals</c> lists files to delete: a
 /// crash after the commit only delays that. In the same way, <c>removed_accounts</c> lists deleted accounts that still have rows in other
 /// tables (<see cref="AccountRemoval"/>).</para>

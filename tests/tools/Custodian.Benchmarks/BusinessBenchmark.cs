@@ -37,10 +37,10 @@ internal static class BusinessBenchmark
         await using Realm realm = await Realm.StartAsync(1);
         await using WitnessedVault vault = await WitnessedVault.CreateAsync(realm, nodesKeys: null);
         await vault.StartAsync(environment: null, [.. Unlimited.Settings, "limits:account_writes_per_minute=0"]);
-        VaultOptions options = vault.OptionsFor("bank") with { ReadingKeyBits = 3072 };
+        VaultOptions options = vault.OptionsFor("bank") with { ReadingKeyBits = 3072, PublishHybridKeyIfNew = false };
         using var bank = new BusinessClient(RandomNumberGenerator.GetBytes(32), options, new BusinessSite("bank.example"));
         Dictionary<string, string> codes = await AnswerAsync(vault, bank, arrival);
-        VaultOptions publishing = vault.OptionsFor("shop") with { ReadingKeyBits = 3072, PublishHybridKey = true };
+        VaultOptions publishing = vault.OptionsFor("shop") with { ReadingKeyBits = 3072 };
         using var shop = new BusinessClient(RandomNumberGenerator.GetBytes(32), publishing, new BusinessSite("shop.example"));
         Dictionary<string, string> hybridCodes = await AnswerAsync(vault, shop, arrival: null);
         for (int round = -1; round < Rounds; round++)

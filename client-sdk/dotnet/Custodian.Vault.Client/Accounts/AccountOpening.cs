@@ -1,3 +1,4 @@
+using Custodian.Vault.Flows;
 using Custodian.Vault.Transport;
 
 namespace Custodian.Vault.Accounts;
@@ -147,6 +148,7 @@ internal static class AccountOpening
         }
 
         await session.ChangeAsync(_ => { }, cancellation).ConfigureAwait(false);
+        await new HybridKeyFlow(session).PublishForNewAccountAsync(cancellation).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -170,12 +172,13 @@ internal static class AccountOpening
     }
 
     /// <summary>
-    /// Withdraws again the grants that this device saw withdrawn, and that a restored backup has revived. If it knows no such grant, it
-    /// makes no Change: any Change ends the pause of sharing after a restore, and another device may know of other withdrawals. During a
-    /// change of the root, the Change that ends it withdraws the grants.
+    /// Withdraws again the grants that this device saw withdrawn, and that a restored backup has revived. If the account accepts no Change
+    /// now, the grants stay paused until the next Change withdraws them.
     /// </summary>
     private static Task EndBroughtBackAsync(VaultSession session, CancellationToken cancellation) =>
-        session.IsReadOnly || !session.State.BroughtBack.Any() ? Task.CompletedTask : session.ChangeAsync(_ => { }, cancellation);
+        session.IsReadOnly || session.Received.State is { Paused: true, CanKeepPause: false } || !session.State.BroughtBack.Any()
+            ? Task.CompletedTask
+            : session.ChangeAsync(_ => { }, cancellation);
 
     private static VaultException NoAccount() => new(VaultFailure.NotFound, "the vault has no account that this root opens");
 

@@ -47,6 +47,13 @@ internal static class ChangeDelivery
     /// <summary>Sends a Change. False if another device was faster.</summary>
     internal static async Task<bool> TrySendAsync(VaultSession session, SignedChange change, CancellationToken cancellation)
     {
+        if (FindPauseRefusal(session.Received.State, change) is { } refusal)
+        {
+            // Another device may have confirmed the grants since this one last looked.
+            await session.ReadNewestAsync(cancellation).ConfigureAwait(false);
+            return session.Received.State.Paused ? throw refusal : false;
+        }
+
         try
         {
             await session.Calls.ChangeAsync(change, cancellation).ConfigureAwait(false);
@@ -57,6 +64,13 @@ internal static class ChangeDelivery
             return false;
         }
     }
+
+    /// <summary>Refuses a Change that would revive paused grants, or whose new grant would be paused from the start.</summary>
+    private static VaultException? FindPauseRefusal(Protocol.Wire.AccountState state, SignedChange change) =>
+        !state.Paused || !change.KeepsPause ? null
+        : change.GivesGrants ? VaultException.SharingPaused("nothing was shared")
+        : !state.CanKeepPause ? VaultException.SharingPaused("nothing was changed, because this vault is too old to keep a pause")
+        : null;
 
     /// <summary>Reads the newest state. True if it has the Change.</summary>
     private static async Task<bool> IsThereAsync(

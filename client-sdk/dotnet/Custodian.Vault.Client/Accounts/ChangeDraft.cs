@@ -41,6 +41,9 @@ internal sealed class ChangeDraft : IDisposable
 
     internal bool DeleteAccount { get; set; }
 
+    /// <summary>Whether the owner has confirmed the paused grants, so that the Change makes them readable again.</summary>
+    internal bool ConfirmsGrants { get; set; }
+
     /// <summary>Begins the next Change of an account.</summary>
     /// <param name="state">The newest state that the device knows.</param>
     /// <param name="key">The key of the keyring.</param>
@@ -138,8 +141,7 @@ internal sealed class ChangeDraft : IDisposable
         _newKeys = new AccountKeys(Account, counter, Keyring.Signing.Public, [Keyring.Reading[0].Public]);
 
     /// <summary>
-    /// Signs the Change with the account's present key. The Change also withdraws the grants that a backup brought back: after any Change,
-    /// the vault lets others read again.
+    /// Signs the Change with the account's present key. The Change also withdraws the grants that a backup has revived.
     /// </summary>
     /// <param name="key">The key of the keyring under the present root.</param>
     /// <param name="formerKey">The key under the former root, while the root is being changed; else null.</param>
@@ -174,8 +176,18 @@ internal sealed class ChangeDraft : IDisposable
             FormerSigning = ReplacesKeys ? _present.Signing.Public : null,
         };
         change = change with { Keyring = Add(Seal(next, key)), FormerKeyring = formerKey is null ? null : Add(Seal(next, formerKey)) };
-        return new SignedChange(change.Sign(_present.Signing), _objects) { Confirmations = _confirmations, Answers = _answers };
+        return new SignedChange(change.Sign(_present.Signing), _objects)
+        {
+            Confirmations = _confirmations,
+            Answers = _answers,
+            GivesGrants = _grants.Count > 0,
+            KeepsPause = !ConfirmsGrants && !DeleteAccount && LeavesValidGrants(after),
+        };
     }
+
+    /// <summary>Whether a grant from before this Change is still valid after it. If none is, a pause has nothing left to protect.</summary>
+    private bool LeavesValidGrants(AccountIndex after) =>
+        _state.Index.Grants.Any(held => held.Value.Grant.Until > NowMs && after.Grants.ContainsKey(held.Key));
 
     /// <summary>
     /// Encrypts a keyring, and reads it back. If a stored keyring could not be read, nobody could ever open the account again.

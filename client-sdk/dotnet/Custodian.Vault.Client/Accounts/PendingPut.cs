@@ -21,7 +21,10 @@ internal sealed record PendingPut(AttributeId Attribute, uint Newest, ItemKey Ke
     internal PendingPut With(VaultCard card)
     {
         InputCheck.Check(card);
-        return this with { Card = (OpenCard() with { Name = card.Name, Type = card.Type, File = card.File }).Seal(Key) };
+        return this with
+        {
+            Card = (OpenCard() with { Name = card.Name, Type = card.Type, File = StoredFileName.Apply(card).File }).Seal(Key),
+        };
     }
 
     /// <summary>

@@ -68,7 +68,7 @@ internal static class ReplacedAccount
             Keyring = ObjectHash.Of(next),
             ForgetKeyrings = older.Keyrings.Count > 1,
         };
-        return new SignedChange(change.Sign(keyring.Signing), [next]);
+        return new SignedChange(change.Sign(keyring.Signing), [next]) { KeepsPause = true };
     }
 
     private static string? KeyringOf(OlderAccount older, byte[] key) =>

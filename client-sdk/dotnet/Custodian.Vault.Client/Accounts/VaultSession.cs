@@ -211,14 +211,14 @@ internal sealed class VaultSession : IDisposable
 
             if (Received.State.Paused && State.IsRootChanging && !State.BroughtBack.Any() && !draft.DeleteAccount)
             {
-                // Under two roots, the vault pauses the grants in place of their withdrawal after a theft. Any Change ends that pause.
+                // Under two roots, the vault pauses the grants in place of their withdrawal after a theft, so this Change withdraws them.
                 // A device that has seen a backup bring grants back knows the cause of the pause, and withdraws only those.
                 draft.WithdrawAll();
             }
 
             if (IsFromBeforeNewKey)
             {
-                // The walk had ended these grants, and a thief may have made them. Any Change ends the pause after a restore.
+                // The walk had ended these grants, and a thief may have made them.
                 draft.WithdrawAll();
             }
 

@@ -36,21 +36,14 @@ internal sealed class HybridKeyFlow(VaultSession session)
     /// <summary>Publishes the key if it is missing or foreign. The caller's own work matters more, so a failure throws nothing.</summary>
     /// <param name="wasPublished">Whether the account had a hybrid key before its keys were replaced.</param>
     /// <param name="cancellation">Cancels.</param>
-    internal async Task PublishIfWantedAsync(bool wasPublished, CancellationToken cancellation)
-    {
-        bool isWanted = (wasPublished || session.Options.PublishHybridKey) && !session.IsReadOnly && session.Options.Pass is null;
-        try
-        {
-            if (isWanted && !await IsPublishedAsync(cancellation).ConfigureAwait(false))
-            {
-                await SlotDelivery.PutAsync(session, Sign, cancellation).ConfigureAwait(false);
-            }
-        }
-        catch (Exception failure) when (failure is VaultException or OperationCanceledException)
-        {
-            // Others share with the classical key meanwhile. A client with the option tries again when it opens the account.
-        }
-    }
+    internal Task PublishIfWantedAsync(bool wasPublished, CancellationToken cancellation) =>
+        (wasPublished || session.Options.PublishHybridKey) && !session.IsReadOnly && session.Options.Pass is null
+            ? TryPublishAsync(isNewAccount: false, cancellation)
+            : Task.CompletedTask;
+
+    /// <summary>The same for an account that the session has just created, and that therefore has no hybrid key.</summary>
+    internal Task PublishForNewAccountAsync(CancellationToken cancellation) =>
+        session.Options.PublishHybridKeyIfNew ? TryPublishAsync(isNewAccount: true, cancellation) : Task.CompletedTask;
 
     internal async Task RemoveAsync(CancellationToken cancellation)
     {
@@ -70,6 +63,21 @@ internal sealed class HybridKeyFlow(VaultSession session)
         string slot = (await session.Calls.GetKeysAsync(session.Account, cancellation).ConfigureAwait(false)).HybridKey;
         using Keyring keyring = session.OpenKeyring();
         return slot.Length > 0 && Jws.IsSignedBy(HybridKeySlot.Type, slot, keyring.Signing.Public) ? slot : null;
+    }
+
+    private async Task TryPublishAsync(bool isNewAccount, CancellationToken cancellation)
+    {
+        try
+        {
+            if (isNewAccount || !await IsPublishedAsync(cancellation).ConfigureAwait(false))
+            {
+                await SlotDelivery.PutAsync(session, Sign, cancellation).ConfigureAwait(false);
+            }
+        }
+        catch (Exception failure) when (failure is VaultException or OperationCanceledException)
+        {
+            // Others share with the classical key meanwhile. A client with PublishHybridKey tries again when it opens the account.
+        }
     }
 
     private HybridPublicKey OwnKey(Keyring keyring) => new HybridPrivateKey(keyring.Own, session.Account.Vault).DerivePublic();

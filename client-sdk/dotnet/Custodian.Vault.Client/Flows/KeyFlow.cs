@@ -23,10 +23,7 @@ internal sealed class KeyFlow(VaultSession session)
             .ConfigureAwait(false);
     }
 
-    /// <summary>
-    /// Ends all grants in a single Change. After a restore, grants are paused until the next Change. With one Change for each grant, the
-    /// first Change would make the remaining grants readable again.
-    /// </summary>
+    /// <summary>Ends all grants in a single Change.</summary>
     internal Task WithdrawAllAsync(CancellationToken cancellation) => session.ChangeAsync(draft => draft.WithdrawAll(), cancellation);
 
     /// <summary>

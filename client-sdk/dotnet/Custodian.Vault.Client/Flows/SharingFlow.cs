@@ -55,23 +55,44 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
     internal IReadOnlyList<GivenAnswer> ListAnswers(SignedRequest request) =>
         OpenedGrant.Group(Open(grant => grant.Reader == request.Request.Asker).Where(grant => grant.Answer?.Request.Id == request.Id));
 
+    /// <summary>Ends a grant, and the reader's other valid grants of the same version.</summary>
     internal Task WithdrawAsync(GrantId id, CancellationToken cancellation)
     {
-        GivenGrant given = session.State.Given.Values.FirstOrDefault(given => given.Grant.Id == id)
-            ?? throw new VaultException(VaultFailure.NotFound, "the account has no such grant");
-        return given.Withdrawn is not null
-            ? Task.CompletedTask
-            : session.ChangeAsync(
-                draft =>
-                {
-                    // Another device may have been faster.
-                    if (session.State.Index.Grants.ContainsKey(given.Item.Grant))
-                    {
-                        draft.Withdraw(given.Item.Grant);
-                    }
-                },
-                cancellation
-            );
+        Grant named = Find(id);
+        return WithdrawAsync(grant => grant.Id == id || (GivesSameAccess(grant, named) && grant.Until > session.NowMs), cancellation);
+    }
+
+    internal Task WithdrawOnlyAsync(GrantId id, CancellationToken cancellation)
+    {
+        Grant named = Find(id);
+        return WithdrawAsync(grant => grant.Id == named.Id, cancellation);
+    }
+
+    /// <summary>It does not look for a newer state first, because the user can confirm only a pause that this device has shown.</summary>
+    internal Task ConfirmAsync(CancellationToken cancellation) =>
+        session.Received.State.Paused ? session.ChangeAsync(draft => draft.ConfirmsGrants = true, cancellation) : Task.CompletedTask;
+
+    private static bool GivesSameAccess(Grant one, Grant other) =>
+        (one.Attribute, one.Version, one.Reader) == (other.Attribute, other.Version, other.Reader);
+
+    private Grant Find(GrantId id) =>
+        session.State.Given.Values.FirstOrDefault(given => given.Grant.Id == id)?.Grant
+        ?? throw new VaultException(VaultFailure.NotFound, "the account has no such grant");
+
+    private async Task WithdrawAsync(Func<Grant, bool> isMeant, CancellationToken cancellation)
+    {
+        ObjectHash[] Meant() => [.. session.State.Index.Grants.Where(held => isMeant(held.Value.Grant)).Select(held => held.Key)];
+
+        // A Change notices by itself whether another device has just given such a grant. Without a Change, the device has to ask.
+        if (Meant().Length == 0)
+        {
+            await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
+        }
+
+        if (Meant().Length > 0)
+        {
+            await session.ChangeAsync(draft => Array.ForEach(Meant(), draft.Withdraw), cancellation).ConfigureAwait(false);
+        }
     }
 
     /// <summary>
@@ -103,7 +124,11 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
         [
             .. state
                 .Given.Values.Where(given => isWanted(given.Grant))
-                .Select(given => OpenedGrant.Of(given, ContactFlow.Describe(keyring, given.Grant.Reader), state.ReplyLog, keyring)),
+                .Select(given => OpenedGrant.Of(given, ContactFlow.Describe(keyring, given.Grant.Reader), state.ReplyLog, keyring))
+                .Select(opened => opened with { Share = opened.Share with { IsPaused = IsPaused(opened.Share) } }),
         ];
     }
+
+    private bool IsPaused(VaultShare share) =>
+        session.Received.State.Paused && share.Withdrawn is null && share.Until.ToUnixTimeMilliseconds() > session.NowMs;
 }

@@ -33,7 +33,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         using PendingPut put = await KeepAsync(
                 itemId ?? AttributeId.Draw(),
                 data,
-                card,
+                StoredFileName.Apply(card),
                 changedMs: null,
                 ciphertext,
                 progress,

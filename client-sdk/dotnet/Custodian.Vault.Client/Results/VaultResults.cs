@@ -64,6 +64,9 @@ public sealed record VaultShare(
     /// Whether it is for the reader's hybrid key. A quantum computer could open a version that has any share without it.
     /// </summary>
     public bool IsHybrid { get; init; }
+
+    /// <summary>Whether the reader cannot read it until the user confirms it. See <see cref="VaultClient.IsPaused"/>.</summary>
+    public bool IsPaused { get; init; }
 }
 
 /// <summary>Something that a contact shares with the user.</summary>

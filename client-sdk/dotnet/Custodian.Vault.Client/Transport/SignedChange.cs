@@ -10,4 +10,12 @@ internal sealed record SignedChange(string Jws, IReadOnlyList<string> Objects)
 
     /// <summary>The owner's encrypted copies of answers, by the hashes of their grants. The Change does not name them.</summary>
     internal IReadOnlyDictionary<ObjectHash, string> Answers { get; init; } = new Dictionary<ObjectHash, string>();
+
+    internal bool GivesGrants { get; init; }
+
+    /// <summary>
+    /// Whether paused grants must stay paused. It is set even if the device knows of no pause, because the vault may have been restored
+    /// since the device last looked.
+    /// </summary>
+    internal bool KeepsPause { get; init; }
 }

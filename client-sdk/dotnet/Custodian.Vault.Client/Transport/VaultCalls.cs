@@ -68,6 +68,7 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
             VaultId = _vault,
             Change = change.Jws,
             Confirmations = change.Confirmations,
+            KeepPause = change.KeepsPause,
             Answers =
             {
                 change.Answers.Select(own => new OwnAnswer { Grant = ByteString.CopyFrom(own.Key.ToArray()), Answer = own.Value }),

@@ -66,7 +66,7 @@ public enum AttentionKind
     /// </summary>
     AddressesMissing,
 
-    /// <summary>Nobody can read what the user shares until the next change of the vault.</summary>
+    /// <summary>Nobody can read what the user shares until the user confirms it.</summary>
     SharingPaused,
 
     /// <summary>Some servers did not answer, so the list of warnings may be incomplete.</summary>
@@ -143,7 +143,7 @@ public enum NextStep
     /// <summary>Show <see cref="CustodianClient.HistoryAsync"/>.</summary>
     CheckHistory,
 
-    /// <summary>Show <see cref="VaultClient.Shares"/>.</summary>
+    /// <summary>Show <see cref="VaultClient.Shares"/>, and offer <see cref="VaultClient.ConfirmSharesAsync"/>.</summary>
     CheckShares,
 
     /// <summary>Only the operator can help.</summary>

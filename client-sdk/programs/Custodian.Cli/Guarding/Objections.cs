@@ -235,10 +235,6 @@ internal static class Objections
         "ask them to publish it again, because a future quantum computer could break classical encryption",
         IsAsked: true, Outcome: NotShared);
 
-    internal static readonly Objection VaultRestored = new(
-        "vault_restored", "your vault was restored from a backup; after this change, your contacts can read this again: {shares}",
-        "custody vault withdraw ends what you no longer share", Condition: "if they should read all of it", IsAsked: true);
-
     // Recovery sheets.
 
     internal static readonly Objection KeyNotRandom = new(

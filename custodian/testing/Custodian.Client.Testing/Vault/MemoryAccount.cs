@@ -42,8 +42,8 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
     /// <summary>The encrypted index of folders, names and the trash; null if there is none.</summary>
     internal string? Folders { get; set; }
 
-    /// <summary>Whether nobody can read its grants until the next Change.</summary>
-    internal bool IsPaused { get; private set; }
+    /// <summary>Whether nobody can read its grants, as after a restore.</summary>
+    internal bool IsPaused { get; set; }
 
     public long Counter => Index.Counter;
 
@@ -66,7 +66,6 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
             return false;
         }
 
-        IsPaused = false;
         Folders = accepted.Change.DeleteAccount ? null : Folders;
         bool hasNewSigning = accepted.Keys is { } next && next.Signing.Thumbprint != Signing?.Thumbprint;
         if (accepted.Change.ForgetKeyrings || accepted.Change.DeleteAccount || hasNewSigning)
@@ -105,6 +104,7 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
             Counter = (ulong)Counter,
             ResetMs = ResetMs,
             Paused = IsPaused,
+            CanKeepPause = true,
         };
         state.Change = ByteString.CopyFrom(LastChange?.ToArray() ?? []);
         state.Keyrings.Add(Keyrings().Select(hash => ByteString.CopyFrom(hash.ToArray())));

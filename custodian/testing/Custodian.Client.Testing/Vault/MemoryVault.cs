@@ -113,6 +113,7 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
             account.Answers[grant] = answer;
         }
 
+        account.IsPaused &= request.KeepPause;
         Grants.Apply(account, change, hash);
         Note(account, change, hash);
         return account.Counter;

@@ -21,7 +21,6 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
 
         foreach (OpenResponse message in AnswerAlsoPass(context, (caller, pass) => script.Open(Open(request, caller, pass)).ToList()))
         {
-            message.State?.Paused |= script.IsPaused;
             message.State?.Quota = request.GrantsAfter == 0 ? script.Quota : null;
             await responseStream.WriteAsync(message);
         }

@@ -21,9 +21,6 @@ internal sealed class VaultScript
     /// <summary>Changes what an Open answers.</summary>
     internal Func<IEnumerable<OpenResponse>, IEnumerable<OpenResponse>> Open { get; set; } = honest => honest;
 
-    /// <summary>Whether each Open says that the vault was restored, and that nobody can read until the next Change.</summary>
-    internal bool IsPaused { get; set; }
-
     /// <summary>The quota that each Open tells. By default there is none, as at an early vault.</summary>
     internal Quota? Quota { get; set; }
 

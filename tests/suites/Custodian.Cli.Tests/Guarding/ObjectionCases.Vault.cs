@@ -150,14 +150,6 @@ internal sealed partial class ObjectionCases
         return new("", s_ask);
     }
 
-    public async Task<ObjectionCase> VaultRestored()
-    {
-        await MeetAsync();
-        await ShareAsync();
-        device.Vault.Script.IsPaused = true;
-        return new("", s_put);
-    }
-
     /// <summary>The person's vault is set up on the device, and has a bank as its contact.</summary>
     private async Task MeetAsync()
     {

@@ -62,7 +62,7 @@ internal sealed class AskingSite : IDisposable
             .Take(
                 from received in _session.Received.Grants
                 let arrived = new ArrivedGrant(received.Grant, received.Consent.ToStringUtf8(), _session.NowMs)
-                select AnswerRule.Check(arrived, _session.Account, keyring.Reading, keyring.Signing.Public)
+                select AnswerRule.Check(arrived, _session.Account, keyring.ReadingKeys(_session.Account.Vault), keyring.Signing.Public)
             )
             .Whole;
     }

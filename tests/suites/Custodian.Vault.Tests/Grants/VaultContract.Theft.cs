@@ -28,6 +28,28 @@ public abstract partial class VaultContract
     }
 
     [Fact]
+    public async Task Change_WithKeepPause_KeepsAPauseAndBeginsNone()
+    {
+        ObjectHash grant = await _anna.GrantAsync(_bank.Person, _passport);
+        _anna.KeepsPause = true;
+        await _anna.ApplyAsync(_anna.Next() with { FormerKeyring = ObjectHash.Of("former") }, "former");
+        await ReadAsync();
+        Device owner = LogIn("anna", _earlier);
+        Assert.True(await owner.EndLoginsAsync());
+
+        await _anna.ApplyAsync(_anna.Next());
+        await _anna.ApplyAsync(_anna.Next());
+
+        Assert.True((await owner.OpenAsync())[0].State is { Paused: true, CanKeepPause: true });
+        Assert.Equal("GRANT_ENDED", await Device.RefusalOf(ReadAsync));
+        _anna.KeepsPause = false;
+        await _anna.ApplyAsync(_anna.Next());
+        await ReadAsync();
+
+        Task ReadAsync() => _bank.ReadAsync(_passport.Attribute, signed: _bank.SignRead(grant, Identifier16.Draw()));
+    }
+
+    [Fact]
     public async Task EndLogins_WhileTwoRootsOpenTheAccount_PausesItsGrantsUntilTheNextChange()
     {
         ObjectHash grant = await _anna.GrantAsync(_bank.Person, _passport);

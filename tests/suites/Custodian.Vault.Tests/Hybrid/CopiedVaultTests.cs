@@ -12,12 +12,19 @@ public sealed partial class CopiedVaultTests : ServedVaultTests
     [Fact]
     public async Task Copy_WithEveryClassicalPrivateKey_OpensAClassicalShare_AndNoHybridOne()
     {
-        using VaultClient owner = await VaultClient.OpenAsync(People.RootOf("owner"), _vault.OptionsFor("owner"));
+        using VaultClient owner = await VaultClient.OpenAsync(
+            People.RootOf("owner"),
+            _vault.OptionsFor("owner") with
+            {
+                PublishHybridKeyIfNew = false,
+            }
+        );
         using VaultClient bank = await VaultClient.OpenAsync(
             People.RootOf("bank"),
             _vault.OptionsFor("bank") with
             {
                 ReadingKeyBits = 2048,
+                PublishHybridKeyIfNew = false,
             }
         );
         (VaultContact toOwner, VaultContact toBank) = await People.IntroduceAsync(owner, bank);

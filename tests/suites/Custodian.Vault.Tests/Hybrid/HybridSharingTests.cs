@@ -17,6 +17,7 @@ public sealed class HybridSharingTests : IAsyncLifetime
     {
         _people = await People.StartAsync();
         (_anna, _bank) = (await _people.DeviceOf("anna"), await _people.DeviceOf("bank"));
+        await Task.WhenAll(_anna.RemoveHybridKeyAsync(), _bank.RemoveHybridKeyAsync());
         (_toAnna, _toBank) = await People.IntroduceAsync(_anna, _bank);
         _passport = await People.PutAsync(_anna, "Passport", "a scan");
     }

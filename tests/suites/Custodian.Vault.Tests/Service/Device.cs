@@ -17,6 +17,8 @@ internal sealed class Device(Stub client, Person person)
     /// <summary>The counter of the last Change that this device knows.</summary>
     internal long Counter { get; set; }
 
+    internal bool KeepsPause { get; set; }
+
     internal ObjectHash? Last { get; set; }
 
     internal Stub Client => client;
@@ -60,6 +62,7 @@ internal sealed class Device(Stub client, Person person)
                 VaultId = Vault,
                 Change = signed,
                 Objects = { objects.Select(ByteString.CopyFromUtf8) },
+                KeepPause = KeepsPause,
             }
         );
 

@@ -16,6 +16,7 @@ public sealed class ReadingKeyTests
         using CustodyWithVault bank = new(vault.OptionsFor("bank"), "bank") { IsAtFullCost = true };
         Assert.Equal(0, (await anna.SayAsync(["put", "-", "--name", "Address"], "1 New Road")).Status);
         await anna.MeetAsync(bank);
+        await bank.DoAsync("hybrid-key", "--remove");
         await bank.DoAsync("ask", "anna", "address", "--for", "to write to you", "--by", "Example Bank, 1 High Street");
 
         string[] share = ["share", "Address", "--ask", "1", "--until", "30d", "--json"];

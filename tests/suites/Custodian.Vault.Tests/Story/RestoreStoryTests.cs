@@ -59,20 +59,23 @@ public sealed class RestoreStoryTests : IDisposable
 
     [Fact]
     [Trait("Stage", "vault")]
-    public async Task Open_AfterARestore_SaysThatTheNextChangeLetsOthersRead()
+    public async Task Open_AfterARestore_SaysThatSharingIsPausedUntilItIsConfirmed()
     {
         await RestoreAsync();
         await using ServedVault vault = await ServedVault.StartAsync(_folder);
 
         using VaultClient phone = await OpenAsync(vault, "anna", _phone, isRestored: true);
+        using VaultClient tablet = await OpenAsync(vault, "anna");
         Assert.Null(phone.Lost);
-        Assert.True(phone.IsPaused);
         await People.PutAsync(phone, "Will", "everything to Ben");
+        await tablet.RefreshAsync();
+        Assert.True(tablet.IsPaused);
+        await phone.ConfirmSharesAsync();
 
         Assert.False(phone.IsPaused);
+        await tablet.ShareAsync(tablet.List()[0].Id, tablet.Contacts[0], People.Words, People.Tomorrow);
     }
 
-    /// <summary>The Change that ends a reset also lets others read again.</summary>
     [Theory]
     [Trait("Stage", "vault")]
     [InlineData(true)]
@@ -111,7 +114,7 @@ public sealed class RestoreStoryTests : IDisposable
         using VaultClient later = await OpenAsync(vault, "next", _laptop);
         await later.SettleRootAsync(People.RootOf("next"));
 
-        await AssertOnlyTheAddressEndedAsync(vault);
+        await AssertOnlyTheAddressEndedAsync(vault, "next");
     }
 
     /// <summary>
@@ -140,8 +143,11 @@ public sealed class RestoreStoryTests : IDisposable
         await _folder.RestoreAsync(_folder.At("backup"));
     }
 
-    private async Task AssertOnlyTheAddressEndedAsync(ServedVault vault)
+    private async Task AssertOnlyTheAddressEndedAsync(ServedVault vault, string root = "anna")
     {
+        await AssertEndedAsync(vault, _passport);
+        using VaultClient newDevice = await OpenAsync(vault, root);
+        await newDevice.ConfirmSharesAsync();
         using VaultClient bank = await OpenAsync(vault, "bank");
         await bank.GetSharedAsync(_passport, Stream.Null);
         await AssertEndedAsync(vault, _address);

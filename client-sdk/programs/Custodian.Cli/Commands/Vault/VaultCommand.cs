@@ -28,6 +28,7 @@ internal static class VaultCommand
             VaultHybridKeyCommand.Build(environment),
             VaultShareCommand.Build(environment),
             VaultWithdrawCommand.Build(environment),
+            VaultConfirmSharesCommand.Build(environment),
             VaultAskCommand.Build(environment),
             VaultAsksCommand.Build(environment),
             VaultReceiptCommand.Build(environment),

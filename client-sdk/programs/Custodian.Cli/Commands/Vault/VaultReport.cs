@@ -67,6 +67,7 @@ internal static class VaultReport
             ["withdrawn"] = share.Withdrawn is { } time ? Wording.Iso(time) : null,
             ["consent"] = ToJson(share.Consent),
             ["hybrid"] = share.IsHybrid,
+            ["paused"] = share.IsPaused,
             ["question"] = share.Question is { } question ? ToJson(question) : null,
         };
 

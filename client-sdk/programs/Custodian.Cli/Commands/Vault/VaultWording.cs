@@ -14,6 +14,9 @@ internal static class VaultWording
     internal static string LastDay(DateTimeOffset end) =>
         end.AddTicks(-1).ToLocalTime().ToString("d MMMM yyyy", CultureInfo.InvariantCulture);
 
+    /// <summary>The second name that a reader of the item sees; null if there is none.</summary>
+    internal static string? OtherFileName(VaultCard card) => card.File is { } file && file != card.Name ? Wording.Line(file) : null;
+
     /// <summary>Words of a contact, on one line. Several blanks become one: they could fill a row, so that a forged line begins the next.</summary>
     internal static string Words(string text) =>
         string.Join(' ', Wording.Line(text).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));

@@ -1,3 +1,4 @@
+using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
 
@@ -92,6 +93,7 @@ internal static class VaultFailures
                 message,
                 "ask the reader to publish one; or accept classical encryption, without --hybrid-only"
             ),
+            VaultCause.SharingPaused => new(ExitCode.Conflict, "sharing_paused", message, RestoredVault.Confirm),
             VaultCause.BeforeNewKey => new(ExitCode.Conflict, "root_is_changing", message, AfterRestore),
             VaultCause.Suspended => new(
                 ExitCode.Failed,
@@ -201,7 +203,7 @@ internal static class VaultFailures
                 ExitCode.Failed,
                 "grant_ended",
                 message,
-                "the permission has ended or was withdrawn; custody vault ask asks your contact for it again"
+                "the permission has ended, was withdrawn, or is paused until your contact confirms it; custody vault ask asks them for it again"
             ),
             VaultFailure.TooLarge => new(
                 ExitCode.Failed,

@@ -61,7 +61,7 @@ const KINDS = [
   "sheetWorn",
   /** These `nodes` have no email address for warning the user, although other servers have one. */
   "addressesMissing",
-  /** Nobody can read the items that the user has shared, until the user next changes the vault. */
+  /** Nobody can read the items that the user has shared, until the user reviews them and the app calls `shares.confirm`. */
   "sharingPaused",
   /** Some servers did not answer, so the list of warnings may be incomplete. */
   "unchecked",

@@ -94,7 +94,8 @@ export class VaultClient {
     const outcome = { isNew: false };
     const client = new VaultClient(await open(root, options, () => (outcome.isNew = true)));
     client.indexAhead = index;
-    if (options.publishHybridKey === "ifNew" ? outcome.isNew : options.publishHybridKey) {
+    const { publishHybridKey = "ifNew" } = options;
+    if (publishHybridKey === "ifNew" ? outcome.isNew : publishHybridKey) {
       await client.hybridKey.publishIfMissing(outcome.isNew);
     }
     return client;
@@ -164,8 +165,9 @@ export class VaultClient {
   }
 
   /**
-   * Whether nobody can read the shared items until the user's next change. The vault pauses sharing after a restore from a backup, and
-   * after a `lockOut` while two roots open the account.
+   * Whether nobody can read what the user shares. The vault pauses sharing after a restore from a backup, which may have grants that the
+   * user has since withdrawn. So the pause lasts, and nothing new can be shared, until `shares.confirm`. A change that leaves no paused
+   * share ends it too. A `lockOut` also pauses sharing while two roots open the account.
    */
   get isPaused(): boolean {
     return this.#reading.told.state.paused;

@@ -57,6 +57,8 @@ export type VaultCause =
   | "passRejected"
   /** The vault shows no hybrid key of the reader, and `requireHybridKey` or `allowDowngrade` refuses the classical one. */
   | "noHybridKey"
+  /** The user must first confirm or withdraw their paused shares. See `isPaused`. */
+  | "sharingPaused"
   /** The vault's operator has suspended the account. Nothing is deleted, and only the operator can end this. */
   | "suspended";
 

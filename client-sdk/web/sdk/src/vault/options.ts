@@ -73,9 +73,9 @@ export interface VaultOptions extends TransportOptions {
   /** Makes the account if the vault has none. Default true. */
   readonly createAccount?: boolean;
   /**
-   * Publishes the account's hybrid key whenever the client opens the account and finds none, or a foreign one; with `ifNew`, only if this
-   * client begins the account. Others then share so that a quantum computer cannot read it later. A program of version 1.4 or earlier skips
-   * these shares. If publishing fails, the account still opens. Default false.
+   * Publishes the account's hybrid key, so that others share with the user in a way that a future quantum computer cannot decrypt. With
+   * `ifNew`, the client publishes it only for an account that it creates. With true, it also does so whenever it opens an account and finds
+   * none, or a foreign one. If publishing fails, the account still opens. Default `ifNew`.
    */
   readonly publishHybridKey?: boolean | "ifNew";
   /** Shares, answers and asks only if the reader has published a hybrid key; else fails with the cause `noHybridKey`. Default false. */

@@ -7,7 +7,9 @@ export interface VaultCard {
   readonly name: string;
   /** The content's media type. Default that of the data, or `application/octet-stream`. */
   readonly type?: string;
-  /** The name of the file that it came from. */
+  /**
+   * The name of the file that it came from. A reader sees it too. So unless `name` contains it, only its ending is stored, behind `name`.
+   */
   readonly file?: string;
 }
 

@@ -24,10 +24,10 @@ export class User {
   ) {}
 
   /** An access token for a node, or for the vault. */
-  token(server: string): Promise<string> {
+  token(server: string, scope = server === realm.vault.vault_id ? "vault" : "custody"): Promise<string> {
     const token =
       this.#tokens.get(server) ??
-      new SignJWT({ scope: server === realm.vault.vault_id ? "vault" : "custody" })
+      new SignJWT({ scope })
         .setProtectedHeader({ alg: "ES256", kid: "test" })
         .setIssuer(this.issuer)
         .setSubject(this.subject)

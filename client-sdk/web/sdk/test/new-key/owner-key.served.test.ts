@@ -12,7 +12,7 @@ import { NODES } from "../harness/walker.js";
 async function unlocked(root = makeRoot("custodians")) {
   const [person, line] = [new Person(), new Line()];
   const custodians = await person.custody({ maxAttempts: 1, fetch: line.fetch });
-  const vault = { ...(await person.vaultOptions()), fetch: line.fetch };
+  const vault = { ...(await person.vaultOptions()), fetch: line.fetch, publishHybridKey: false };
   await custodians.enroll(root, SECRET);
   const [recovered, opened] = [await custodians.recover(SECRET), await VaultClient.open(root, vault)];
   return { line, recovered, opened, custodians, vault, root, isKept: await keepOwnerKey(opened, recovered) };

@@ -56,7 +56,7 @@ test("Theft_WhereTheThiefHasLeftTwoRoots_StopsTheGrantsAndDropsNeitherRootNorPas
   await expect(readAsAccomplice()).rejects.toMatchObject({ failure: "grantEnded" });
   expect(await (await owner.open(second)).slots.list()).toHaveLength(1);
 
-  // Any Change ends the pause.
+  // The Change that settles the root also withdraws the paused grants.
   await (await owner.open()).settleRoot(owner.root);
   await expect(readAsAccomplice()).rejects.toMatchObject({ failure: "grantEnded" });
   await expect(owner.open(second)).rejects.toMatchObject({ failure: "wrongRoot" });

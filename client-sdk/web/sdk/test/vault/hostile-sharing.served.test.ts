@@ -9,7 +9,7 @@ import { asks } from "../../src/vault/formats/ask.js";
 import { hashOf } from "../../src/vault/formats/forms.js";
 import { grants } from "../../src/vault/formats/grant.js";
 import { openPadded, sealPadded } from "../../src/vault/formats/jose.js";
-import { accountKeys } from "../../src/vault/formats/keyring.js";
+import { accountKeys, readingKeysOf } from "../../src/vault/formats/keyring.js";
 import { drawPoint, publicOf } from "../../src/vault/formats/keys.js";
 import { VAULT } from "../harness/line.js";
 import { friends, keyringOf, meet, partsOf, record, sharedText, tomorrow, userOf, WORDS } from "./people.js";
@@ -124,10 +124,12 @@ test.each<[string, (messages: any[], other: any[]) => unknown]>([
 
 test("Asks_SignedByAnotherKeyOrForSomebodyElse_AreLeftOut", async () => {
   const { anna, ben } = two;
-  const [{ reading }, { signing }] = [await keyringOf(anna), await keyringOf(ben)];
+  const [keyring, { signing }] = [await keyringOf(anna), await keyringOf(ben)];
+  const { reading } = keyring;
   anna.line.lieInStream([VAULT], "Open", async (messages) => {
     const message = messages.find(({ part }) => part.case === "ask");
-    const ask = asks.readUnverified(new TextDecoder().decode(await openPadded("ask", message.part.value.ask, reading)));
+    const opened = await openPadded("ask", message.part.value.ask, readingKeysOf(keyring, VAULT));
+    const ask = asks.readUnverified(new TextDecoder().decode(opened));
     for (const jws of [await asks.sign(ask, drawPoint()), await asks.sign({ ...ask, owner: userOf(ben) }, signing), "text"]) {
       const value = { ...message.part.value, ask: await sealPadded("ask", bytesOf(jws), reading[0]!) };
       messages.push({ ...message, part: { case: "ask", value } });

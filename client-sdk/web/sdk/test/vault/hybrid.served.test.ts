@@ -44,11 +44,11 @@ test("HybridKey_FromBeforeNewKeys_HasASuccessorAndCountsForNothing", async () =>
 });
 
 test("PublishHybridKey_IfNew_LeavesAnOlderAccountAlone", async () => {
-  const { reopen } = await opened();
+  const { reopen } = await opened({ publishHybridKey: false });
   const isPublishedBy = async (vault: Promise<VaultClient>) => (await vault).hybridKey.isPublished();
 
-  expect(await isPublishedBy(VaultClient.open(randomBytes(32), new User().vaultOptions({ publishHybridKey: "ifNew" })))).toBe(true);
-  expect(await isPublishedBy(reopen(undefined, { publishHybridKey: "ifNew" }))).toBe(false);
+  expect(await isPublishedBy(VaultClient.open(randomBytes(32), new User().vaultOptions()))).toBe(true);
+  expect(await isPublishedBy(reopen())).toBe(false);
   expect(await isPublishedBy(reopen(undefined, { publishHybridKey: true }))).toBe(true);
 });
 

@@ -9,12 +9,12 @@ export function memoryStore(): VaultStore {
 }
 
 /** A new user with a vault. Her first device is behind a line, and has a store. */
-export async function opened() {
+export async function opened(first: Partial<VaultOptions> = {}) {
   const [user, line, store, root] = [new User(), new Line(), memoryStore(), randomBytes(32)];
   const reopen = (withRoot = root, options: Partial<VaultOptions> = {}) =>
     VaultClient.open(withRoot, user.vaultOptions({ fetch: line.fetch, store, ...options }));
   const otherDevice = (withRoot = root) => VaultClient.open(withRoot, user.vaultOptions());
-  return { user, line, root, reopen, otherDevice, vault: await reopen() };
+  return { user, line, root, reopen, otherDevice, vault: await reopen(root, first) };
 }
 
 export function namesIn(vault: VaultClient): string[] {

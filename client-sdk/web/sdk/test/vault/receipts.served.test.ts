@@ -29,7 +29,7 @@ beforeAll(async () => {
     people.address,
   ]);
   withdrawn = shares[1]!;
-  await device.shares.withdraw(withdrawn.id);
+  await device.shares.withdrawOnly(withdrawn.id);
 });
 
 const verified = async (making: Promise<VaultReceipt>) => VaultReceipt.verify((await making).json, VAULT_KEYS);

@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
 import { openAsReader, readAnswer } from "../../src/vault/formats/answer.js";
 import { readConsent } from "../../src/vault/formats/consent.js";
+import { readingKeysOf } from "../../src/vault/formats/keyring.js";
 import { grants } from "../../src/vault/formats/grant.js";
 import type { VaultOptions } from "../../src/entries/vault.js";
 import { VAULT } from "../harness/line.js";
@@ -48,7 +49,7 @@ test("AnswerRequest_OfAnUnknownBusiness_GrantsAllWithOneChangeAndGivesTheCode", 
   const arrived = partsOf(await record(bank.line, "Open", () => bank.vault.shares.sharedWithMe()), "grant");
   for (const { signedGrant, question } of answer.shares) {
     const sealed = arrived.find(({ grant }) => grant === signedGrant).consent;
-    const agreement = await openAsReader(new TextDecoder().decode(sealed), (await keyringOf(bank)).reading);
+    const agreement = await openAsReader(new TextDecoder().decode(sealed), readingKeysOf(await keyringOf(bank), VAULT));
     const grant = grants.readUnverified(signedGrant);
     const read = readAnswer(agreement.answer!, readConsent(agreement.consent, grant), grant);
     expect(read).toMatchObject({ item: question!.index, items: [0, 2], code: answer.code, holder: "platform" });

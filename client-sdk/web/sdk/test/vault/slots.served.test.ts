@@ -33,7 +33,7 @@ test("AddSlot_ThenRenamedThereAndBack_OpensWithTheLoginAndATouch", async () => {
 });
 
 test("AddSlot_AnotherDeviceChangesTheAccountFirst_IsRefusedAndNamesTheNewLastChange", async () => {
-  const { vault, root, line, otherDevice } = await opened();
+  const { vault, root, line, otherDevice } = await opened({ publishHybridKey: false });
   line.on([VAULT], "PutSlot", async (_, send) => {
     line.repair();
     await (await otherDevice()).put("faster", { name: "Note" });
@@ -73,7 +73,7 @@ test("ChangeRoot_WithAThiefsSlot_WrapsNothingAgainAndLeavesItsCopyWorthless", as
 });
 
 test("AddSlot_WithAnotherRootABadNameOrTheServicesRoot_SendsNothing", async () => {
-  const { vault, root, line } = await opened();
+  const { vault, root, line } = await opened({ publishHybridKey: false });
   const touch = drawPasskey();
   const ofService = bytesOf(`The key of a vault, which a service keeps. Show it to nobody, and do not edit it.\n${"7".repeat(64)}\n`);
   const large = randomBytes(20_000);

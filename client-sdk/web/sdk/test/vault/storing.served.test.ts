@@ -27,7 +27,7 @@ test("Put_ThenANewDevice_ListsAndReadsEverything", async () => {
   const { data } = await other.get(scan.id);
 
   expect(other.list()).toEqual([birth, scan]);
-  expect(scan).toMatchObject({ version: 1, size: LARGE.length, card: { type: "image/png", file: "scan.png" } });
+  expect(scan).toMatchObject({ version: 1, size: LARGE.length, card: { type: "image/png", file: "Passport.png" } });
   expect([hashOf(await bytesIn(data)), data.type]).toEqual([hashOf(LARGE), "application/octet-stream"]);
   expect(await textOf(other, birth.id)).toBe("1990-04-17");
   expect(progress.at(-1)).toMatchObject({ stage: "uploading", bytes: progress.at(-1)!.total });

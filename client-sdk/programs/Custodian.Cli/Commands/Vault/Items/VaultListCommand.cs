@@ -109,6 +109,16 @@ internal static class VaultListCommand
 
     private static string PathOf(VaultItem item) => Wording.Line(ItemNames.PathOf(item));
 
+    private static string ShareLines(string reader, VaultShare share, VaultItem newest)
+    {
+        string what = share.Version == newest.Version ? "it" : $"version {share.Version}, not the newest,";
+        string access = share.IsPaused ? $"paused: once you confirm it, {reader} can read" : $"{reader} can read";
+        string asked = share.Question is { } question
+            ? $"    {question.Domain} asked for: {RequestKinds.NameOf(question.Kind)} (request {VaultWording.Words(question.Reference)})\n"
+            : "";
+        return $"  {access} {what} until {VaultWording.LastDay(share.Until)}{VaultWording.Hybrid(share.IsHybrid)}\n{asked}";
+    }
+
     private static string Text(
         VaultCommandContext call,
         IReadOnlyList<VaultItem> items,
@@ -128,22 +138,11 @@ internal static class VaultListCommand
             string about = facts.GetValueOrDefault(item.Id) ?? $"{VaultWording.Size(item.Size), 9}  {Wording.Time(item.Changed)}";
             text.Append(CultureInfo.InvariantCulture, $"{name}  {about}\n");
             text.Append(OldVersions.Lines(item, versions[item.Id]));
-            foreach (VaultShare share in shares[item.Id])
-            {
-                string reader = contacts.Of(share.Reader);
-                text.Append(
-                    CultureInfo.InvariantCulture,
-                    $"  {reader} can read it until {VaultWording.LastDay(share.Until)}{VaultWording.Hybrid(share.IsHybrid)}\n"
-                );
-                if (share.Question is { } question)
-                {
-                    string asked = RequestKinds.NameOf(question.Kind);
-                    text.Append(
-                        CultureInfo.InvariantCulture,
-                        $"    {question.Domain} asked for: {asked} (request {VaultWording.Words(question.Reference)})\n"
-                    );
-                }
-            }
+            text.AppendJoin("", shares[item.Id].Select(share => ShareLines(contacts.Of(share.Reader), share, item)));
+            text.AppendJoin(
+                "",
+                OutdatedShares.Among(shares[item.Id], item).Select(share => $"    {OutdatedShares.Advice(call, contacts, share, item)}\n")
+            );
         }
 
         text.Append(EmptyFolders(call.Folders.ListFolders(), items));

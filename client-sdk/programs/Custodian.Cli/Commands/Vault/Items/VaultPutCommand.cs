@@ -1,4 +1,5 @@
 using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Commands.Vault.Sharing;
 using Custodian.Cli.Secrets;
 using Custodian.Vault;
 
@@ -10,6 +11,7 @@ internal static class VaultPutCommand
     private const string Details = """
         Encrypts the file on this device, and stores it. With the --name of something that is there, it becomes a new version of that; without
         --name, you are asked first. The former versions stay, and contacts who may read one of them do not see the new one.
+        Under a --name of its own, an item keeps only the ending of the file's name, because contacts would see that name too.
         It refuses a file that is empty, or that changes while it is read.
 
         With --text it stores a fact, which custody vault list shows on your screen:
@@ -190,6 +192,7 @@ internal static class VaultPutCommand
     private static void Report(VaultCommandContext call, VaultItem stored)
     {
         WaitingUploads.WarnOf(call, stored);
+        OutdatedShares.Warn(call, stored);
         string about = Fact.Is(stored) ? "a fact" : VaultWording.Size(stored.Size);
         string version = stored.Version == 1 ? "" : $", version {stored.Version}";
         call.Reporter.Result(VaultReport.ToJson(stored), $"{Wording.Line(ItemNames.PathOf(stored))} is in your vault ({about}{version})\n");

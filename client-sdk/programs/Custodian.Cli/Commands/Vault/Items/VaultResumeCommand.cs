@@ -1,4 +1,5 @@
 using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Commands.Vault.Sharing;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault.Items;
@@ -57,6 +58,10 @@ internal static class VaultResumeCommand
         IReadOnlyList<VaultItem> stored = await call.Client.ResumeUploadsAsync(uploads, new TransferProgress(call.Reporter), cancellation);
         ListedUpload[] left = WaitingUploads.Of(call);
         WaitingUploads.Warn(call, left);
+        foreach (VaultItem item in call.List().IntersectBy(stored.Select(item => item.Id), item => item.Id))
+        {
+            OutdatedShares.Warn(call, item);
+        }
         call.Reporter.Result(
             new JsonObject
             {

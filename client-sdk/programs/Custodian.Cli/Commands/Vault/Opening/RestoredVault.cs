@@ -9,23 +9,8 @@ internal static class RestoredVault
     /// <summary>Why a vault opens only with a former key.</summary>
     internal const string BackupOrForgery = "its operator has restored a backup, or somebody with the former key has forged it";
 
-    private const string Withdraw = "custody vault withdraw ends what you no longer share";
-
-    /// <summary>The commands that need no confirmation after a restore, because they do not make paused grants readable again.</summary>
-    private static readonly string[] Harmless =
-    [
-        "asks",
-        "contact",
-        "delete",
-        "export",
-        "get",
-        "history",
-        "list",
-        "move",
-        "receipt",
-        "rename",
-        "request",
-    ];
+    internal const string Confirm =
+        "end what you no longer share with custody vault withdraw, and then resume the rest with custody vault confirm-shares";
 
     /// <summary>
     /// Warns if the vault opens only with a former key. Anybody with that key could have forged the vault, so the person must not rely on
@@ -64,49 +49,36 @@ internal static class RestoredVault
         }
     }
 
-    /// <summary>
-    /// Shows the grants of a restored vault, and asks for consent before a change. The backup can have grants that the user has since
-    /// withdrawn, and the next change makes them valid again.
-    /// </summary>
-    /// <exception cref="CommandFailedException">The user did not agree, or cannot be asked.</exception>
-    internal static async Task AskBeforeChangeAsync(VaultCommandContext call, CancellationToken cancellation)
+    /// <summary>Says that the shares of a restored vault are paused, or else which of them contacts can read.</summary>
+    internal static void WarnOfShares(VaultCommandContext call)
     {
-        bool isRestored = call.Parsed.GetValue<bool>(VaultAccess.RestoredName);
-        string permissions = call.Client.IsPaused || isRestored ? Permissions(call) : "";
-
-        // A vault that opens only with a former key needs no question, because any change to it ends all grants.
-        if (permissions.Length == 0 || call.Client.IsFromBeforeNewKey)
+        // With two roots or a former key, the next change ends all grants, so there is nothing to confirm.
+        bool isEnding = call.Client.IsRootChanging || call.Client.IsFromBeforeNewKey;
+        bool isRestored = call.Client.IsPaused || call.Parsed.GetValue<bool>(VaultAccess.RestoredName);
+        if (isEnding || !isRestored || call.Parsed.CommandResult.Command.Name == VaultConfirmSharesCommand.Name)
         {
             return;
         }
 
-        string command = CommandName.Of(call.Parsed.CommandResult.Command)["custody vault ".Length..];
-        if (!call.Client.IsPaused)
+        VaultShare[] shares = [.. VaultWithdrawCommand.Open(call)];
+        if (shares.Any(share => share.IsPaused))
         {
-            call.Reporter.Warn($"your contacts can read this: {permissions}", Withdraw);
+            call.Reporter.Warn("your vault was restored from a backup, so your shares are paused and nobody can read them", Confirm);
         }
-        else if (command == "withdraw")
+        else if (shares.Length > 0)
         {
-            call.Reporter.Warn(
-                $"your vault was restored from a backup; unless you withdraw it, your contacts can read this again: {permissions}",
-                Withdraw
-            );
-        }
-        else if (!Harmless.Contains(command))
-        {
-            await call.Caller.ObjectAsync([Objections.VaultRestored.About(permissions)], cancellation);
+            string list = string.Join("; ", Describe(call, shares));
+            call.Reporter.Warn($"your contacts can read this: {list}", "custody vault withdraw ends what you no longer share");
         }
     }
 
-    /// <summary>Lists the contacts and what each can read. Empty if nobody can read anything.</summary>
-    private static string Permissions(VaultCommandContext call)
+    /// <summary>A line for each share, with its reader, item and last day.</summary>
+    internal static IEnumerable<string> Describe(VaultCommandContext call, IEnumerable<VaultShare> shares)
     {
-        var names = call.ListWithTrash().ToDictionary(item => item.Id, item => item.Card.Name);
-        return string.Join(
-            "; ",
-            VaultWithdrawCommand
-                .Open(call)
-                .Select(share => Wording.Line($"{share.Reader.Name}: {names.GetValueOrDefault(share.Attribute, "")}"))
+        var paths = call.ListWithTrash().ToDictionary(item => item.Id, item => Wording.Line(ItemNames.PathOf(item)));
+        ContactNames contacts = call.ReadContacts();
+        return shares.Select(share =>
+            $"{contacts.Of(share.Reader)}: {paths.GetValueOrDefault(share.Attribute)}, until {VaultWording.LastDay(share.Until)}"
         );
     }
 

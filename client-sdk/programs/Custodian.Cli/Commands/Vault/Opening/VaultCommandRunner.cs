@@ -37,7 +37,7 @@ internal static class VaultCommandRunner
 
             var call = new VaultCommandContext(parsed, environment, reporter, client, await VaultFolders.OpenAsync(client, cancellation));
             WarnOfIndex(reporter, call.Folders.State);
-            await RestoredVault.AskBeforeChangeAsync(call, cancellation);
+            RestoredVault.WarnOfShares(call);
             await work(call, cancellation);
         });
     }

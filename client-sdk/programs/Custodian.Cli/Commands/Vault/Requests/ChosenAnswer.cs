@@ -14,7 +14,7 @@ internal abstract record ChosenAnswer(string Shown, string Identity)
     /// <param name="preview">The text of a fact; null to leave it out.</param>
     internal static ChosenAnswer OfItem(VaultItem item, string? preview = null)
     {
-        string name = Wording.Line(item.Card.Name);
+        string name = Wording.Line(item.Card.Name) + (VaultWording.OtherFileName(item.Card) is { } file ? $", file name {file}" : "");
         string about = string.Create(CultureInfo.InvariantCulture, $"{VaultWording.Size(item.Size)}, version {item.Version}");
         return new Stored(item, preview is null ? $"{name} ({about})" : $"\"{preview}\", from {name}");
     }

@@ -19,14 +19,20 @@ internal static class ConsentQuestion
         new(OptionName) { Description = "without a terminal: the code of the consent that you have read", HelpName = "CODE" };
 
     /// <exception cref="CommandFailedException">The user did not agree.</exception>
-    internal static async Task AskAsync(VaultCommandContext call, GrantProposal proposal, string? code, CancellationToken cancellation)
+    internal static async Task AskAsync(
+        VaultCommandContext call,
+        string text,
+        string code,
+        string? repeated,
+        CancellationToken cancellation
+    )
     {
-        using Terminal? terminal = call.Reporter.Json || code is not null ? null : Terminal.TryOpen(call.Environment.TerminalPath);
+        using Terminal? terminal = call.Reporter.Json || repeated is not null ? null : Terminal.TryOpen(call.Environment.TerminalPath);
         if (terminal is null)
         {
-            RequireCode(call.Reporter, proposal.Text, proposal.Code, code, []);
+            RequireCode(call.Reporter, text, code, repeated, []);
         }
-        else if (await terminal.AskAsync($"{Wording.Printable(proposal.Text)}\ntype \"{Word}\" to agree: ", cancellation) != Word)
+        else if (await terminal.AskAsync($"{Wording.Printable(text)}\ntype \"{Word}\" to agree: ", cancellation) != Word)
         {
             throw NotAgreed();
         }

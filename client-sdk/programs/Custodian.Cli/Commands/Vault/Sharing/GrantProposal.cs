@@ -32,6 +32,7 @@ internal sealed record GrantProposal(VaultItem Item, VaultContact Reader, DateTi
         get
         {
             string what = Wording.Line(Item.Card.Name);
+            string file = VaultWording.OtherFileName(Item.Card) is { } name ? $"  file name    {name}\n" : "";
             string kept = Terms.KeptUntil is { } end ? $"until {VaultWording.LastDay(end)}" : "not said how long";
             string place = Terms.Place is { } where ? $", in {VaultWording.Words(where)}" : "";
             string words =
@@ -47,7 +48,7 @@ internal sealed record GrantProposal(VaultItem Item, VaultContact Reader, DateTi
                 {words}{ReaderName} will be able to read this:
 
                 {asked}  what         {what} ({VaultWording.Size(Item.Size)}, version {Item.Version})
-                  what for     {VaultWording.Words(Terms.Purpose)}
+                {file}  what for     {VaultWording.Words(Terms.Purpose)}
                   until        {VaultWording.LastDay(End)}
                   responsible  {VaultWording.Words(Terms.Controller)}
                   kept         {kept}{place}

@@ -6,10 +6,9 @@ namespace Custodian.Cli.Commands.Vault.Sharing;
 internal static class VaultHybridKeyCommand
 {
     private const string Details = """
-        Somebody who copies the vault today could later open shared items with a quantum computer. Once you publish your hybrid key, others
-        share with you in a way that withstands that. Without an option, the command says whether the key is published.
-
-        Programs of version 1.4 or earlier do not show what is shared with you in this way. So first update all that you use for this vault.
+        Somebody who copies the vault today could later open shared items with a quantum computer. While your hybrid key is published, others
+        share with you in a way that withstands that. A new vault has one from the start. Without an option, the command says whether the key
+        is published.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -41,7 +40,7 @@ internal static class VaultHybridKeyCommand
                 call.Reporter.Result(
                     new JsonObject { ["published"] = isPublished },
                     isPublished
-                        ? "your hybrid key is published; programs of version 1.4 or earlier do not show what is shared for it\n"
+                        ? "your hybrid key is published\n"
                         : "your hybrid key is not published; custody vault hybrid-key --publish does that\n"
                 );
             }

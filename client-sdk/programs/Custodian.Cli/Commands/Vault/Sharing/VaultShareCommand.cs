@@ -41,7 +41,7 @@ internal static class VaultShareCommand
                 : Own(contacts.Find(call.Parsed.GetRequiredValue(with)), call.Parsed.GetRequiredValue(purpose));
             ContactAdvice.RequireConfirmed(call, reader);
             var proposal = new GrantProposal(item, reader, end, terms) { Asked = asked?.Kind, ReaderName = contacts.Of(reader) };
-            await ConsentQuestion.AskAsync(call, proposal, call.Parsed.GetValue(agree), cancellation);
+            await ConsentQuestion.AskAsync(call, proposal.Text, proposal.Code, call.Parsed.GetValue(agree), cancellation);
             string? invitation = ContactAdvice.InvitationToSend(call, reader);
             Report(call, proposal, await ShareAsync(call, proposal, asked, cancellation), invitation);
         });

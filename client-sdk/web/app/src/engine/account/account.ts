@@ -69,8 +69,6 @@ export class Account {
       store: new IndexedDbVaultStore(`${vault.id} ${this.#person}`),
       allowLocalRequests: trial,
       fetchContactFile: fetchInWorker,
-      // For an older vault, the person decides: they may still use a program that skips hybrid shares.
-      publishHybridKey: "ifNew",
       listProgress: ({ stage, done, total }) => this.report({ name: stage, done, total }),
       allowDowngrade: () => this.allowsDowngrade,
     };

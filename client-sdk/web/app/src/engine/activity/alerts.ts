@@ -11,8 +11,10 @@ export interface CustodyAlerts {
 
 export interface VaultAlerts {
   readonly resetTime: Date | undefined;
-  /** Nobody can read the person's shares until the next change. */
+  /** The vault was restored from a backup. */
   readonly isPaused: boolean;
+  /** Nobody can read the person's shares until the person confirms them. */
+  readonly hasPausedShares: boolean;
   /** What this browser knew before the person accepted older data. */
   readonly lost: VaultLoss | undefined;
 }
@@ -37,10 +39,16 @@ export class Alerts {
     };
   }
 
-  ofVault(): VaultAlerts {
-    const { resetTime, isPaused, isRootChanging, isFromBeforeNewKey, lost } = this.session.vault;
+  async ofVault(): Promise<VaultAlerts> {
+    const { resetTime, isRootChanging, isFromBeforeNewKey, lost, shares } = this.session.vault;
     // With two roots, the pause comes from locking a thief out. The walk has its own banner, also after a restore.
-    return { resetTime, isPaused: isPaused && !isRootChanging && !isFromBeforeNewKey, lost };
+    const isPaused = this.session.vault.isPaused && !isRootChanging && !isFromBeforeNewKey;
+    return { resetTime, isPaused, hasPausedShares: isPaused && (await shares.list()).some((share) => share.isPaused), lost };
+  }
+
+  /** Lets contacts read the paused shares again. */
+  async confirmShares(): Promise<void> {
+    return this.session.change(({ shares }) => shares.confirm());
   }
 
   /** Ends a reset that somebody has asked for. */

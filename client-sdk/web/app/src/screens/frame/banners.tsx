@@ -3,6 +3,7 @@ import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { useBackgroundPolling } from "../../page/polling.js";
+import { useRoute } from "../../page/route.js";
 import { dropped, NOTHING } from "../../page/unsaved.js";
 import { useAction, useOnce, useQuery } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
@@ -102,7 +103,7 @@ function OfCustody(): ReactNode {
 function OfVault(): ReactNode {
   const t = useTexts().banners;
   const { date } = useFormats();
-  const { resetTime, isPaused, lost } = useQuery(() => engine().alerts.ofVault()).data ?? {};
+  const { resetTime, isPaused, hasPausedShares, lost } = useQuery(() => engine().alerts.ofVault()).data ?? {};
   const { run, isRunning, problem } = useAction();
   const cancel = (
     <Button isPending={isRunning} onPress={() => run(() => engine().alerts.cancelReset())}>
@@ -119,10 +120,27 @@ function OfVault(): ReactNode {
       <ProblemNotice problem={problem} />
       {lost && <LostChanges {...lost} />}
       {isPaused && (
-        <Notice tone="warning" title={t.paused}>
+        <Notice tone="warning" title={t.paused} actions={hasPausedShares && <ResumeSharing />}>
+          {hasPausedShares && `${t.pausedShares} `}
           {t.pausedAdvice}
         </Notice>
       )}
     </>
+  );
+}
+
+/** The button appears only above the list of shares, so that nobody resumes shares that they have not seen. */
+function ResumeSharing(): ReactNode {
+  const t = useTexts().banners;
+  const { run, isRunning, problem } = useAction();
+  return useRoute().join("/") === "shared" ? (
+    <>
+      <Button isPending={isRunning} onPress={() => run(() => engine().alerts.confirmShares())}>
+        {t.resumeSharing}
+      </Button>
+      <ProblemNotice problem={problem} />
+    </>
+  ) : (
+    <LinkButton href="#/shared">{t.checkShares}</LinkButton>
   );
 }

@@ -27,8 +27,11 @@ export const banners: typeof english.banners = {
     `Ab dem ${date} kann ein leerer Tresor an seine Stelle treten. Waren das nicht Sie, ändern Sie auch das Passwort Ihrer Anmeldung.`,
   cancelReset: "Zurücksetzen abbrechen",
   paused: "Ihr Tresor wurde aus einer Sicherung wiederhergestellt",
-  pausedAdvice:
-    "Was Sie nach der Sicherung gespeichert haben, fehlt. Bis zu Ihrer nächsten Änderung kann niemand lesen, was Sie teilen. Prüfen Sie vorher unter „Geteilt“, ob Sie das alles noch wollen.",
+  pausedShares:
+    "Prüfen Sie Ihre Freigaben, beenden Sie die unerwünschten und setzen Sie dann die übrigen fort. Bis dahin kann sie niemand lesen, denn die Sicherung kann Freigaben enthalten, die Sie schon beendet hatten.",
+  pausedAdvice: "Was Sie nach der Sicherung gespeichert haben, fehlt.",
+  checkShares: "Freigaben prüfen",
+  resumeSharing: "Diese Freigaben fortsetzen",
 };
 
 export const lostChanges: typeof english.lostChanges = {

@@ -199,6 +199,10 @@ export const problems: typeof english.problems = {
     "Für diesen Empfänger gibt es keine quantensichere Verschlüsselung mehr",
     "Noch ist nichts geteilt. Er hat sie ausgeschaltet, oder der Tresor verbirgt seinen Schlüssel. Fragen Sie im Zweifel erst nach.",
   ],
+  "vault.sharingPaused": [
+    "Ihre Freigaben sind angehalten",
+    "Prüfen Sie sie unter „Geteilt“ und setzen Sie die gewünschten fort. Versuchen Sie es dann erneut.",
+  ],
   "vault.deviceFull": ["Auf diesem Gerät ist kein Platz für die Datei", "Schaffen Sie Platz und versuchen Sie es erneut."],
   "vault.linkDamaged": ["Dieser Link ist beschädigt", "Kopieren Sie ihn noch einmal ganz, oder bitten Sie um einen neuen."],
   "vault.requestExpired": ["Diese Anfrage ist abgelaufen", "Gehen Sie zurück zur Website des Absenders und beginnen Sie neu."],

@@ -26,8 +26,11 @@ export const banners = {
     `From ${date}, an empty vault can take its place. If that was not you, also change the password of your sign-in.`,
   cancelReset: "Cancel the reset",
   paused: "Your vault was restored from a backup",
-  pausedAdvice:
-    "Items that you stored after the backup are missing. Nobody can read what you share until you next change something. First check under Shared that you still want all of it.",
+  pausedShares:
+    "Check your shares, stop those that you no longer want, and then resume the rest. Until then nobody can read them, because the backup may have shares that you had already stopped.",
+  pausedAdvice: "Items that you stored after the backup are missing.",
+  checkShares: "Check your shares",
+  resumeSharing: "Resume the shares below",
 };
 
 export const lostChanges = {

@@ -130,6 +130,7 @@ export const problems: Record<ProblemKind, Pair> = {
     "Quantum-safe encryption is no longer available for this reader",
     "Nothing is shared yet. They may have turned it off, or the vault may be hiding their key. If in doubt, ask them first.",
   ],
+  "vault.sharingPaused": ["Your shares are paused", "Check them under Shared, and resume those that you still want. Then try again."],
   "vault.deviceFull": ["This device has no room for the file", "Free some space, and try again."],
   "vault.linkDamaged": ["This link is damaged", "Copy all of it again, or ask the sender for a new one."],
   "vault.requestExpired": ["This request has expired", "Go back to the sender's website, and begin again."],

@@ -1,7 +1,7 @@
 import { fromBase64Url } from "../../base/base64.js";
 import { bytesOf } from "../../base/bytes.js";
-import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
-import { isFailure } from "../errors.js";
+import { type AccountState, Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
+import { isFailure, VaultError } from "../errors.js";
 import { upload } from "../flows/upload.js";
 import { hashOf } from "../formats/forms.js";
 import type { Calls } from "./calls.js";
@@ -10,15 +10,26 @@ import type { SignedChange } from "./change-draft.js";
 /** A request has at most 8 MiB. The rest is for the framing of its fields. */
 const MOST_INLINE = 7 * 1024 * 1024;
 
+/** Refuses a Change that would revive paused grants, or whose new grant would be paused from the start. */
+export function pauseRefusal(state: AccountState, change: SignedChange, givesGrants: boolean): VaultError | undefined {
+  if (!state.paused || !change.keepsPause || (state.canKeepPause && !givesGrants)) {
+    return undefined;
+  }
+  const outcome = givesGrants ? "nothing was shared" : "nothing was changed, because this vault is too old to keep a pause";
+  const message = `${outcome}: your shares are paused since a backup was restored, and you must confirm them first`;
+  return new VaultError("refused", message, { cause: "sharingPaused" });
+}
+
 /** Sends a Change. The objects that do not fit into its request go before it, as uploads. False if another device was faster. */
 export async function send(
   calls: Calls,
-  { jws, objects, confirmations, answers = new Map<string, string>() }: SignedChange,
+  { jws, objects, confirmations, keepsPause, answers = new Map<string, string>() }: SignedChange,
 ): Promise<boolean> {
   const request = {
     change: jws,
     objects: new Array<Uint8Array>(),
     confirmations,
+    keepPause: keepsPause,
     answers: [...answers].map(([grant, answer]) => ({ grant: fromBase64Url(grant), answer })),
   };
   let size = [jws, confirmations ?? "", ...answers.values()].reduce((sum, { length }) => sum + length, 0);

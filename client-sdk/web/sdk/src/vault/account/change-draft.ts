@@ -20,6 +20,11 @@ export interface SignedChange {
   readonly confirmations?: string;
   /** The owner's copies of answers, by the hashes of their grants. */
   readonly answers?: ReadonlyMap<Hash, string>;
+  /**
+   * Whether paused grants must stay paused. It is set even if the device knows of no pause, because the vault may have been restored since
+   * the device last looked.
+   */
+  readonly keepsPause: boolean;
 }
 
 /** The next Change of an account. If another device changes the account first, a new draft begins from the newest state. */
@@ -32,6 +37,8 @@ export class ChangeDraft {
   confirmations: string | undefined;
   forgetsKeyrings = false;
   deletesAccount = false;
+  /** The owner has confirmed the paused grants, so the Change makes them readable again. */
+  confirmsGrants = false;
   /** The account is already as the caller wants it, so no Change is sent. */
   isNeedless = false;
 
@@ -95,8 +102,7 @@ export class ChangeDraft {
   }
 
   /**
-   * Signs the Change. It also withdraws the grants that a restored backup has revived, because any Change ends the pause of sharing that
-   * follows a restore.
+   * Signs the Change. It also withdraws the grants that a restored backup has revived.
    * @param formerKey The former root's keyring key, if this Change begins a change of the root.
    */
   async sign(key: Uint8Array, formerKey?: Uint8Array): Promise<SignedChange> {
@@ -109,13 +115,11 @@ export class ChangeDraft {
       withdraw: await Promise.all([...this.#withdrawals].map((grant) => this.#signWithdrawal(grant))),
       delete_account: this.deletesAccount || undefined,
     };
-    const remaining = this.deletesAccount
-      ? []
-      : [...inForce(state).filter(({ item }) => !this.#withdrawals.has(item.grant)), ...this.grants];
+    const remaining = this.deletesAccount ? [] : inForce(state).filter(({ item }) => !this.#withdrawals.has(item.grant));
     const keyring = {
       ...this.keyring,
       counter: state.counter + 1,
-      state: await hashOfHoldings(versionsAfter(state.versions, [items]), remaining),
+      state: await hashOfHoldings(versionsAfter(state.versions, [items]), [...remaining, ...this.grants]),
       former_signing: this.replacesKeys ? publicOf(this.signing) : undefined,
     };
     const change: Change = {
@@ -134,6 +138,8 @@ export class ChangeDraft {
       objects: this.#objects,
       confirmations: this.confirmations,
       answers: this.answers,
+      // Without a valid grant from before, a pause has nothing left to protect.
+      keepsPause: !this.confirmsGrants && remaining.some(({ grant }) => grant.until > this.now),
     };
   }
 

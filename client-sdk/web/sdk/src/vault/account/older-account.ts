@@ -49,5 +49,5 @@ export async function changeAfter(older: Older, known: DeviceState, account: Acc
     forget_keyrings: older.isRootChanging || undefined,
     ...items,
   } as const;
-  return { jws: await changes.sign(change, keyring.signing), objects: [next] };
+  return { jws: await changes.sign(change, keyring.signing), objects: [next], keepsPause: true };
 }

@@ -7,7 +7,7 @@ import { isOfService, replacedBy } from "../formats/root.js";
 import type { VaultLoss } from "../results.js";
 import type { Calls } from "./calls.js";
 import { ChangeDraft, type SignedChange } from "./change-draft.js";
-import { send } from "./change-delivery.js";
+import { pauseRefusal, send } from "./change-delivery.js";
 import { broughtBack, type DeviceState, discard, inForce, NO_ACCOUNT, sealState } from "./device-state.js";
 import { findOlder } from "./older-account.js";
 import { OpenAnswer } from "./open-answer.js";
@@ -228,15 +228,13 @@ export class Session {
       if (draft.isNeedless) {
         return;
       }
-      // If a thief is locked out while two roots open the account, the vault only pauses the grants. Any Change ends that pause, so this
-      // Change must withdraw them all. But if this device has seen a backup revive grants, the pause comes from that restore, and only the
-      // revived grants are withdrawn.
+      // If a thief is locked out while two roots open the account, the vault only pauses the grants, so this Change withdraws them all.
+      // But if this device has seen a backup revive grants, the pause comes from that restore, and only the revived grants are withdrawn.
       const isLockedOut = this.told.state.paused && draft.state.isRootChanging && broughtBack(draft.state).length === 0;
       if (isLockedOut && !draft.deletesAccount) {
         draft.withdraw(inForce(draft.state));
       }
-      // A backup from before the new key has grants that the key replacement had withdrawn, and that a thief may have made. Withdraw them
-      // again, because any Change ends the pause that follows a restore.
+      // A backup from before the new key has grants that the key replacement had withdrawn, and that a thief may have made.
       if (this.isFromBeforeNewKey) {
         draft.withdraw(inForce(draft.state));
       }
@@ -244,7 +242,13 @@ export class Session {
       // holds a keyring that opens with the new root and contains keys that the thief knows.
       const key = draft.replacesKeys ? this.#root.key : this.#key;
       const change = await (newKey ? draft.sign(newKey, key) : draft.sign(key));
-      if (await this.#deliver(change, draft.deletesAccount)) {
+      const refusal = pauseRefusal(this.told.state, change, draft.grants.length > 0);
+      if (refusal) {
+        // Another device may have confirmed the grants since this one last looked.
+        if ((await this.#refresh()).state.paused) {
+          throw refusal;
+        }
+      } else if (await this.#deliver(change, draft.deletesAccount)) {
         if (draft.deletesAccount) {
           this.#state = NO_ACCOUNT;
           await this.#save("", draft.state.counter + 1);

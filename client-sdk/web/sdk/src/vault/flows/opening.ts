@@ -139,11 +139,12 @@ async function beginWith(root: RootFacts, calls: Calls, work: (session: Session)
 }
 
 /**
- * Withdraws again the grants that a restored backup has revived. If this device knows of none, it makes no Change. After a restore the
- * vault pauses sharing until the next Change, and another device may know of a withdrawal that this device never saw.
+ * Withdraws again the grants that a restored backup has revived. If the account accepts no Change now, the grants stay paused
+ * until the next Change withdraws them.
  */
 async function withdrawRevivedGrants(session: Session): Promise<void> {
-  if (!session.isReadOnly && broughtBack(session.state).length > 0) {
+  const { paused, canKeepPause } = session.told.state;
+  if (!session.isReadOnly && (!paused || canKeepPause) && broughtBack(session.state).length > 0) {
     await session.change(() => undefined);
   }
 }

@@ -9,6 +9,7 @@ import type { TransferOptions } from "../options.js";
 import type { VaultItem, WaitingUpload } from "../results.js";
 import { describedBy, itemOf } from "./listing.js";
 import { hashOfFile } from "./spool.js";
+import { storedFileName } from "./stored-file-name.js";
 import { finish, GivenCard, requireFreeQuota } from "./storing.js";
 import { type TransferFolder, TransferFolders } from "./transfer-folder.js";
 
@@ -54,7 +55,12 @@ export async function resume(session: Session, chosen: WaitingUpload, options: T
     const { name, type = put.card.type, file } = read(GivenCard, chosen.card, "card");
     const ciphertext = await wholeCiphertext(folder, put, options.signal);
     await requireFreeQuota(session, ciphertext.size);
-    const item = await finish(session, { ...put, card: { ...put.card, name, type, file } }, ciphertext, options);
+    const item = await finish(
+      session,
+      { ...put, card: { ...put.card, name, type, file: storedFileName(name, file) } },
+      ciphertext,
+      options,
+    );
     folder.forget();
     return item;
   } finally {

@@ -17,6 +17,7 @@ import type { AttributeId, VaultCard, VaultItem } from "../results.js";
 import { download, type ExpectedDownload } from "./download.js";
 import { itemOf, UNKNOWN_TYPE } from "./listing.js";
 import { hashOfFile, Spool } from "./spool.js";
+import { storedFileName } from "./stored-file-name.js";
 import { explainWrite } from "./transfer-folder.js";
 import { upload } from "./upload.js";
 
@@ -163,7 +164,7 @@ async function expect(
 /** @throws {FieldError} */
 export function cardOf(given: VaultCard, data: Blob): VaultItem["card"] {
   const { name, type = data.type || UNKNOWN_TYPE, file } = read(GivenCard, given, "card");
-  return { name, type, file };
+  return { name, type, file: storedFileName(name, file) };
 }
 
 export function blobOf(data: VaultData): Blob {

@@ -7,7 +7,7 @@ export async function warmUpVault(options: VaultOptions, isNew: boolean): Promis
   const { open, getIndex, read, upload, change, putSlot, getNotices, setAddresses } = Vault.method;
   const forSignUp = isNew ? [putSlot, getNotices, setAddresses] : [];
   sendPreflights(options.vault.address, [open, getIndex, read, upload, change, ...forSignUp], options);
-  if (isNew && options.publishHybridKey) {
+  if (isNew && options.publishHybridKey !== false) {
     await import("../formats/hybrid-jwe.js");
   }
 }

@@ -41,6 +41,8 @@ export interface VaultShare {
   readonly question: AnsweredQuestion | undefined;
   /** Whether it is for the reader's hybrid key. A quantum computer could open a version that has any share without it. */
   readonly isHybrid?: boolean;
+  /** In `shares.list`: whether the reader cannot read it until the user confirms it. See `isPaused` of the vault. */
+  readonly isPaused?: boolean;
   /** The grant as the user's key signed it. */
   readonly signedGrant: string;
 }

@@ -9,7 +9,7 @@ import { download, type ExpectedDownload } from "../flows/download.js";
 import { ItemKey, type Card, manifests } from "../formats/item.js";
 import { writeConsent } from "../formats/consent.js";
 import { ciphertextSize } from "../formats/content.js";
-import { drawId, type Hash, hashOf, isSameAccount, isSameUser } from "../formats/forms.js";
+import { drawId, type Hash, hashOf, isSameAccount } from "../formats/forms.js";
 import { type Grant, readings } from "../formats/grant.js";
 import { type Contact, type Keyring, readingKeysOf } from "../formats/keyring.js";
 import type { DownloadOptions } from "../options.js";
@@ -44,7 +44,10 @@ export class Shares {
 
   /** Everything that the user has shared, in force or not, newest first. */
   async list(): Promise<VaultShare[]> {
-    return (await openGiven(this.#session.state.given, await this.#session.openKeyring())).map(({ share }) => share);
+    const { state, told, calls } = this.#session;
+    return (await openGiven(state.given, await this.#session.openKeyring())).map(({ share }) =>
+      told.state.paused && !share.withdrawn && share.until.getTime() > calls.now ? { ...share, isPaused: true } : share,
+    );
   }
 
   /**
@@ -84,28 +87,49 @@ export class Shares {
     return opened.share;
   }
 
-  /** Ends grants, all or none. A reader keeps any copy that was read before. */
+  /**
+   * Ends the readers' access to the versions that these grants are for, all or none. It also withdraws a reader's other grants of the same
+   * version, even one that another device has just given. A reader keeps any copy that was read before.
+   */
   async withdraw(...grants: GrantId[]): Promise<void> {
-    const { state } = this.#session;
-    const meant = new Set(grants);
-    if (state.given.filter(({ grant }) => meant.has(grant.id)).length < meant.size) {
-      throw new VaultError("notFound", "the account has no such grant");
-    }
-    if (inForce(state).some(({ grant }) => meant.has(grant.id))) {
-      await this.#session.change((draft) => draft.withdraw(inForce(draft.state).filter(({ grant }) => meant.has(grant.id))));
+    const named = new Set((await this.#find(grants)).map(accessOf));
+    return this.#withdraw((grant) => grants.includes(grant.id) || (named.has(accessOf(grant)) && grant.until > this.#session.calls.now));
+  }
+
+  /** The same as {@link withdraw}. */
+  async endAccess(...grants: GrantId[]): Promise<void> {
+    return this.withdraw(...grants);
+  }
+
+  /** Ends just these grants. If a reader has another grant of the same version, they can still read it. */
+  async withdrawOnly(...grants: GrantId[]): Promise<void> {
+    await this.#find(grants);
+    return this.#withdraw(({ id }) => grants.includes(id));
+  }
+
+  /**
+   * Makes all paused shares readable again. Call it only after the user has reviewed {@link list}, and has withdrawn the shares that they
+   * no longer want. It does nothing unless this client has seen that sharing is paused.
+   */
+  async confirm(): Promise<void> {
+    if (this.#session.told.state.paused) {
+      await this.#session.change((draft) => void (draft.confirmsGrants = true));
     }
   }
 
-  /** Ends these grants, and every other grant of the same version for the same reader, also one that another device has just made. */
-  async endAccess(...grants: GrantId[]): Promise<void> {
+  /** Reads the newest state first, because another device may have just given or withdrawn a grant. */
+  async #find(ids: readonly GrantId[]): Promise<Grant[]> {
     await this.#session.refresh();
-    const meant = this.#session.state.given.map(({ grant }) => grant).filter(({ id }) => grants.includes(id));
-    if (meant.length < new Set(grants).size) {
+    const found = this.#session.state.given.map(({ grant }) => grant).filter(({ id }) => ids.includes(id));
+    if (found.length < new Set(ids).size) {
       throw new VaultError("notFound", "the account has no such grant");
     }
-    const isMeant = (grant: Grant): boolean => meant.some((one) => nameOf(one) === nameOf(grant) && isSameUser(one.reader, grant.reader));
+    return found;
+  }
+
+  async #withdraw(isMeant: (grant: Grant) => boolean): Promise<void> {
     await this.#session.change((draft) => {
-      const ending = inForce(draft.state).filter(({ grant }) => grant.until > draft.now && isMeant(grant));
+      const ending = inForce(draft.state).filter(({ grant }) => isMeant(grant));
       draft.isNeedless = ending.length === 0;
       draft.withdraw(ending);
     });
@@ -151,6 +175,11 @@ export class Shares {
     const data = await download(calls, { attribute: grant.attribute, version: grant.version, read }, accept, options);
     return { card, data };
   }
+}
+
+/** Two grants with the same text let the same reader read the same version. */
+function accessOf(grant: Grant): string {
+  return JSON.stringify([nameOf(grant), grant.reader.iss, grant.reader.sub]);
 }
 
 /** While the user read the consent, another device may have removed the contact, taken a new invitation, or replaced the account's keys. */

@@ -21,7 +21,7 @@ export class HybridKey {
     return slot !== undefined && isSameAccount(slot, this.#session.account) && slot.key === (await this.#ownKey());
   }
 
-  /** Replaces any other key. Tell the user first that their programs of version 1.4 or earlier will not show what is shared for it. */
+  /** Replaces any other key. A new account has one by default. */
   async publish(): Promise<void> {
     try {
       await this.#put(false);

@@ -1,3 +1,4 @@
+using Custodian.Client.Testing.Vault;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Tests.Commands.Vault.Opening;
@@ -5,6 +6,8 @@ namespace Custodian.Cli.Tests.Commands.Vault.Opening;
 /// <summary>The vault's operator restored a backup, or the vault has less than this device knew for another reason.</summary>
 public sealed class VaultAfterRestoreTests : CustodyVaultTests
 {
+    private MemoryAccount Account { get; set; } = null!;
+
     [Fact]
     public async Task AnyCommand_WithRestored_NamesWhatTheVaultNoLongerHas()
     {
@@ -38,35 +41,72 @@ public sealed class VaultAfterRestoreTests : CustodyVaultTests
 
     /// <summary>Perhaps another device has withdrawn the permission since the backup.</summary>
     [Fact]
-    public async Task Change_WhileNobodyCanReadSinceARestore_AsksAPersonAndStopsAScript()
+    public async Task ConfirmShares_AfterARestore_ShowsThemAndNeedsAgreement()
     {
-        await PutBirthAsync();
-        await _anna.MeetAsync(_bank);
-        using (VaultClient app = await VaultClient.OpenAsync(await RootAsync(), _vault.OptionsFor("anna")))
-        {
-            VaultConsent words = new("to open an account", "Example Bank", "It reads your date of birth.");
-            await app.ShareAsync(app.List()[0].Id, app.Contacts[0], words, TimeProvider.System.GetUtcNow().AddDays(30));
-        }
-
-        _vault.Script.IsPaused = true;
-
+        await ShareAndPauseAsync();
         (int status, _, string messages) = await _anna.SayAsync(["put", "-", "--name", "Address"], "1 New Road");
+        Assert.Equal(0, status);
+        Assert.Contains("custody vault confirm-shares", messages, StringComparison.Ordinal);
+        Assert.Contains("paused: once you confirm it, bank can read it", (await _anna.SayAsync(["list"])).Output, StringComparison.Ordinal);
 
-        Assert.Equal(8, status);
+        (status, _, messages) = await _anna.SayAsync(["confirm-shares"]);
+        Assert.Equal(1, status);
         Assert.Contains("bank: Date of birth", messages, StringComparison.Ordinal);
-        Assert.Equal(8, (await _anna.SayAsync(["contact", "rename", "bank", "My bank", "--restored"])).Status);
-        await _anna.DoAsync("put", "--name", "Address", "--text", "1 New Road", "--allow", "vault_restored");
+        Assert.Equal(1, (await _anna.SayAsync(["confirm-shares", "--agree", "yes"])).Status);
+        Assert.True(Account.IsPaused);
 
         using PseudoTerminal terminal = new();
         _anna.TerminalPath = terminal.Path;
-        Assert.Equal(8, (await _anna.SayAsync(["remove", "Address", "--yes", "--json"])).Status);
-        Task<(int Status, string Output, string Messages)> removing = _anna.SayAsync(["remove", "Address", "--yes"]);
-        await terminal.SeeAsync("to go on: ");
-        terminal.Type("anyway\n");
-        Assert.Equal(0, (await removing).Status);
+        Task<(int Status, string Output, string Messages)> confirming = _anna.SayAsync(["confirm-shares"]);
+        await terminal.SeeAsync("to agree: ");
+        terminal.Type("share\n");
+        Assert.Equal(0, (await confirming).Status);
+        Assert.False(Account.IsPaused);
+    }
 
-        // Nobody must agree to share what they are withdrawing.
-        Assert.Equal(0, (await _anna.SayAsync(["withdraw", "Date of birth", "--json"])).Status);
+    [Fact]
+    public async Task Change_AtAVaultThatCannotKeepThePause_IsRefusedUnlessItRevivesNothing()
+    {
+        await ShareAndPauseAsync();
+        _vault.Script.Open = honest =>
+            honest.Select(message =>
+            {
+                message.State?.CanKeepPause = false;
+                return message;
+            });
+
+        (int status, _, string messages) = await _anna.SayAsync(["contact", "rename", "bank", "My bank"]);
+
+        Assert.Equal(8, status);
+        Assert.Contains("too old to keep a pause", messages, StringComparison.Ordinal);
+        await _anna.DoAsync("withdraw", "Date of birth");
+        await _anna.DoAsync("contact", "rename", "bank", "My bank");
+    }
+
+    /// <summary>The backup can have exactly the state that a running app knows.</summary>
+    [Fact]
+    public async Task Change_OfAnAppThatHasNotSeenThePause_KeepsIt()
+    {
+        await ShareAndPauseAsync();
+        Account.IsPaused = false;
+        using VaultClient app = await VaultClient.OpenAsync(await RootAsync(), _vault.OptionsFor("anna"));
+        Account.IsPaused = true;
+
+        await app.ConfirmSharesAsync();
+        await app.RenameContactAsync(app.Contacts[0], "My bank");
+
+        Assert.True(app.Shares.Single().IsPaused);
+    }
+
+    private async Task ShareAndPauseAsync()
+    {
+        await PutBirthAsync();
+        await _anna.MeetAsync(_bank);
+        using VaultClient app = await VaultClient.OpenAsync(await RootAsync(), _vault.OptionsFor("anna"));
+        VaultConsent words = new("to open an account", "Example Bank", "It reads your date of birth.");
+        await app.ShareAsync(app.List()[0].Id, app.Contacts[0], words, TimeProvider.System.GetUtcNow().AddDays(30));
+        Account = _vault.Memory.Account(app.Session.Account);
+        Account.IsPaused = true;
     }
 
     private Task<byte[]> RootAsync() => File.ReadAllBytesAsync(_anna.Folder["root.key"]);

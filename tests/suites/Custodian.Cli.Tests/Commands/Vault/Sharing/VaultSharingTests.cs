@@ -109,6 +109,7 @@ public sealed class VaultSharingTests : CustodyVaultTests
     public async Task Share_HybridOnly_IsRefusedUntilTheReaderHasPublishedTheKey()
     {
         await AskForBirthAsync();
+        await _bank.DoAsync("hybrid-key", "--remove");
         string question = (await _anna.SayAsync([.. Share, "--json"])).Output;
         string[] share = [.. Share, "--hybrid-only", "--agree", JsonElement.Parse(question).GetProperty("agree").GetString()!];
         Assert.Equal(ExitCode.Conflict, (await _anna.SayAsync(share)).Status);
@@ -126,6 +127,7 @@ public sealed class VaultSharingTests : CustodyVaultTests
     public async Task Share_HybridAfterAClassicalShareOfThatVersion_PromisesNothing()
     {
         await AskForBirthAsync();
+        await _bank.DoAsync("hybrid-key", "--remove");
         await ShareBirthAsync();
         await _bank.DoAsync("hybrid-key", "--publish");
         string[] share = ["share", "Date of birth", "--with", "bank", "--for", "a loan", "--until", Days.NextMonth];
