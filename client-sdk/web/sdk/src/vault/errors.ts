@@ -38,6 +38,8 @@ export type VaultCause =
   | "uploadLimit"
   /** The vault shows other keys than a contact's invitation. The contact may have replaced them, so the user should ask for a new one. */
   | "contactKeysDiffer"
+  /** The vault has no account of this contact. They have deleted it, or their invitation was changed. */
+  | "contactGone"
   /** The browser has no room for the encrypted file. Uploads that wait take some. */
   | "deviceFull"
   /** The text has no link to a request, several, or one that is cut off, changed or too long. The user should copy it again. */

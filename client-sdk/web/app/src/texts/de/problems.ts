@@ -172,7 +172,7 @@ export const problems: typeof english.problems = {
   ],
   "vault.suspended": ["Der Betreiber hat Ihren Zugang gesperrt", "Nichts ist verloren. Bitte fragen Sie den Support."],
   "vault.notFound": ["Das ist nicht mehr da", "Vielleicht wurde es auf einem anderen Gerät gelöscht."],
-  "vault.grantEnded": ["Das wird nicht mehr geteilt", "Die Freigabe wurde beendet oder ist abgelaufen."],
+  "vault.grantEnded": ["Das wird nicht mehr geteilt", "Die Freigabe wurde beendet, ist angehalten oder ist abgelaufen."],
   "vault.tooLarge": ["Das ist zu groß", "Wählen Sie etwas Kleineres."],
   "vault.contended": ["Ein anderes Gerät ändert gerade Ihren Tresor", "Warten Sie kurz und versuchen Sie es erneut."],
   "vault.replaced": [
@@ -194,6 +194,10 @@ export const problems: typeof english.problems = {
   "vault.contactKeysDiffer": [
     "Der Link dieses Kontakts ist veraltet",
     "Bitten Sie um einen neuen Link und fügen Sie ihn unter „Kontakte“ hinzu.",
+  ],
+  "vault.contactGone": [
+    "Den Tresor dieses Kontakts gibt es nicht mehr",
+    "Die Person hat ihn wohl gelöscht. Hat sie einen neuen, bitten Sie um den Link.",
   ],
   "vault.noHybridKey": [
     "Für diesen Empfänger gibt es keine quantensichere Verschlüsselung mehr",

@@ -115,7 +115,7 @@ export const problems: Record<ProblemKind, Pair> = {
   "vault.accountGone": ["Your vault was deleted", "If you did not do that, tell support at once. They may have restored an old backup."],
   "vault.suspended": ["The operator has suspended your vault", "Nothing is lost. Please ask support."],
   "vault.notFound": ["That is no longer there", "It may have been deleted on another device."],
-  "vault.grantEnded": ["This is no longer shared", "Its owner has stopped sharing it, or its time is over."],
+  "vault.grantEnded": ["This is no longer shared", "Its owner has stopped sharing it, their sharing is paused, or its time is over."],
   "vault.tooLarge": ["That is too large", "Choose something smaller."],
   "vault.contended": ["Another device is changing your vault", "Wait a moment, and try again."],
   "vault.replaced": ["Your vault was reset", "Another vault has taken its place. Lock and unlock to bring yours back."],
@@ -126,6 +126,10 @@ export const problems: Record<ProblemKind, Pair> = {
   "vault.uploadLimit": ["You have uploaded a lot lately", "Try again tomorrow, or with a smaller file. Deleting items does not help."],
   "vault.contentTooLarge": ["That file is too large", "Your vault takes only smaller files."],
   "vault.contactKeysDiffer": ["This contact's link is out of date", "Ask them for a new link, and add it under Contacts."],
+  "vault.contactGone": [
+    "This contact's vault no longer exists",
+    "They have probably deleted it. If they have a new one, ask for its link.",
+  ],
   "vault.noHybridKey": [
     "Quantum-safe encryption is no longer available for this reader",
     "Nothing is shared yet. They may have turned it off, or the vault may be hiding their key. If in doubt, ask them first.",
