@@ -33,6 +33,7 @@ export type { Contacts } from "../vault/sharing/contacts.js";
 export type { Requests } from "../vault/sharing/requests.js";
 export type * from "../vault/sharing/results.js";
 export type { SharedReadOptions, Shares } from "../vault/sharing/shares.js";
+export type { ContactStanding } from "../vault/sharing/standing.js";
 export { findSlots } from "../vault/slots/finding.js";
 export type { HybridKey } from "../vault/slots/hybrid-key.js";
 export type * from "../vault/slots/results.js";

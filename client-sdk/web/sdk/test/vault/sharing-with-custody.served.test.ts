@@ -9,7 +9,7 @@ import { VAULT } from "../harness/line.js";
 import { custody, realm, User } from "../harness/user.js";
 import { openWithHpke } from "./hpke.js";
 import { opened } from "./opened.js";
-import { keyringOf, partsOf, record, sharedText, tomorrow, WORDS } from "./people.js";
+import { keyringOf, meet, partsOf, record, sharedText, tomorrow, WORDS } from "./people.js";
 
 async function commandUser() {
   const home = await new User().home();
@@ -39,6 +39,18 @@ test("Share_BetweenTheBrowserAndTheCommand_EachReadsTheOthersGrantAndAsk", async
   expect(await vault.shares.sharedWithMe()).toMatchObject([{ consent: { purpose: WORDS.purpose } }]);
   expect(agreedNameOf((await vault.shares.sharedWithMe())[0]!.consent.text)).toBe("Note");
   expect(await vault.asks.list()).toMatchObject([{ from: toBen, kind: "passport", consent: { purpose: "a trip" } }]);
+});
+
+test("OwnNumber_AmongTheAsksOfAnAccount_IsSkippedByTheCommand", async () => {
+  const [anna, ben] = await Promise.all([opened(), opened()]);
+  const home = await anna.user.home();
+  await writeFile(join(home, "root.key"), anna.root);
+  const [, toAnna] = await Promise.all([anna.vault.contacts.introduce(await meet(anna, "Ben", ben)), meet(ben, "Anna", anna)]);
+  await ben.vault.asks.ask(toAnna, "passport", WORDS);
+
+  const asks = await custody(home, ["vault", "asks", "--vault", join(realm.folder, "vault.json"), "--root", "root.key"]);
+
+  expect(asks).toContain(WORDS.purpose);
 });
 
 test("HybridShare_BetweenTheBrowserAndTheCommand_IsReadByTheOtherAndByAnotherLibrary", async () => {

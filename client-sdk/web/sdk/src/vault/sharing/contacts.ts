@@ -1,3 +1,5 @@
+import { toBase64Url } from "../../base/base64.js";
+import { mapInBatches } from "../../base/batches.js";
 import { bytesOf } from "../../base/bytes.js";
 import { FieldError, read } from "../../base/json.js";
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
@@ -9,10 +11,10 @@ import { isFailure, VaultError } from "../errors.js";
 import { dismissals, MOST_DISMISSED } from "../formats/ask.js";
 import { CardText } from "../formats/item.js";
 import { isSameAccount, isSameUser, userOf } from "../formats/forms.js";
-import { drawNumber, introductions, readNumber } from "../formats/introduction.js";
+import { drawNumber, introductions, ownNumbers, readNumber } from "../formats/introduction.js";
 import { decodeFile, findInvitation, type Invitation, linkOf } from "../formats/invitation.js";
 import { sealPadded } from "../formats/jose.js";
-import { checkKeys, type Contact, withoutFormerKeys } from "../formats/keyring.js";
+import { checkKeys, type Contact, type Keyring, withoutFormerKeys, withOwn } from "../formats/keyring.js";
 import { publicOf, thumbprintOf } from "../formats/keys.js";
 import {
   contactOf,
@@ -27,7 +29,9 @@ import {
   withKeys,
 } from "./contact-rules.js";
 import { type ContactKeys, readingKeyOf } from "./reading-key.js";
-import { openAsks, type OpenedIntroduction, openGrants, openIntroductions } from "./received.js";
+import { openAsks, type OpenedIntroduction, openGrants, openIntroductions, openOwnNumbers } from "./received.js";
+import type { SharedItem } from "./results.js";
+import { type ContactStanding, hasAnswered } from "./standing.js";
 import type { VaultContact } from "../results.js";
 
 /** Each false introduction is one guess at a number. */
@@ -89,19 +93,51 @@ export class Contacts {
 
   /**
    * Sends the user's invitation to a contact through the vault, so that the contact needs no link in return.
+   * @param withNumber Draws a number even if the contact has introduced themselves, because they may have removed the user since.
    * @returns 8 digits. The user tells them to the contact by another way than the vault; see {@link invitationOf}. Undefined if the contact
    * has introduced themselves, and so needs none.
    */
-  async introduce(contact: VaultContact): Promise<string | undefined> {
+  async introduce(contact: VaultContact, { withNumber = false } = {}): Promise<string | undefined> {
     const { calls, account } = this.#session;
     const keyring = await this.#session.openKeyring();
     const known = knownContact(keyring, contact);
-    const number = (await openIntroductions(this.#session, keyring)).some((one) => isFrom(known, one)) ? undefined : drawNumber();
+    const hasIntroduced = (await openIntroductions(this.#session, keyring)).some((one) => isFrom(known, one));
+    const number = withNumber || !hasIntroduced ? drawNumber() : undefined;
     const signing = publicOf(keyring.signing);
     const jws = await introductions.sign({ v: 1, ...account, signing, to: userOf(known), number }, keyring.signing);
     const ask = await sealPadded("ask", bytesOf(jws), await readingKeyOf(this.#session, known, await keysOf(calls, known)));
     await calls.unary(Vault.method.ask, { ...userOf(known), ask });
+    if (number) {
+      // After a crash here, no device shows the number, and the user adds the link again.
+      const copy = await withOwn(keyring, (own) => ownNumbers.seal({ v: 1, to: userOf(known), number }, own));
+      await calls.unary(Vault.method.ask, { ...userOf(account), ask: copy });
+    }
     return number;
+  }
+
+  /** Ends `waiting` in the contact's {@link standings}, on all devices. That is for a contact whose program answers no introduction. */
+  async forgetNumber({ issuer, subject }: VaultContact): Promise<void> {
+    await this.#session.refresh();
+    const copies = await openOwnNumbers(this.#session, await this.#session.openKeyring());
+    await this.#dismiss(copies.filter(({ to }) => isSameUser(to, { iss: issuer, sub: subject })));
+  }
+
+  /** Asks the vault for each contact's keys, and for what they have sent. */
+  async standings(): Promise<ContactStanding[]> {
+    const session = this.#session;
+    await session.refresh();
+    const keyring = await session.openKeyring();
+    const [signsOf, copies] = [await this.#signs(keyring, keyring.contacts), await openOwnNumbers(session, keyring)];
+    return mapInBatches(keyring.contacts, async (known) => {
+      const { arrivals, grants } = signsOf(known);
+      const copy = copies.findLast(({ to }) => isSameUser(to, known));
+      return {
+        contact: contactOf(known),
+        account: await keysOf(session.calls, known).then(() => "same" as const, accountAfter),
+        isKnown: arrivals.length + grants.length > 0,
+        waiting: copy && !hasAnswered(copy.since, arrivals, grants) ? { number: copy.number, since: copy.since } : undefined,
+      };
+    });
   }
 
   /** The ids of the introductions that wait for their number, as of the last `refresh`. Anybody can send one. */
@@ -177,22 +213,36 @@ export class Contacts {
   async isKnownTo(contact: VaultContact): Promise<boolean> {
     const keyring = await this.#session.openKeyring();
     const known = knownContact(keyring, contact);
+    const { arrivals, grants } = (await this.#signs(keyring, [known]))(known);
+    return arrivals.length + grants.length > 0;
+  }
+
+  /** Gives for each of these contacts their grants, and the times at which their introductions and asks arrived. */
+  async #signs(keyring: Keyring, contacts: Contact[]): Promise<(known: Contact) => { arrivals: number[]; grants: SharedItem[] }> {
+    const session = this.#session;
     // Their device encrypts for the newest reading key only after it has checked that key against the invitation.
-    const narrowed = { ...withoutFormerKeys(keyring), contacts: [known] };
-    return (
-      (await openIntroductions(this.#session, keyring)).some((one) => isFrom(known, one)) ||
-      (await openAsks(this.#session, narrowed)).length > 0 ||
-      (await openGrants(this.#session, narrowed)).items.length > 0
-    );
+    const narrowed = { ...withoutFormerKeys(keyring), contacts };
+    const times = new Map(session.told.asks.map(({ askId, timeMs }) => [toBase64Url(askId), Number(timeMs)]));
+    const [introduced, asks] = await Promise.all([openIntroductions(session, keyring), openAsks(session, narrowed)]);
+    const { items } = await openGrants(session, narrowed);
+    return (known) => {
+      const isThem = ({ issuer, subject }: VaultContact): boolean => isSameUser(known, { iss: issuer, sub: subject });
+      const sent = [...introduced.filter((one) => isFrom(known, one)), ...asks.filter(({ from }) => isThem(from))];
+      return { arrivals: sent.map(({ id }) => times.get(id) ?? 0), grants: items.filter(({ owner }) => isThem(owner)) };
+    };
   }
 
   async #dismissIntroductions({ issuer, subject }: VaultContact): Promise<void> {
+    const all = await openIntroductions(this.#session, await this.#session.openKeyring());
+    await this.#dismiss(all.filter(({ from }) => isSameUser(from, { iss: issuer, sub: subject })));
+  }
+
+  async #dismiss(opened: readonly { id: string }[]): Promise<void> {
     const { calls, account } = this.#session;
-    const keyring = await this.#session.openKeyring();
-    const theirs = (await openIntroductions(this.#session, keyring)).filter(({ from }) => isSameUser(from, { iss: issuer, sub: subject }));
-    if (theirs.length > 0) {
-      const asks = theirs.slice(0, MOST_DISMISSED).map(({ id }) => ({ id }));
-      await calls.unary(Vault.method.dismiss, { dismissal: await dismissals.sign({ v: 1, ...account, asks }, keyring.signing) });
+    if (opened.length > 0) {
+      const asks = opened.slice(0, MOST_DISMISSED).map(({ id }) => ({ id }));
+      const { signing } = await this.#session.openKeyring();
+      await calls.unary(Vault.method.dismiss, { dismissal: await dismissals.sign({ v: 1, ...account, asks }, signing) });
       await this.#session.refresh();
     }
   }
@@ -223,7 +273,9 @@ export async function keysOf(calls: Calls, contact: Contact): Promise<ContactKey
     return { ...(await checkKeys(keys, contact)), hybridSlot: hybridKey };
   } catch (thrown) {
     if (isFailure(thrown, "notFound")) {
-      throw new VaultError("notFound", "the vault has no such account: the contact has deleted it, or the invitation was changed");
+      throw new VaultError("notFound", "the vault has no such account: the contact has deleted it, or the invitation was changed", {
+        cause: "contactGone",
+      });
     }
     if (thrown instanceof FieldError) {
       const advice = "they may have replaced their keys, so ask them for a new invitation";
@@ -233,6 +285,13 @@ export async function keysOf(calls: Calls, contact: Contact): Promise<ContactKey
     }
     throw thrown;
   }
+}
+
+function accountAfter(thrown: unknown): ContactStanding["account"] {
+  if (thrown instanceof VaultError && (thrown.cause === "contactGone" || thrown.cause === "contactKeysDiffer")) {
+    return thrown.cause === "contactGone" ? "gone" : "newKeys";
+  }
+  throw thrown;
 }
 
 function isFrom(contact: Contact, { from }: OpenedIntroduction): boolean {

@@ -6,13 +6,13 @@ import type { Session } from "../account/session.js";
 import { openAsReader } from "../formats/answer.js";
 import { asks } from "../formats/ask.js";
 import { readConsent } from "../formats/consent.js";
-import { type Account, type Hash, hashOf, isSameAccount, moment } from "../formats/forms.js";
+import { type Account, type Hash, hashOf, isSameAccount, moment, type User } from "../formats/forms.js";
 import { type Grant, grants } from "../formats/grant.js";
 import { isHybrid } from "../formats/hybrid-key.js";
-import { type Introduction, introductions } from "../formats/introduction.js";
+import { type Introduction, introductions, ownNumbers } from "../formats/introduction.js";
 import type { Invitation } from "../formats/invitation.js";
 import { openPadded, orNothing } from "../formats/jose.js";
-import { type Contact, type Keyring, readingKeysOf, withoutFormerKeys } from "../formats/keyring.js";
+import { type Contact, type Keyring, readingKeysOf, withoutFormerKeys, withOwn } from "../formats/keyring.js";
 import { thumbprintOf } from "../formats/keys.js";
 import { contactOf, describeContact, findContact, presentKey } from "./contact-rules.js";
 import type { ReceivedShares, SharedItem, VaultAsk } from "./results.js";
@@ -60,6 +60,18 @@ export interface OpenedIntroduction extends Pick<Introduction, "number"> {
 export async function openIntroductions({ told, account }: Session, keyring: Keyring): Promise<OpenedIntroduction[]> {
   const opened = await mapInBatches(told.asks, (received) => orNothing(openIntroduction(received, account, withoutFormerKeys(keyring))));
   return opened.filter((introduction) => introduction !== undefined);
+}
+
+/** The numbers that the user's devices have sent, oldest first. */
+export async function openOwnNumbers(
+  { told }: Session,
+  keyring: Keyring,
+): Promise<{ id: string; to: User; number: string; since: Date }[]> {
+  const opened = await mapInBatches(told.asks, async ({ askId, ask, timeMs }) => {
+    const copy = await orNothing(withOwn(keyring, (own) => ownNumbers.open(ask, own)));
+    return copy && askId.length === ASK_ID_LENGTH ? [{ ...copy, id: toBase64Url(askId), since: moment(Number(timeMs)) }] : [];
+  });
+  return opened.flat();
 }
 
 /**
