@@ -19,6 +19,7 @@ export interface Item {
   readonly older: readonly VaultItem[];
   /** The version of each share that has not ended. */
   readonly sharedVersions: readonly number[];
+  readonly isPaused: boolean;
 }
 
 /** The person's facts and files. */
@@ -53,7 +54,7 @@ export class Items {
     const older = this.session.vault.listOldVersions().filter((item) => item.id === id);
     const sharedVersions = shares.filter(({ attribute }) => attribute === id).map(({ version }) => version);
     older.sort((one, other) => other.version - one.version);
-    return newest ? { newest, isInTrash: trashed !== undefined, older, sharedVersions } : null;
+    return newest ? { newest, isInTrash: trashed !== undefined, older, sharedVersions, isPaused: this.session.vault.isPaused } : null;
   }
 
   /** How many of these items somebody can read. It asks the vault, because another device may have shared one. */

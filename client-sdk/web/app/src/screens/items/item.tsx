@@ -92,7 +92,8 @@ function Details(props: DetailsProps): ReactNode {
       {isInTrash && <Notice>{ofTrash.isHere}</Notice>}
       {sharedVersions.length > 0 && (
         <Notice>
-          {sharedVersions.every((shared) => shared === version) ? t.shared : t.sharedOld} <a href="#/shared">{t.seeShares}</a>
+          {sharedVersions.every((shared) => shared === version) ? t.shared : t.sharedOld} {item.isPaused && t.paused}{" "}
+          <a href="#/shared">{t.seeShares}</a>
         </Notice>
       )}
       <div>

@@ -16,7 +16,7 @@ import { Row, Rows, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
 import { IsReadOnly } from "./labels.js";
 
-export function Versions({ newest, isInTrash, older, sharedVersions }: Item): ReactNode {
+export function Versions({ newest, isInTrash, older, sharedVersions, isPaused }: Item): ReactNode {
   const { id, name } = newest;
   const ofFolders = useTexts().folders;
   const { run, isRunning, problem } = useAction();
@@ -45,7 +45,7 @@ export function Versions({ newest, isInTrash, older, sharedVersions }: Item): Re
               const { version, changed, size } = item;
               return (
                 <Row key={version} title={t.version(version)} detail={`${formats.size(size)} · ${formats.dateAndTime(changed)}`}>
-                  {sharedVersions.includes(version) && <Badge tone="info">{t.shared}</Badge>}
+                  {sharedVersions.includes(version) && <Badge tone="info">{isPaused ? t.paused : t.shared}</Badge>}
                   <div>
                     <IconButton icon={Eye} label={t.show(version)} onPress={() => setShown(item)} />
                     <IconButton

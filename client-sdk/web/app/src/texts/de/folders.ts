@@ -65,6 +65,7 @@ export const trash: typeof english.trash = {
   emptyIt: "Papierkorb leeren",
   forGood: "Endgültig löschen",
   forGoodTitle: (count) => `${items(count)} endgültig löschen?`,
-  forGoodEffect: "Auch frühere Versionen werden gelöscht. Niemand kann sie zurückholen.",
+  forGoodEffect:
+    "Auch frühere Versionen werden gelöscht. Niemand kann sie zurückholen. Für Geteiltes zeigen „Geteilt“ und „Verlauf“ dann nur noch den Namen aus Ihrer Einwilligung.",
   deleted: "Endgültig gelöscht",
 };

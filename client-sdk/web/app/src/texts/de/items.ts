@@ -89,10 +89,11 @@ export const item: typeof english.item = {
   delete: "Löschen",
   shared: "Sie teilen diesen Eintrag.",
   sharedOld: "Sie teilen eine frühere Version. Eine neue Version wird nicht von selbst geteilt.",
+  paused: "Das Teilen ist angehalten, daher kann ihn gerade niemand lesen.",
   seeShares: "Freigaben ansehen",
   deleteIt: "Endgültig löschen?",
   withVersions: (count: number) => (count > 1 ? `Alle ${count} Versionen werden gelöscht. ` : "") + "Niemand kann es zurückholen.",
-  endsShares: "Auch die Freigaben dafür enden.",
+  endsShares: "Auch die Freigaben dafür enden. „Geteilt“ und „Verlauf“ zeigen nur noch den Namen aus Ihrer Einwilligung.",
   deleted: "Gelöscht",
 };
 
@@ -100,11 +101,13 @@ export const versions: typeof english.versions = {
   title: "Frühere Versionen",
   version: (number: number) => `Version ${number}`,
   shared: "Geteilt",
+  paused: "Angehalten",
   show: (number: number) => `Version ${number} zeigen`,
   download: (number: number) => `Version ${number} herunterladen`,
   deleteOne: (number: number) => `Version ${number} löschen`,
   deleteAll: "Alle früheren Versionen löschen",
-  forGood: "Die neueste Version bleibt. Eine gelöschte kann niemand zurückholen.",
+  forGood:
+    "Die neueste Version bleibt. Eine gelöschte kann niemand zurückholen. Für Geteiltes zeigen „Geteilt“ und „Verlauf“ dann nur noch den Namen aus Ihrer Einwilligung.",
   endsShares: "Mit einer Version enden auch ihre Freigaben.",
   delete: "Löschen",
   deleted: "Gelöscht",

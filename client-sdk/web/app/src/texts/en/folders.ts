@@ -63,6 +63,7 @@ export const trash = {
   emptyIt: "Empty the trash",
   forGood: "Delete for good",
   forGoodTitle: (count: number) => `Delete ${items(count)} for good?`,
-  forGoodEffect: "Earlier versions are deleted too. Nobody can bring them back.",
+  forGoodEffect:
+    "Earlier versions are deleted too. Nobody can bring them back. For anything that you have shared, Shared and Activity then keep only the name in your consent.",
   deleted: "Deleted for good",
 };

@@ -90,10 +90,11 @@ export const item = {
   delete: "Delete",
   shared: "You share this.",
   sharedOld: "You share an earlier version of this. A new version is not shared by itself.",
+  paused: "Sharing is paused, so nobody can read it right now.",
   seeShares: "See with whom",
   deleteIt: "Delete this for good?",
   withVersions: (count: number) => (count > 1 ? `All ${count} versions are deleted. ` : "") + "Nobody can bring it back.",
-  endsShares: "Those with whom you share it can no longer read it.",
+  endsShares: "Those with whom you share it can no longer read it. Shared and Activity keep only the name in your consent.",
   deleted: "Deleted",
 };
 
@@ -101,11 +102,13 @@ export const versions = {
   title: "Earlier versions",
   version: (number: number) => `Version ${number}`,
   shared: "Shared",
+  paused: "Paused",
   show: (number: number) => `Show version ${number}`,
   download: (number: number) => `Download version ${number}`,
   deleteOne: (number: number) => `Delete version ${number}`,
   deleteAll: "Delete all earlier versions",
-  forGood: "The newest version stays. Nobody can bring a deleted one back.",
+  forGood:
+    "The newest version stays. Nobody can bring a deleted one back. For anything that you have shared, Shared and Activity then keep only the name in your consent.",
   endsShares: "Those with whom you share a deleted version can no longer read it.",
   delete: "Delete",
   deleted: "Deleted",
