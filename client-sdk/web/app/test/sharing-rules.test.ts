@@ -1,7 +1,11 @@
 import { expect, test } from "vitest";
+import { hasAnswered } from "../../sdk/src/vault/sharing/standing.js";
+import { namesOf } from "../src/engine/activity/names.js";
 import { agreedNameOf } from "../src/engine/sharing/agreed-name.js";
 import { entriesOf } from "../src/engine/sharing/entries.js";
 import { objectionToLink, objectionToName } from "../src/engine/sharing/naming.js";
+import { agreedItemOf, readersAmong } from "../src/engine/sharing/record.js";
+import { outlookOf } from "../src/parts/sharing/outlook.js";
 import { endAfter, endOfDay } from "../src/parts/sharing/period.js";
 import { loadCatalogue } from "../src/texts/catalogues.js";
 import { type Language, LANGUAGES } from "../src/texts/languages.js";
@@ -38,17 +42,17 @@ test("Entries_OfAnswersAndEndedShares_GroupOnlyWhatBeganAndEndsTogether", () => 
     share("third", { question, attribute: "gone", withdrawn: new Date(3) }),
     share("second", { question }),
     share("first", { question }),
-    share("late", { until: new Date(4), withdrawn: new Date(5) }),
+    share("late", { reader: contact("Cleo", "cleo"), until: new Date(4), withdrawn: new Date(5) }),
     share("just", { until: new Date(5) }),
   ];
 
   const entries = entriesOf(shares, [item(2)], [item(1)], new Date(5));
 
   expect(entries).toMatchObject([
-    { reader: "bank.example", state: "running", items: [{ name: "Name 2", isOld: false }] },
+    { reader: { name: "Ben Müller (bank.example)" }, state: "running", items: [{ name: "Name 2", isOld: false }] },
     { state: "stopped", end: new Date(3), items: [{ name: undefined, isOld: false }] },
     { state: "running", items: [{ share: "first", name: "Name 1", isOld: true }, { share: "second" }] },
-    { reader: "Ben Müller", state: "over", end: new Date(4) },
+    { reader: { name: "Cleo" }, state: "over", end: new Date(4) },
     { state: "over" },
   ]);
 });
@@ -64,6 +68,75 @@ test("Entries_WithAVersionThatWasEverSharedClassically_AreNotCalledHybrid", () =
   ].map((rest): any => ({ attribute: "a", version: 1, reader: BEN, isHybrid: true, until: new Date(9), ...rest }));
 
   expect(entriesOf(shares, [], [], new Date(5)).map(({ encryption }) => encryption)).toEqual(["hybrid", "mixed", "mixed", "classical"]);
+});
+
+test("Readers_ThatWereRemoved_KeepTheirDomainOrGetANumberBesideTheirController", () => {
+  const share = (subject: string, controller: string, question?: object): any => ({
+    reader: contact("", subject),
+    consent: { controller },
+    question,
+  });
+  const shares = [
+    share("bank", "My bank"),
+    share("ben", "Tax office"),
+    share("cleo", "Ben"),
+    share("bank", "Ben", { domain: "bank.example" }),
+    share("ben", "Ben"),
+  ];
+
+  expect(shares.map(readersAmong(shares))).toEqual([
+    { name: "bank.example", isBusiness: true },
+    { number: 1, controller: "Tax office" },
+    { number: 2, controller: "Ben" },
+    { name: "bank.example", isBusiness: true },
+    { number: 1, controller: "Ben" },
+  ]);
+});
+
+test("AgreedItem_OfAnAnswerToABusiness_IsItsKindWhateverTheBusinessWrote", () => {
+  const consent = { text: "Ben will be able to read “Shopping list” until the end of May" };
+
+  expect([{ consent, question: { kind: "passport" } }, { consent }, {}].map((share: any) => agreedItemOf(share))).toEqual([
+    { kind: "passport" },
+    { name: "Shopping list" },
+    undefined,
+  ]);
+});
+
+test("OwnReading_OfAnIdThatTwoOwnersShare_NamesNeither", () => {
+  const reading: any = { isOwnReading: true, attribute: "a", version: 1 };
+  const from = (owner: object, version = 1): any => ({ owner, attribute: "a", version, consent: { text: "" } });
+
+  expect(namesOf([reading], [], [from(DOUBTED, 2), from(BEN), from(BEN)]).get(reading)).toEqual({ other: { name: BEN.name } });
+  expect(namesOf([reading], [], [from(DOUBTED), from(BEN)]).get(reading)).toEqual({});
+});
+
+test("Number_BesideSignsFromBeforeIt_IsAnsweredOnlyByAGrantInForce", () => {
+  const grant = (from: number, isWithdrawn: boolean) => [{ from: new Date(from), isWithdrawn }];
+  const since = new Date(5);
+
+  expect([hasAnswered(since, [4], grant(4, true)), hasAnswered(since, [], [])]).toEqual([false, false]);
+  expect([hasAnswered(since, [4, 6], []), hasAnswered(since, [], grant(4, false)), hasAnswered(since, [], grant(6, true))]).toEqual([
+    true,
+    true,
+    true,
+  ]);
+});
+
+const WAITING = { waiting: { since: new Date(5) } };
+
+test.each([
+  ["running", {}, {}],
+  ["unchecked", {}, undefined],
+  ["paused", { isPaused: true, isAnswer: true }, {}],
+  ["gone", { isAnswer: true, readings: [new Date(6)] }, { account: "gone" }],
+  ["unasked", {}, { takesOnlyAnswers: true }],
+  ["running", { isAnswer: true }, { takesOnlyAnswers: true, ...WAITING }],
+  ["running", { readings: [new Date(4)] }, { takesOnlyAnswers: true }],
+  ["waiting", { readings: [new Date(4)] }, WAITING],
+  ["running", { readings: [new Date(6)] }, WAITING],
+])("Outlook_OfARunningShare_PromisesOnlyWhatIsKnown: %s, %j, %j", (expected, share, reader: any) => {
+  expect(outlookOf({ isPaused: false, isAnswer: false, readings: [], ...share }, reader && { account: "same", ...reader })).toBe(expected);
 });
 
 test("Period_OfDaysOrToADay_EndsAtLocalMidnight", () => {

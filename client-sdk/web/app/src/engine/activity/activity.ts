@@ -4,6 +4,7 @@ import { type Problem, ProblemError, problemOf } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
 import { filingOf } from "../items/filing.js";
 import { entriesOf, type Entry, withSheets } from "./entries.js";
+import { namesOf } from "./names.js";
 
 export interface ActivityView {
   readonly entries: readonly Entry[];
@@ -47,12 +48,14 @@ export class Activity {
     const hasVouched = (id: string): boolean =>
       ofSheets !== undefined &&
       (ofSheets.signedBy.includes(id) || (ofSheets.events.length === 0 && ofSheets.nodes.get(id)?.condition === "answered"));
-    const domains = (await vault.shares.list()).flatMap(({ id, question }) => (question ? [[id, question.domain] as const] : []));
     const events = await filingOf(this.session).withOwnNames(ofVault?.events ?? []);
+    const hasRead = events.some(({ isOwnReading }) => isOwnReading);
+    const received = hasRead ? await orNothing(vault.shares.sharedWithMe()) : [];
+    const names = namesOf(events, await vault.shares.list(), received ?? []);
     const { nodes, participants } = client?.custodians ?? { nodes: [], participants: [] };
     const operatorsThatAre = (...conditions: (NodeCondition | undefined)[]): string[] =>
       nodes.filter(({ id }) => conditions.includes(ofKey?.nodes.get(id)?.condition)).map(({ operator }) => operator);
-    const entries = entriesOf(ofKey?.events ?? [], events, new Map(domains), key.level === "service", !ofVault?.isCutOff);
+    const entries = entriesOf(ofKey?.events ?? [], events, names, key.level === "service", !ofVault?.isCutOff);
     return {
       entries: withSheets(entries, ofSheets?.events ?? [], this.labels),
       sheets: keepers && { all: keepers.length, isSigned: keepers.every(({ id }) => hasVouched(id)) },

@@ -2,6 +2,7 @@
 import type { HistoryEvent, HistoryEventKind } from "@custodian/client/custody";
 import type { SheetEvent, SheetEventKind } from "@custodian/client/sheets";
 import type { OperatorAct, VaultEvent, VaultHistoryEvent } from "@custodian/client/vault";
+import type { Names } from "./names.js";
 
 /** These change nothing that a person could notice. */
 const UNTOLD = ["stored", "removed", "resealed"] as const;
@@ -27,13 +28,11 @@ export type EntryKind =
   | `sheet.${SheetEventKind | "opened" | "read"}`
   | `service.${(typeof OF_SERVICE)[number]}`;
 
-export interface Entry {
+export interface Entry extends Names {
   readonly time: Date;
   readonly kind: EntryKind;
   /** The item's name, if the vault still has it. */
   readonly item?: string;
-  /** The contact or business on the other side. */
-  readonly other?: string;
   /** The number of the recovery sheet, if the servers still know it. */
   readonly sheet?: number;
   readonly label?: string | undefined;
@@ -58,13 +57,12 @@ export function withSheets(entries: readonly Entry[], events: readonly SheetEven
 
 /**
  * The newest first.
- * @param domains The business of each grant that answers a request.
  * @param isVaultWhole Whether the vault's history reaches back to its first event.
  */
 export function entriesOf(
   key: readonly HistoryEvent[],
   vault: readonly VaultHistoryEvent[],
-  domains: ReadonlyMap<string, string>,
+  names: ReadonlyMap<VaultHistoryEvent, Names>,
   isOfService = false,
   isVaultWhole = false,
 ): Entry[] {
@@ -73,7 +71,7 @@ export function entriesOf(
   return [
     ...key.flatMap((event) => ofKey(event, kindOf(event, key, deviceOf(event, firstOwn)), deviceOf(event, firstOwn), isOfService)),
     ...withoutWrapping(vault).flatMap((event): Entry[] =>
-      event === creation ? [{ time: event.time, kind: "vault.created" }] : ofVault(event, domains),
+      event === creation ? [{ time: event.time, kind: "vault.created" }] : ofVault(event, names.get(event)),
     ),
   ].sort((a, b) => b.time.getTime() - a.time.getTime());
 }
@@ -129,8 +127,8 @@ function ofKey(
 }
 
 function ofVault(
-  { time, event, attribute, item, version, other, grants, slot, sheet, operatorAct, isOwnReading }: VaultHistoryEvent,
-  domains: ReadonlyMap<string, string>,
+  { time, event, attribute, item, version, slot, sheet, operatorAct, isOwnReading }: VaultHistoryEvent,
+  names: Names | undefined,
 ): Entry[] {
   if (operatorAct) {
     return [{ time, kind: `operator.${operatorAct}` }];
@@ -142,7 +140,6 @@ function ofVault(
   if (event === "keyringChanged") {
     return slot ? [{ time, kind: "vault.passkey", item: slot.name }] : [];
   }
-  const domain = grants.map((grant) => domains.get(grant)).find(Boolean);
   const kind = isOwnReading ? "vault.readByMe" : (`vault.${event}` as const);
-  return [{ time, kind, item: item?.card.name || undefined, other: domain ?? (other?.name || undefined), isNewVersion: version > 1 }];
+  return [{ time, kind, item: item?.card.name || undefined, ...names, isNewVersion: version > 1 }];
 }

@@ -1,10 +1,13 @@
-import { FieldError, type VaultContact, VaultError } from "@custodian/client/vault";
+import { type ContactStanding, FieldError, type VaultContact, VaultError } from "@custodian/client/vault";
 import type { Session } from "../account/session.js";
 import { accountOf, type Contact, type ContactObjection, objectionToLink, objectionToName } from "./naming.js";
+import { domainsOf } from "./record.js";
 
-export interface AddedContact extends VaultContact {
-  /** With it, the contact can add the person in return. */
-  readonly number?: string;
+export type ListedContact = Contact & { readonly account: string };
+
+export interface Standing extends ContactStanding {
+  /** A business that has not added the person's link sees only their answers to its requests. */
+  readonly takesOnlyAnswers: boolean;
 }
 
 /** Every link has letters. */
@@ -19,12 +22,12 @@ export class Contacts {
   }
 
   /** In the order of their names. */
-  async list(): Promise<Contact[]> {
+  async list(): Promise<ListedContact[]> {
     const { contacts } = this.session.vault;
     const [all, unconfirmed] = await Promise.all([contacts.list(), contacts.unconfirmed()]);
     const inDoubt = new Set(unconfirmed.map(accountOf));
     return all
-      .map((contact) => ({ ...contact, isConfirmed: !inDoubt.has(accountOf(contact)) }))
+      .map((contact) => ({ ...contact, account: accountOf(contact), isConfirmed: !inDoubt.has(accountOf(contact)) }))
       .sort((one, other) => one.name.localeCompare(other.name));
   }
 
@@ -33,9 +36,10 @@ export class Contacts {
    * @param typed A text with the contact's link, or the number of their introduction.
    * @param expected The contact who it must be.
    */
-  async add(name: string, typed: string, expected?: VaultContact): Promise<AddedContact | ContactObjection> {
+  async add(name: string, typed: string, expected?: VaultContact): Promise<VaultContact | ContactObjection> {
     return this.session.change(async (vault) => {
-      const text = LIKE_A_NUMBER.test(typed) ? await vault.contacts.invitationOf(typed).catch(objectionToNumber) : typed;
+      const isNumber = LIKE_A_NUMBER.test(typed);
+      const text = isNumber ? await vault.contacts.invitationOf(typed).catch(objectionToNumber) : typed;
       if (typeof text !== "string") {
         return text;
       }
@@ -44,9 +48,16 @@ export class Contacts {
         return linked;
       }
       await vault.refresh();
+      const waited = await vault.contacts.introductions();
       const added = objectionToLink(name, linked, await this.list(), expected) ?? (await vault.contacts.add(name.trim(), text));
-      // The contact is stored by now. Without a number, the screen asks the person to send their link.
-      return "kind" in added ? added : { ...added, number: await vault.contacts.introduce(added).catch(() => undefined) };
+      if (!("kind" in added)) {
+        // Only an introduction that was waiting shows that the contact has the person now. After an older one, they may have removed them.
+        const waiting = await vault.contacts.introductions();
+        const withNumber = !isNumber && waited.every((id) => waiting.includes(id));
+        // The contact is stored by now. Without a number, the screen asks the person to send their link.
+        await vault.contacts.introduce(added, { withNumber }).catch(() => undefined);
+      }
+      return added;
     });
   }
 
@@ -61,9 +72,17 @@ export class Contacts {
     return this.session.change(({ contacts }) => contacts.remove(contact));
   }
 
-  /** False if nothing shows that the contact has added the person. */
-  async isKnownTo(contact: VaultContact): Promise<boolean> {
-    return this.session.vault.contacts.isKnownTo(contact);
+  /** By the contacts' accounts. It takes a call for each contact, so no list should wait for it. */
+  async standings(): Promise<Map<string, Standing>> {
+    const { contacts, shares } = this.session.vault;
+    const [all, domains] = [await contacts.standings(), domainsOf(await shares.list())];
+    return new Map(
+      all.map((one) => [accountOf(one.contact), { ...one, takesOnlyAnswers: domains.has(accountOf(one.contact)) && !one.isKnown }]),
+    );
+  }
+
+  async forgetNumber(contact: VaultContact): Promise<void> {
+    return this.session.change(({ contacts }) => contacts.forgetNumber(contact));
   }
 }
 

@@ -1,11 +1,13 @@
 /** Turns the person's shares into the entries of the screen. Pure. */
 import type { SharedItem, VaultItem, VaultShare } from "@custodian/client/vault";
 import { accountOf } from "./naming.js";
+import { type AgreedItem, agreedItemOf, type Reader, readersAmong } from "./record.js";
 
 export interface GivenItem {
   readonly share: string;
   /** Undefined if the person has deleted this version. */
   readonly name: string | undefined;
+  readonly agreed: AgreedItem;
   readonly version: number;
   /** Whether the person has a newer version, which the reader does not see. */
   readonly isOld: boolean;
@@ -15,9 +17,10 @@ export interface GivenItem {
 export interface Entry {
   /** That of its first share. */
   readonly id: string;
-  /** A business's domain, or the person's name for a contact. Empty if the contact was removed. */
-  readonly reader: string;
-  readonly isBusiness: boolean;
+  readonly reader: Reader;
+  readonly account: string;
+  /** Whether it answers a request. */
+  readonly isAnswer: boolean;
   /** `mixed`: it is hybrid, but a version in it was also shared classically. */
   readonly encryption: "hybrid" | "mixed" | "classical";
   readonly purpose: string | undefined;
@@ -32,15 +35,16 @@ export function entriesOf(shares: readonly VaultShare[], newest: readonly VaultI
   const names = new Map([...newest, ...old].map(({ id, version, card }) => [`${id} ${version}`, card.name]));
   const versions = new Map(newest.map(({ id, version }) => [id, version]));
   const entries = new Map<string, Entry>();
-  const encryptionOf = encryptionAmong(shares);
+  const [encryptionOf, readerOf] = [encryptionAmong(shares), readersAmong(shares)];
   for (const share of shares) {
     const { id, attribute, version, question } = share;
     const ending = endingOf(share, now);
     const group = question ? JSON.stringify([question.domain, question.reference, share.from, ending]) : id;
     const entry = entries.get(group) ?? {
       id,
-      reader: question?.domain ?? share.reader.name,
-      isBusiness: question !== undefined,
+      reader: readerOf(share),
+      account: accountOf(share.reader),
+      isAnswer: question !== undefined,
       encryption: encryptionOf(share),
       purpose: share.consent?.purpose,
       ...ending,
@@ -50,6 +54,7 @@ export function entriesOf(shares: readonly VaultShare[], newest: readonly VaultI
     entry.items.unshift({
       share: id,
       name: names.get(`${attribute} ${version}`),
+      agreed: agreedItemOf(share),
       version,
       isOld: version < (versions.get(attribute) ?? 0),
     });

@@ -2,6 +2,7 @@ import type { FiledItem } from "@custodian/client/folders";
 import type {
   ChosenItem,
   SharedItem,
+  SharedReadOptions,
   VaultAsk,
   VaultConsent,
   VaultContact,
@@ -10,7 +11,7 @@ import type {
   VaultProgress,
   VaultReceipt,
 } from "@custodian/client/vault";
-import { ProblemError } from "../../bridge/problem.js";
+import { ProblemError, problemOf } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
 import { filingOf } from "../items/filing.js";
 import { agreedNameOf } from "./agreed-name.js";
@@ -22,7 +23,12 @@ interface FromContact {
   readonly isConfirmed: boolean;
 }
 
-export type Received = SharedItem & FromContact & Pick<Entry, "state" | "encryption"> & { readonly name: string | undefined };
+export interface Received extends SharedItem, FromContact, Pick<Entry, "encryption"> {
+  readonly name: string | undefined;
+  /** `refused`: it has not ended, but the vault has refused the last reading. It does so while the owner's sharing is paused. */
+  readonly state: Entry["state"] | "refused";
+}
+
 export type Ask = VaultAsk & FromContact;
 export type Readings = Omit<VaultHistory, "events">;
 
@@ -35,12 +41,18 @@ export interface OpenedShare extends Pick<VaultItem, "card" | "size"> {
 /** What the person shares, what others share with them, and what contacts ask for. */
 export class Shares {
   #reading: AbortController | undefined;
+  /** The signed grants whose last reading the vault has refused. */
+  readonly #refused = new Set<string>();
 
   constructor(private readonly session: Session) {}
 
   /** Shares end by the vault's clock. */
   now(): Date {
     return this.session.vault.now;
+  }
+
+  isPaused(): boolean {
+    return this.session.vault.isPaused;
   }
 
   /** The newest version of each item that is not in the trash. */
@@ -87,12 +99,14 @@ export class Shares {
     const { vault } = this.session;
     const [received, isConfirmed, now] = [await vault.shares.received(), await this.#confirmation(), vault.now];
     const encryptionOf = encryptionAmong(received.items);
+    const stateOf = ({ isWithdrawn, until, signedGrant }: SharedItem): Received["state"] =>
+      isWithdrawn ? "stopped" : until <= now ? "over" : this.#refused.has(signedGrant) ? "refused" : "running";
     const items = received.items.map((item): Received => ({
       ...item,
       encryption: encryptionOf(item),
       name: agreedNameOf(item.consent.text),
       isConfirmed: isConfirmed(item.owner),
-      state: item.isWithdrawn ? "stopped" : item.until <= now ? "over" : "running",
+      state: stateOf(item),
     }));
     return { items, unreadableFrom: received.unreadableFrom };
   }
@@ -111,7 +125,7 @@ export class Shares {
       }
     };
     return this.session.account
-      .busy(() => this.session.vault.shares.getShared(item, { signal: reading.signal, onCard }))
+      .busy(() => this.#read(item, { signal: reading.signal, onCard }))
       .then(
         ({ card, data }) => ({ card, size: data.size, data }),
         (thrown: unknown) => large ?? Promise.reject(thrown as Error),
@@ -128,7 +142,7 @@ export class Shares {
     return this.session.account.busy(async () => {
       const into = await target?.createWritable();
       try {
-        return (await this.session.vault.shares.getShared(item, { signal, into, progress })).data;
+        return (await this.#read(item, { signal, into, progress })).data;
       } catch (thrown) {
         await into?.abort().catch(() => undefined);
         throw thrown;
@@ -160,6 +174,24 @@ export class Shares {
 
   async decline(ask: VaultAsk): Promise<void> {
     return this.session.change(({ asks }) => asks.decline(ask));
+  }
+
+  /** If the vault refuses, the lists are out of date, so the page reads them again. */
+  async #read(item: SharedItem, options: SharedReadOptions): Promise<{ card: VaultItem["card"]; data: Blob }> {
+    let isOutdated = this.#refused.delete(item.signedGrant);
+    try {
+      return await this.session.vault.shares.getShared(item, options);
+    } catch (thrown) {
+      if (problemOf(thrown).kind === "vault.grantEnded") {
+        this.#refused.add(item.signedGrant);
+        isOutdated = true;
+      }
+      throw thrown;
+    } finally {
+      if (isOutdated) {
+        await this.session.refresh().catch(() => undefined);
+      }
+    }
   }
 
   async #confirmation(): Promise<(contact: VaultContact) => boolean> {

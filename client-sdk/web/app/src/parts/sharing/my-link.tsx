@@ -1,11 +1,11 @@
-import type { VaultContact } from "@custodian/client/vault";
 import { Copy } from "lucide-react";
 import { type ReactNode, useState } from "react";
+import type { Standing } from "../../engine/sharing/contacts.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { appAddress } from "../../page/login.js";
 import { useSite } from "../../page/site.js";
-import { type Query, useOnce, useQuery } from "../../page/work.js";
+import { type Query, useQuery } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Field } from "../../ui/fields.js";
 import { Notice } from "../../ui/notice.js";
@@ -41,13 +41,13 @@ export function MyLink(): ReactNode {
 }
 
 /** Gives the number that the contact needs. Without one, it reminds the person to send their link, unless the contact is known to have it. */
-export function MustAddYou({ contact, number }: { contact: VaultContact; number?: string }): ReactNode {
+export function MustAddYou({ standing, actions }: { standing: Standing; actions?: ReactNode }): ReactNode {
   const t = useTexts().myLink;
   const link = useMyLink().data;
-  const isKnown = useOnce(() => engine().contacts.isKnownTo(contact), JSON.stringify(contact));
+  const number = standing.waiting?.number;
   return (
-    (number !== undefined || isKnown.data === false || isKnown.problem) && (
-      <Notice isLive title={t.mustAdd(<bdi>{contact.name}</bdi>)}>
+    (number !== undefined || !standing.isKnown) && (
+      <Notice isLive title={t.mustAdd(<bdi>{standing.contact.name}</bdi>)} actions={actions}>
         <div className="stack tight">
           <p>{number ? t.tellNumber : t.untilThen}</p>
           {number ? (

@@ -20,6 +20,8 @@ import { engine, useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
+import { shortLine } from "../../parts/sharing/foreign-text.js";
+import { useRecordWords } from "../../parts/sharing/record-words.js";
 import { useSheetTitle } from "../../parts/sheets/use-sheet-title.js";
 import { Button } from "../../ui/button.js";
 import { Notice, type Tone } from "../../ui/notice.js";
@@ -146,27 +148,27 @@ function Days({ story: { entries, custodians, sheets, isCutOff, problem } }: { s
 /** @param all How many custodians there are. */
 function EntryRow({ entry, all }: { entry: Entry; all: number }): ReactNode {
   const t = useTexts().activity;
-  const { sentences, unknownItem, unknownOther } = useTexts().activityEntries;
+  const { sentences, unknownItem, unknownOther, readFrom } = useTexts().activityEntries;
   const { name: sheetName } = useTexts().sheetActivity;
   const { timeOfDay } = useFormats();
   const which = useSheetTitle();
-  const { kind, item, other, sheet: number, label, device, custodians = all } = entry;
+  const words = useRecordWords();
+  const { kind, item, other, agreed, sheet: number, label, device, custodians = all } = entry;
   const sentence = sentences[kind === "vault.put" && entry.isNewVersion ? "newVersion" : kind];
   const [icon = KeyRound, tone] = LOOKS[kind] ?? [];
   const who = kind.startsWith("sheet.") ? (
     sheetName(number ? which({ number, label }) : undefined)
   ) : other ? (
-    <bdi>{other}</bdi>
+    <bdi>{words.who(other, unknownOther)}</bdi>
   ) : (
     unknownOther
   );
+  const title =
+    kind === "vault.readByMe" && other
+      ? readFrom(agreed && "name" in agreed && <bdi>{shortLine(agreed.name)}</bdi>, who)
+      : typeof sentence === "string"
+        ? sentence
+        : sentence(<bdi>{item ?? words.what(agreed, unknownItem)}</bdi>, who);
   const details = [timeOfDay(entry.time), device && t[device], custodians < all && t.reported(custodians, all)];
-  return (
-    <Row
-      icon={icon}
-      tone={tone}
-      title={typeof sentence === "string" ? sentence : sentence(item ? <bdi>{item}</bdi> : unknownItem, who)}
-      detail={details.filter(Boolean).join(" · ")}
-    />
-  );
+  return <Row icon={icon} tone={tone} title={title} detail={details.filter(Boolean).join(" · ")} />;
 }

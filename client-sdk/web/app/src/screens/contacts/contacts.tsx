@@ -1,15 +1,15 @@
+import type { VaultContact } from "@custodian/client/vault";
 import { Pencil, ShieldAlert, Trash2, User, UserPlus, Users } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import type { AddedContact } from "../../engine/sharing/contacts.js";
 import type { Contact } from "../../engine/sharing/naming.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { go, useRoute } from "../../page/route.js";
-import { useQuery } from "../../page/work.js";
+import { useAction, useQuery } from "../../page/work.js";
 import { MustAddYou, MyLink } from "../../parts/sharing/my-link.js";
 import { Button, IconButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
-import { Loaded } from "../../ui/problem-notice.js";
+import { Loaded, ProblemNotice, QueryProblem } from "../../ui/problem-notice.js";
 import { Empty, Row, Rows, Screen } from "../../ui/screen.js";
 import "./contacts.css";
 import { AddDialog, ConfirmDialog, RemoveDialog, RenameDialog } from "./dialogs.js";
@@ -22,8 +22,14 @@ export function Contacts(): ReactNode {
   const [, action, ...rest] = useRoute();
   const opened = rest.join("/");
   const contacts = useQuery(() => engine().contacts.list());
-  const [added, setAdded] = useState<AddedContact>();
-  const newcomer = contacts.data?.find(({ issuer, subject }) => issuer === added?.issuer && subject === added.subject);
+  const standings = useQuery(() => engine().contacts.standings());
+  const [added, setAdded] = useState<VaultContact>();
+  const { run, problem } = useAction();
+  const isNew = ({ issuer, subject }: VaultContact): boolean => issuer === added?.issuer && subject === added.subject;
+  function forgetNumber(contact: VaultContact): void {
+    setAdded(undefined);
+    run(() => engine().contacts.forgetNumber(contact));
+  }
   return (
     <Screen
       title={t.title}
@@ -34,7 +40,17 @@ export function Contacts(): ReactNode {
         </Button>
       }
     >
-      {newcomer && <MustAddYou contact={newcomer} number={added?.number} />}
+      <ProblemNotice problem={problem} />
+      <QueryProblem query={standings} />
+      {[...(standings.data ?? [])]
+        .filter(([, { contact, account, waiting }]) => account !== "gone" && (waiting !== undefined || isNew(contact)))
+        .map(([account, standing]) => (
+          <MustAddYou
+            key={account}
+            standing={standing}
+            actions={<Button onPress={() => forgetNumber(standing.contact)}>{t.hasAdded}</Button>}
+          />
+        ))}
       <Loaded query={contacts}>{(all) => <List contacts={all} onAdded={setAdded} />}</Loaded>
       <MyLink />
       {action === "add" && <AddDialog key={opened} opened={opened} onAdded={setAdded} onClose={() => go("/contacts", { replace: true })} />}
@@ -42,7 +58,7 @@ export function Contacts(): ReactNode {
   );
 }
 
-function List({ contacts, onAdded }: { contacts: readonly Contact[]; onAdded: (contact: AddedContact) => void }): ReactNode {
+function List({ contacts, onAdded }: { contacts: readonly Contact[]; onAdded: (contact: VaultContact) => void }): ReactNode {
   const t = useTexts().contacts;
   const [asked, setAsked] = useState<{ dialog: keyof typeof DIALOGS; contact: Contact }>();
   const Asked = asked && DIALOGS[asked.dialog];

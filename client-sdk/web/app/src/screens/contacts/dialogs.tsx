@@ -1,7 +1,6 @@
 import type { VaultContact } from "@custodian/client/vault";
 import { type ReactNode, useState } from "react";
 import { ProblemError } from "../../bridge/problem.js";
-import type { AddedContact } from "../../engine/sharing/contacts.js";
 import type { ContactObjection } from "../../engine/sharing/naming.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -14,7 +13,7 @@ const LONGEST_NAME = 100;
 interface AddProps {
   /** The link that has brought the person here, if any. */
   readonly opened: string;
-  readonly onAdded: (contact: AddedContact) => void;
+  readonly onAdded: (contact: VaultContact) => void;
   readonly onClose: () => void;
 }
 
@@ -88,6 +87,7 @@ export function RemoveDialog({ contact, onClose }: ContactDialogProps): ReactNod
   return (
     <FormDialog title={t.removeTitle(<bdi>{contact.name}</bdi>)} action={t.remove} isDangerous onSubmit={remove} onClose={onClose}>
       <p>{t.removeEffect}</p>
+      <p>{t.removeRecord}</p>
     </FormDialog>
   );
 }
@@ -112,7 +112,7 @@ interface Objected {
   readonly kind: ContactObjection["kind"] | undefined;
   readonly mistake: string | undefined;
   /** After an objection it fails as cancelled. So the dialog stays open, and only the field says why. */
-  readonly store: (storing: Promise<AddedContact | ContactObjection>) => Promise<AddedContact>;
+  readonly store: (storing: Promise<VaultContact | ContactObjection>) => Promise<VaultContact>;
 }
 
 /** Keeps the worker's objection until the person changes what they have typed. */

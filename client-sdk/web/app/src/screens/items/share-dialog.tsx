@@ -1,6 +1,6 @@
 import type { VaultItem } from "@custodian/client/vault";
 import { type ReactNode, useState } from "react";
-import type { Contact } from "../../engine/sharing/naming.js";
+import type { ListedContact } from "../../engine/sharing/contacts.js";
 import { engine } from "../../page/engine.js";
 import { useLanguage, useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
@@ -16,9 +16,14 @@ import { toast } from "../../ui/toast.js";
 
 const LONGEST_PURPOSE = 500;
 
+/** Why a contact can get no share. Each is also the name of its text. */
+const OBSTACLES = ["unconfirmed", "business", "gone"] as const;
+
+type Obstacle = (typeof OBSTACLES)[number] | undefined;
+
 interface Choices {
   readonly newest: VaultItem;
-  readonly contacts: readonly Contact[];
+  readonly contacts: readonly ListedContact[];
   readonly now: Date;
 }
 
@@ -52,7 +57,14 @@ function ShareForm({ title, newest, contacts, now, onClose }: Choices & { title:
   const language = useLanguage();
   const [chosen, setChosen] = useState("");
   const [typed, setTyped] = useState("");
-  const [reader, purpose] = [chosen ? contacts[Number(chosen)] : undefined, typed.trim()];
+  // The form does not wait for these. If they fail, the person can still share, and the vault says if the reader is gone.
+  const standings = useOnce(() => engine().contacts.standings()).data;
+  function obstacleOf({ account, isConfirmed }: ListedContact): Obstacle {
+    const standing = standings?.get(account);
+    return !isConfirmed ? "unconfirmed" : standing?.account === "gone" ? "gone" : standing?.takesOnlyAnswers ? "business" : undefined;
+  }
+  const [reader, purpose] = [contacts.find((one) => one.account === chosen && !obstacleOf(one)), typed.trim()];
+  const ofReader = reader && standings?.get(chosen);
   const { form, agreed } = useAgreement(reader?.name, newest, now);
   const downgrade = useDowngrade(chosen);
   async function share(): Promise<void> {
@@ -60,32 +72,31 @@ function ShareForm({ title, newest, contacts, now, onClose }: Choices & { title:
       const text = `${t.purpose}: ${purpose}\n\n${agreed.sentence}`;
       const consent = { purpose, controller: reader.name, text, withdraw: agreed.withdraw, language };
       await downgrade.send((isAllowed) => engine().shares.share(newest, reader, consent, agreed.until, isAllowed));
-      toast(t.shared);
+      toast((await engine().shares.isPaused()) ? t.sharedPaused : t.shared);
     }
   }
-  const options = (areConfirmed: boolean): ReactNode =>
-    contacts.map(
-      ({ name, isConfirmed }, at) =>
-        isConfirmed === areConfirmed && (
-          <option key={at} value={at}>
-            {name}
-          </option>
-        ),
-    );
+  const options = (obstacle: Obstacle): ReactNode[] =>
+    contacts
+      .filter((one) => obstacleOf(one) === obstacle)
+      .map(({ name, account }) => (
+        <option key={account} value={account}>
+          {name}
+        </option>
+      ));
   return (
     <FormDialog title={title} action={t.share} isDisabled={!agreed || !purpose} onSubmit={share} onClose={onClose}>
-      <Select label={t.reader} value={chosen} onChange={setChosen}>
+      <Select label={t.reader} value={reader ? chosen : ""} onChange={setChosen}>
         <option value="">{t.choose}</option>
-        {options(true)}
-        {contacts.some(({ isConfirmed }) => !isConfirmed) && (
-          <optgroup label={t.unconfirmed} disabled>
-            {options(false)}
+        {options(undefined)}
+        {OBSTACLES.filter((obstacle) => options(obstacle).length > 0).map((obstacle) => (
+          <optgroup key={obstacle} label={t[obstacle]} disabled>
+            {options(obstacle)}
           </optgroup>
-        )}
+        ))}
       </Select>
       <Field label={t.purpose} hint={t.purposeHint} value={typed} onChange={setTyped} maxLength={LONGEST_PURPOSE} />
       {form}
-      {reader && <MustAddYou contact={reader} />}
+      {ofReader && <MustAddYou standing={ofReader} />}
       {downgrade.question}
     </FormDialog>
   );

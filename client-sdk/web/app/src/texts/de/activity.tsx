@@ -32,7 +32,15 @@ export const activity: typeof english.activity = {
 
 export const activityEntries: typeof english.activityEntries = {
   unknownItem: "einen gelöschten Eintrag",
-  unknownOther: "einem früheren Kontakt",
+  unknownOther: "einem entfernten Kontakt",
+  readFrom: (item, owner) =>
+    item ? (
+      <>
+        Sie haben „{item}“ gelesen, geteilt von {owner}
+      </>
+    ) : (
+      <>Sie haben etwas gelesen, das {owner} mit Ihnen geteilt hat</>
+    ),
   sentences: {
     "key.enrolled": "Ihr Schlüssel wurde unter einem Geheimnis verwahrt",
     "key.storedAgain": "Ihr Schlüssel wurde neu verwahrt, zur Erneuerung oder für ein neues Geheimnis",

@@ -13,6 +13,7 @@ export const contacts: typeof english.contacts = {
     "Ihre Schlüssel wurden ersetzt, und wer die früheren hatte, könnte diese Liste geändert haben. Mit unbestätigten Kontakten können Sie erst wieder teilen, wenn Sie ihren Link erneut hinzufügen. Ein Unternehmen bestätigen Sie mit der Antwort auf seine nächste Anfrage.",
   unconfirmed: "Nicht bestätigt",
   confirm: "Bestätigen",
+  hasAdded: "Die Person hat mich hinzugefügt",
   confirmOne: (name: string) => `${name} bestätigen`,
   rename: (name: string) => `${name} umbenennen`,
   remove: (name: string) => `${name} entfernen`,
@@ -51,7 +52,9 @@ export const contactDialogs: typeof english.contactDialogs = {
   rename: "Umbenennen",
   removeTitle: (name: ReactNode) => <>{name} entfernen?</>,
   removeEffect:
-    "Der Kontakt kann nichts mehr von Ihnen lesen, und Sie sehen seine Freigaben nicht mehr. Kopien, die er gemacht hat, bleiben bei ihm.",
+    "Der Kontakt kann nichts mehr von Ihnen lesen, und Sie sehen seine Freigaben nicht mehr. Die App teilt ihm das nicht mit. Kopien, die er gemacht hat, bleiben bei ihm.",
+  removeRecord:
+    "„Geteilt“ und „Verlauf“ zeigen weiter, was er gelesen hat, aber nur unter dem Namen in der jeweiligen Einwilligung oder unter der Domain eines Unternehmens. Namen und Nachweise seiner Freigaben verschwinden, bis Sie ihn wieder hinzufügen.",
   remove: "Entfernen",
   removed: "Kontakt entfernt",
   noLink: "Das ist nicht genau ein vollständiger Kontaktlink. Kopieren Sie ihn noch einmal ganz.",

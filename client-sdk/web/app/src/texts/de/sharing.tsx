@@ -10,9 +10,12 @@ export const shareDialog: typeof english.shareDialog = {
   choose: "Kontakt wählen",
   unconfirmed: "Nicht bestätigt, siehe Kontakte",
   purpose: "Wofür",
+  business: "Unternehmen bekommen nur Antworten auf ihre Anfragen",
+  gone: "Der Tresor existiert nicht mehr",
   purposeHint: "Etwa „um unseren Flug zu buchen“. Ihr Kontakt sieht das.",
   share: "Teilen",
   shared: "Freigegeben. Beenden können Sie das unter „Geteilt“.",
+  sharedPaused: "Freigegeben, aber das Teilen ist angehalten. Niemand kann es lesen, bis Sie Ihre Freigaben bestätigen.",
 };
 
 export const agreement: typeof english.agreement = {
@@ -64,6 +67,14 @@ export const sharedByMe: typeof english.sharedByMe = {
   current: "Laufende Freigaben",
   ended: "Beendet",
   running: (time: string) => `Kann lesen bis ${time}`,
+  unchecked: (time: string) => `Geteilt bis ${time}`,
+  paused: (time: string) => `Angehalten, daher gerade nicht lesbar. Endet am ${time}`,
+  waiting: (time: string) => `Die Person sieht es erst, wenn sie Sie hinzugefügt hat. Endet am ${time}`,
+  unasked: () => "Kommt nicht an, weil ein Unternehmen nur Ihre Antworten auf seine Anfragen sieht",
+  gone: () => "Kann es nicht lesen, weil der Tresor dieser Person nicht mehr existiert",
+  newKeys: (time: string) => `Die Person hat neue Schlüssel. Fragen Sie, ob sie es noch lesen kann. Endet am ${time}`,
+  toNumber: "Die Zahl dafür zeigen",
+  ifUnseen: "Findet die Person es nicht, fügen Sie ihren Link unter „Kontakte“ erneut hinzu, und nennen Sie ihr die neue Zahl.",
   stopped: (time: string) => `Beendet am ${time}`,
   over: (time: string) => `Abgelaufen am ${time}`,
   formerContact: "Ein entfernter Kontakt",
@@ -87,6 +98,11 @@ export const sharedByMe: typeof english.sharedByMe = {
   hasStoppedVersion: "Beendet. Eine andere Version bleibt lesbar.",
 };
 
+export const record: typeof english.record = {
+  number: (number: number) => `Nr. ${number}`,
+  quoted: (words: string) => `laut Einwilligung „${words}“`,
+};
+
 export const sharedWithMe: typeof english.sharedWithMe = {
   none: "Mit Ihnen wird gerade nichts geteilt",
   begin: "Wenn Sie etwas erwarten, prüfen Sie, ob Sie und die andere Person einander unter „Kontakte“ hinzugefügt haben.",
@@ -97,6 +113,7 @@ export const sharedWithMe: typeof english.sharedWithMe = {
   current: "Laufende Freigaben",
   ended: "Beendet",
   running: (time: string) => `Für Sie lesbar bis ${time}`,
+  refused: () => "Gerade nicht lesbar. Vielleicht ist das Teilen angehalten, fragen Sie daher die Person.",
   stopped: () => "Wird nicht mehr geteilt",
   over: (time: string) => `Abgelaufen am ${time}`,
   unconfirmed: "Kontakt nicht bestätigt",

@@ -1,4 +1,5 @@
 /** The history of the person's key and vault. */
+import type { ReactNode } from "react";
 import type { EntryKind } from "../../engine/activity/entries.js";
 import { type Sentence, typed } from "../shapes.js";
 
@@ -33,8 +34,16 @@ export const activity = {
 };
 
 export const activityEntries = {
-  unknownItem: "an item that is gone",
-  unknownOther: "a former contact",
+  unknownItem: "a deleted item",
+  unknownOther: "a removed contact",
+  readFrom: (item: ReactNode, owner: ReactNode): ReactNode =>
+    item ? (
+      <>
+        You read “{item}”, which {owner} shared with you
+      </>
+    ) : (
+      <>You read something that {owner} shared with you</>
+    ),
   sentences: typed<Record<EntryKind | "newVersion", Sentence>>({
     "key.enrolled": "Your key was stored under a secret",
     "key.storedAgain": "Your key was stored again, for a renewal or a new secret",

@@ -12,6 +12,7 @@ export const contacts = {
     "Your keys were replaced, and whoever had the former ones could have changed this list. You can share nothing with an unconfirmed contact until you add their link again. A business is confirmed when you answer its next request.",
   unconfirmed: "Not confirmed",
   confirm: "Confirm",
+  hasAdded: "They have added me",
   confirmOne: (name: string) => `Confirm ${name}`,
   rename: (name: string) => `Rename ${name}`,
   remove: (name: string) => `Remove ${name}`,
@@ -49,7 +50,9 @@ export const contactDialogs = {
   rename: "Rename",
   removeTitle: (name: ReactNode) => <>Remove {name}?</>,
   removeEffect:
-    "They can no longer read anything of yours, and you no longer see what they share. Copies that they have made stay with them.",
+    "They can no longer read anything of yours, and you no longer see what they share. The app does not tell them. Copies that they have made stay with them.",
+  removeRecord:
+    "Shared and Activity keep what they have read, but only under the name in each consent, or under a business's domain. The names and receipts of what they shared with you disappear until you add them again.",
   remove: "Remove",
   removed: "Contact removed",
   noLink: "This is not one whole contact link. Copy all of it again.",

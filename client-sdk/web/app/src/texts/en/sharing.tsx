@@ -10,9 +10,12 @@ export const shareDialog = {
   choose: "Choose a contact",
   unconfirmed: "Not confirmed, see Contacts",
   purpose: "What for",
+  business: "Businesses get only answers to their requests",
+  gone: "Their vault no longer exists",
   purposeHint: "Such as “to book our flight”. Your contact sees this.",
   share: "Share",
   shared: "Done. You can stop it under Shared.",
+  sharedPaused: "Done, but sharing is paused. Nobody can read it until you confirm your shares.",
 };
 
 export const agreement = {
@@ -64,6 +67,14 @@ export const sharedByMe = {
   current: "Shared now",
   ended: "Ended",
   running: (time: string) => `Can read until ${time}`,
+  unchecked: (time: string) => `Shared until ${time}`,
+  paused: (time: string) => `Paused, so they cannot read it right now. It ends on ${time}`,
+  waiting: (time: string) => `They see it only after they have added you. It ends on ${time}`,
+  unasked: () => "Does not arrive, because a business sees only your answers to its requests",
+  gone: () => "Cannot read it, because their vault no longer exists",
+  newKeys: (time: string) => `They have new keys, so ask whether they can still read it. It ends on ${time}`,
+  toNumber: "Show the number that they need",
+  ifUnseen: "If they cannot find it, add their link again under Contacts, and tell them the new number.",
   stopped: (time: string) => `Stopped on ${time}`,
   over: (time: string) => `Ran out on ${time}`,
   formerContact: "A removed contact",
@@ -88,6 +99,11 @@ export const sharedByMe = {
   hasStoppedVersion: "Stopped. They can still read another version.",
 };
 
+export const record = {
+  number: (number: number) => `no. ${number}`,
+  quoted: (words: string) => `“${words}” in the consent`,
+};
+
 export const sharedWithMe = {
   none: "Nothing is shared with you right now",
   begin: "If you expect something, check that you and the other person have added each other under Contacts.",
@@ -98,6 +114,7 @@ export const sharedWithMe = {
   current: "Shared with you now",
   ended: "Ended",
   running: (time: string) => `You can read it until ${time}`,
+  refused: () => "You cannot read it right now. Its owner's sharing may be paused, so ask them.",
   stopped: () => "No longer shared",
   over: (time: string) => `Ran out on ${time}`,
   unconfirmed: "Contact not confirmed",
