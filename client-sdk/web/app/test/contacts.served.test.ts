@@ -208,7 +208,7 @@ test("Business_AfterItAndAnAnswerAreRemoved_KeepsItsDomainAndWhatItAskedFor", as
   await tab.sees("You shared a deleted item (“Name” in the consent) with bank.example");
 });
 
-test("Contact_WhoDeletedTheirVault_CannotRead_AndGetsNoShare", async () => {
+test("Contact_WhoDeletedTheirVault_CannotRead_GetsNoShare_AndLeavesReceipts", async () => {
   const { anna, ben, toBen, toAnna, address } = await annaAndBen();
   await anna.vault.shares.share(address, toBen, WORDS, tomorrow());
   await ben.vault.shares.share(await ben.vault.put("4711", { name: "Door code" }), toAnna, wordsFor("Anna", "Door code"), tomorrow());
@@ -224,6 +224,13 @@ test("Contact_WhoDeletedTheirVault_CannotRead_AndGetsNoShare", async () => {
   await tab.press("Shared");
   await tab.sees("Cannot read it, because their vault no longer exists");
   expect(await tab.page.getByText("Can read until").count()).toBe(0);
+  await tab.press("With me");
+  await card(tab, "Door code").getByText("Its owner's vault was deleted").waitFor();
+  expect(await tab.control("Open").count()).toBe(0);
+  await tab.inspect("owner-gone");
+  await tab.press("Receipt");
+  await Promise.all([tab.page.waitForEvent("download"), tab.press("Download")]);
+  await tab.press("Close");
   await beginSharing(tab, address);
   expect(await disabledOption(tab, "Their vault no longer exists")).toBe("Ben");
   await tab.press("Cancel");

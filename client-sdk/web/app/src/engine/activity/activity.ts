@@ -50,8 +50,8 @@ export class Activity {
       (ofSheets.signedBy.includes(id) || (ofSheets.events.length === 0 && ofSheets.nodes.get(id)?.condition === "answered"));
     const events = await filingOf(this.session).withOwnNames(ofVault?.events ?? []);
     const hasRead = events.some(({ isOwnReading }) => isOwnReading);
-    const received = hasRead ? await orNothing(vault.shares.sharedWithMe()) : [];
-    const names = namesOf(events, await vault.shares.list(), received ?? []);
+    const received = hasRead ? await orNothing(Promise.all([vault.shares.sharedWithMe(), vault.contacts.sharedBeforeDeletion()])) : [];
+    const names = namesOf(events, await vault.shares.list(), received?.flat() ?? []);
     const { nodes, participants } = client?.custodians ?? { nodes: [], participants: [] };
     const operatorsThatAre = (...conditions: (NodeCondition | undefined)[]): string[] =>
       nodes.filter(({ id }) => conditions.includes(ofKey?.nodes.get(id)?.condition)).map(({ operator }) => operator);

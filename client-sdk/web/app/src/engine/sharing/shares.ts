@@ -26,7 +26,7 @@ interface FromContact {
 export interface Received extends SharedItem, FromContact, Pick<Entry, "encryption"> {
   readonly name: string | undefined;
   /** `refused`: it has not ended, but the vault has refused the last reading. It does so while the owner's sharing is paused. */
-  readonly state: Entry["state"] | "refused";
+  readonly state: Entry["state"] | "refused" | "ownerGone";
 }
 
 export type Ask = VaultAsk & FromContact;
@@ -95,18 +95,20 @@ export class Shares {
     return this.overlapOf(ids);
   }
 
-  async received(): Promise<{ items: Received[]; unreadableFrom: VaultContact[] }> {
+  /** @param withDeleted Adds the shares of contacts who have deleted their vaults, which takes further calls. */
+  async received(withDeleted = false): Promise<{ items: Received[]; unreadableFrom: VaultContact[] }> {
     const { vault } = this.session;
-    const [received, isConfirmed, now] = [await vault.shares.received(), await this.#confirmation(), vault.now];
-    const encryptionOf = encryptionAmong(received.items);
+    const [received, ofDeleted] = await Promise.all([vault.shares.received(), withDeleted ? vault.contacts.sharedBeforeDeletion() : []]);
+    const [all, isConfirmed, now] = [[...received.items, ...ofDeleted], await this.#confirmation(), vault.now];
+    const encryptionOf = encryptionAmong(all);
     const stateOf = ({ isWithdrawn, until, signedGrant }: SharedItem): Received["state"] =>
       isWithdrawn ? "stopped" : until <= now ? "over" : this.#refused.has(signedGrant) ? "refused" : "running";
-    const items = received.items.map((item): Received => ({
+    const items = all.map((item): Received => ({
       ...item,
       encryption: encryptionOf(item),
       name: agreedNameOf(item.consent.text),
       isConfirmed: isConfirmed(item.owner),
-      state: stateOf(item),
+      state: received.items.includes(item) ? stateOf(item) : "ownerGone",
     }));
     return { items, unreadableFrom: received.unreadableFrom };
   }

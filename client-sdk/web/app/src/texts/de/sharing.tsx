@@ -114,6 +114,7 @@ export const sharedWithMe: typeof english.sharedWithMe = {
   ended: "Beendet",
   running: (time: string) => `Für Sie lesbar bis ${time}`,
   refused: () => "Gerade nicht lesbar. Vielleicht ist das Teilen angehalten, fragen Sie daher die Person.",
+  ownerGone: () => "Der Tresor der Person wurde gelöscht. Der Nachweis bleibt danach 90 Tage.",
   stopped: () => "Wird nicht mehr geteilt",
   over: (time: string) => `Abgelaufen am ${time}`,
   unconfirmed: "Kontakt nicht bestätigt",

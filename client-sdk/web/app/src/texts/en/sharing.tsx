@@ -115,6 +115,7 @@ export const sharedWithMe = {
   ended: "Ended",
   running: (time: string) => `You can read it until ${time}`,
   refused: () => "You cannot read it right now. Its owner's sharing may be paused, so ask them.",
+  ownerGone: () => "Its owner's vault was deleted. The receipt stays for 90 days after that.",
   stopped: () => "No longer shared",
   over: (time: string) => `Ran out on ${time}`,
   unconfirmed: "Contact not confirmed",

@@ -29,7 +29,7 @@ import {
   withKeys,
 } from "./contact-rules.js";
 import { type ContactKeys, readingKeyOf } from "./reading-key.js";
-import { openAsks, type OpenedIntroduction, openGrants, openIntroductions, openOwnNumbers } from "./received.js";
+import { openAsks, type OpenedIntroduction, openGrants, openGrantsOfDeleted, openIntroductions, openOwnNumbers } from "./received.js";
 import type { SharedItem } from "./results.js";
 import { type ContactStanding, hasAnswered } from "./standing.js";
 import type { VaultContact } from "../results.js";
@@ -138,6 +138,11 @@ export class Contacts {
         waiting: copy && !hasAnswered(copy.since, arrivals, grants) ? { number: copy.number, since: copy.since } : undefined,
       };
     });
+  }
+
+  /** What contacts had shared before their accounts were deleted. Nobody can read it, but the vault gives its receipts for 90 days. */
+  async sharedBeforeDeletion(): Promise<SharedItem[]> {
+    return openGrantsOfDeleted(this.#session, await this.#session.openKeyring());
   }
 
   /** The ids of the introductions that wait for their number, as of the last `refresh`. Anybody can send one. */

@@ -1,7 +1,14 @@
 /** Opens the grants and asks that others sent. Anybody can send one, so whatever a contact did not sign for this account is left out. */
 import { toBase64Url } from "../../base/base64.js";
 import { mapInBatches } from "../../base/batches.js";
-import { type OpenResponse, type ReceivedAsk, type ReceivedGrant, Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
+import {
+  GrantEventKind,
+  type OpenResponse,
+  type ReceivedAsk,
+  type ReceivedGrant,
+  type ReceivedResponse,
+  Vault,
+} from "../../generated/custodian/vault/v1/vault_pb.js";
 import type { Session } from "../account/session.js";
 import { openAsReader } from "../formats/answer.js";
 import { asks } from "../formats/ask.js";
@@ -42,6 +49,19 @@ export async function openGrants(session: Session, keyring: Keyring, consents?: 
   }
   const items = all.filter((one) => one !== undefined && "consent" in one);
   return { items, unreadableFrom: [...new Set(all.filter((one) => one !== undefined && "sub" in one))].map(contactOf) };
+}
+
+/** The grants of contacts whose accounts were deleted. `Open` leaves them out, so this reads the account's events. Newest first. */
+export async function openGrantsOfDeleted(session: Session, keyring: Keyring): Promise<SharedItem[]> {
+  const found = new Map<string, ReceivedGrant>();
+  for (let page: EventPage = { cursor: new Uint8Array(), hasMore: true, ofDeleted: [] }; page.hasMore;) {
+    const { cursor } = page;
+    page = await session.calls.stream(Vault.method.received, () => ({ cursor }), readEvents, { limit: LONGEST_PAGE });
+    page.ofDeleted.forEach((received) => found.set(received.grant, received));
+    page.hasMore &&= toBase64Url(page.cursor) !== toBase64Url(cursor);
+  }
+  const opened = await mapInBatches([...found.values()], (received) => orNothing(openGrant(received, session, keyring)));
+  return opened.filter((one) => one !== undefined && "consent" in one).sort((one, other) => Number(other.from) - Number(one.from));
 }
 
 /** The asks of the vault's last answer, in the order of their arrival. */
@@ -105,6 +125,26 @@ async function readPage(messages: AsyncIterable<OpenResponse>): Promise<{ total:
   return page;
 }
 
+interface EventPage {
+  cursor: Uint8Array;
+  hasMore: boolean;
+  readonly ofDeleted: ReceivedGrant[];
+}
+
+async function readEvents(messages: AsyncIterable<ReceivedResponse>): Promise<EventPage> {
+  const page: EventPage = { cursor: new Uint8Array(), hasMore: false, ofDeleted: [] };
+  for await (const { part } of messages) {
+    if (part.case === "start") {
+      page.hasMore = part.value.more;
+    } else if (part.case === "cursor") {
+      page.cursor = part.value;
+    } else if (part.case === "event" && part.value.kind === GrantEventKind.OWNER_DELETED && part.value.grant) {
+      page.ofDeleted.push(part.value.grant);
+    }
+  }
+  return page;
+}
+
 /** If a grant is in force and does not open, the result is its owner. */
 async function openGrant(
   received: ReceivedGrant,
@@ -112,7 +152,7 @@ async function openGrant(
   keyring: Keyring,
   consents?: Map<string, Uint8Array>,
 ): Promise<SharedItem | Contact | undefined> {
-  const isWithdrawn = received.withdrawal !== "";
+  const isWithdrawn = received.withdrawal !== "" || received.deletedMs !== 0n;
   const grant = await verifyGrant(received.grant, isWithdrawn, account, keyring);
   if (!grant) {
     return undefined;
