@@ -274,6 +274,7 @@ test("Shares_AfterARestore_AreCalledPausedInEachList", async () => {
 
   const bens = await enter(ben, "#/shared/with-me");
   await bens.press("Open");
+  await bens.sees("This is no longer shared");
   await bens.press("Close");
   await bens.sees("You cannot read it right now");
 
