@@ -1,26 +1,20 @@
 import { expect, test } from "vitest";
 import type { VaultItem } from "../../sdk/src/entries/vault.js";
+import { readJson } from "../../sdk/test/harness/repository.js";
 import { fewLines, oneLine } from "../src/parts/sharing/foreign-text.js";
 import { nameOf, propose } from "../src/parts/sharing/kinds.js";
 
-/** A later one is newer. A name with a full stop is that of a file. */
-function items(...names: string[]): VaultItem[] {
-  return names.map((name, at) => {
-    const card = { name, type: "text/plain", file: name.includes(".") ? name : undefined };
-    return { id: name, version: 1, card, size: 1, changed: new Date(at) };
-  });
-}
+const proposals: { kind: string; items: string[]; at_once?: true; expect: string | null }[] = readJson(
+  "docs/spec/vectors/proposals-v1.json",
+).cases;
 
-test.each([
-  ["birthdate", ["date_of_birth", "Birthday"], "date_of_birth"],
-  ["birthdate", ["GEBURTSDATUM"], "GEBURTSDATUM"],
-  ["name", ["Vollsta\u0308ndiger Name"], "Vollsta\u0308ndiger Name"],
-  ["passport", ["passport.png", "Passport.jpg"], "Passport.jpg"],
-  ["passport", ["Ben's passport", "Password"], undefined],
-  ["Tax number", ["tax-number"], "tax-number"],
-  ["?", ["", "!"], undefined],
-])("Propose_%sAmong%j_Takes%s", (kind, names, proposed) => {
-  expect(propose(kind, items(...names))?.id).toBe(proposed);
+test.each(proposals)("Propose_InASharedCase_TakesTheNewestAnswer: $kind among $items", ({ kind, items, at_once, expect: proposed }) => {
+  const stored = items.map((name, at): VaultItem => {
+    const card = { name, type: "text/plain", file: name.includes(".") ? name : undefined };
+    return { id: name, version: 1, card, size: 1, changed: new Date(at_once ? 0 : at) };
+  });
+
+  expect(propose(kind, stored)?.id ?? null).toBe(proposed);
 });
 
 test("NameOf_KindsThatTheAppDoesNotKnow_AreVisibleText", () => {

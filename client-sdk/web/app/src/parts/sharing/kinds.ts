@@ -10,7 +10,7 @@ interface Kind extends ByLanguage<readonly [string, ...string[]]> {
   readonly entry: Entry;
 }
 
-/** The first name of a language is shown, and a new item gets it. `custody` proposes items by the same English names. */
+/** The first name of a language is shown, and a new item gets it. `custody` proposes items by the same names. */
 const KINDS = new Map<string, Kind>([
   ["name", { entry: "line", en: ["Name", "Full name", "My name", "Legal name"], de: ["Name", "Vollständiger Name", "Mein Name"] }],
   ["birthdate", { entry: "date", en: ["Date of birth", "Birth date", "Birthday", "DOB"], de: ["Geburtsdatum", "Geburtstag"] }],
@@ -24,7 +24,7 @@ const KINDS = new Map<string, Kind>([
       de: ["Telefonnummer", "Telefon", "Handynummer"],
     },
   ],
-  ["passport", { entry: "file", en: ["Passport", "My passport", "Passport scan"], de: ["Reisepass", "Pass"] }],
+  ["passport", { entry: "file", en: ["Passport", "My passport", "Passport scan"], de: ["Reisepass"] }],
   ["id_card", { entry: "file", en: ["Identity card", "ID card", "ID", "National ID"], de: ["Personalausweis", "Ausweis"] }],
   [
     "proof_of_address",
@@ -41,16 +41,26 @@ export function entryOf(kind: string): Entry {
   return KINDS.get(kind)?.entry ?? "any";
 }
 
-/** The item with the most usual name for this kind, and of several the newest. A part of a name will not do: it may be "Ben's passport". */
+/** The app stores a second answer as `Passport (2)`, and `custody` as `Passport 2`. A longer number may be a year, and does not match. */
+const COPY_NUMBER = / \(?(\d{1,2})\)?$/;
+
+/**
+ * The newest item that has a usual name of this kind. A part of a name does not match, because it may be "Ben's passport". Among items of
+ * the same age, the highest number wins, and then the most usual name.
+ */
 export function propose(kind: string, items: readonly VaultItem[]): VaultItem | undefined {
   const known = KINDS.get(kind);
   const names = (known ? (Object.keys(LANGUAGES) as Language[]).flatMap((language) => known[language] ?? []) : [kind])
     .map(lettersOf)
     .filter(Boolean);
   return items
-    .map((item) => ({ item, rank: names.indexOf(lettersOf(stemOf(item))) }))
+    .map((item) => {
+      const stem = stemOf(item);
+      const spellings = [stem, stem.replace(COPY_NUMBER, "")].map(lettersOf);
+      return { item, number: Number(COPY_NUMBER.exec(stem)?.[1] ?? 1), rank: names.findIndex((name) => spellings.includes(name)) };
+    })
     .filter(({ rank }) => rank >= 0)
-    .sort((a, b) => a.rank - b.rank || b.item.changed.getTime() - a.item.changed.getTime())[0]?.item;
+    .sort((a, b) => b.item.changed.getTime() - a.item.changed.getTime() || b.number - a.number || a.rank - b.rank)[0]?.item;
 }
 
 /** So `date_of_birth` is `Date of birth`. */
