@@ -92,6 +92,34 @@ test("Draft_UnderTranslationEscapeBackAndAReload_IsNeverDroppedInSilence", async
   await tab.sees("What you were typing was not saved");
 });
 
+test("Draft_InADialogWithAnAddressOfItsOwn_IsDroppedByCancelAndByASecondEscapeOrBack", async () => {
+  const person = new Person();
+  await person.settleIn();
+  const tab = await (await app.newDevice()).enter(person, "#/shared");
+  const dialog = tab.page.getByRole("dialog");
+  const escape = () => tab.page.keyboard.press("Escape");
+  const back = () => tab.page.evaluate(() => new Promise((resolve) => (addEventListener("hashchange", resolve), history.back())));
+  await tab.press("Contacts");
+
+  await tab.press("Add a contact");
+  await tab.fill("Name", "B");
+  await tab.press("Cancel");
+  await dialog.waitFor({ state: "hidden" });
+
+  for (const leave of [escape, back]) {
+    await tab.press("Add a contact");
+    for (const typed of ["B", "Ben"]) {
+      await tab.fill("Name", typed);
+      await tab.seesNoMore("What you typed is not saved yet");
+      await leave();
+      await tab.sees("What you typed is not saved yet");
+    }
+    await leave();
+    await dialog.waitFor({ state: "hidden" });
+  }
+  await tab.seesHeading("Shared");
+});
+
 test("Unlock_ALetterComesWhileADrawingIsDue_KeepsTheLetter", async () => {
   const person = new Person();
   await person.settleIn();

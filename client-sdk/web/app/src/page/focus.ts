@@ -46,6 +46,10 @@ export function keepFocus(): void {
     if (event.repeat && event.key === "Enter" && !last?.matches("textarea")) {
       event.preventDefault();
     }
+    // A held Escape must not count as the second press, which drops a draft.
+    if (event.repeat && event.key === "Escape") {
+      event.stopPropagation();
+    }
   }
   addEventListener("focusin", notePlace, true);
   addEventListener("keydown", noteKey, true);

@@ -16,9 +16,13 @@ export function useRoute(): string[] {
   return fragment.startsWith("#/") ? fragment.slice(2).split("/") : [];
 }
 
-/** @param path Such as `/things`. */
+/**
+ * Changing `location` would fire `popstate`, which a dialog with a draft takes for the browser's Back.
+ * @param path Such as `/things`.
+ */
 export function go(path: string, { replace = false } = {}): void {
-  location[replace ? "replace" : "assign"](`#${path}`);
+  history[replace ? "replaceState" : "pushState"](null, "", `#${path}`);
+  dispatchEvent(new Event("hashchange"));
 }
 
 /** Whether a business's link has brought the person here. */

@@ -38,25 +38,25 @@ interface FormDialogProps extends DialogProps {
   readonly onSubmit: () => Promise<unknown>;
 }
 
-/** A question or a small form, with one button and "Cancel". Escape and Back drop nothing that the person has typed. */
+/** A question or a small form, with one button and "Cancel". Escape and Back warn once before they drop what the person has typed. */
 export function FormDialog({ title, onClose, children, action, isDangerous, isDisabled, onSubmit }: FormDialogProps): ReactNode {
   const t = useTexts().dialog;
   const { run, isRunning, problem } = useAction();
-  const [hasStayed, setHasStayed] = useState(false);
-  useStayForDraft(!isRunning, () => setHasStayed(true));
+  const [warnedOf, setWarnedOf] = useState<"escape" | "back">();
+  useStayForDraft(!isRunning && warnedOf !== "back", () => setWarnedOf("back"));
   function escape(): void {
-    if (hasDraft()) {
-      setHasStayed(true);
+    if (hasDraft() && warnedOf !== "escape") {
+      setWarnedOf("escape");
     } else {
       onClose();
     }
   }
   return (
     <Dialog title={title} onClose={isRunning ? () => undefined : escape}>
-      <Form onSubmit={() => run(() => onSubmit().then(onClose))}>
+      <Form onSubmit={() => run(() => onSubmit().then(onClose))} onChange={() => setWarnedOf(undefined)}>
         {children}
         <ProblemNotice problem={problem} />
-        {hasStayed && !isRunning && <Notice tone="warning">{t.unsaved}</Notice>}
+        {warnedOf && !isRunning && <Notice tone="warning">{t.unsaved}</Notice>}
         <div className="actions footer">
           <Button isDisabled={isRunning} onPress={onClose}>
             {t.cancel}

@@ -76,11 +76,12 @@ export function Checkbox(props: { isChecked: boolean; onChange: (isChecked: bool
 }
 
 /** A form that the browser never sends. */
-export function Form({ onSubmit, children }: { onSubmit: () => void; children: ReactNode }): ReactNode {
+export function Form({ onSubmit, onChange, children }: { onSubmit: () => void; onChange?: () => void; children: ReactNode }): ReactNode {
   return (
     <form
       className="stack"
       noValidate
+      onChange={onChange}
       onSubmit={(event) => {
         event.preventDefault();
         onSubmit();
