@@ -10,8 +10,8 @@ usage() {
   cat <<'TXT'
 deploy/vault.sh [--postgres] [--keep]
 
-Starts three custodians, a vault and the sample bank on loopback. Anna keeps her name, her date of birth, a scan of her passport and her
-will in the vault. The bank has never seen her. She opens its link and agrees once, and the bank reads the three things that it asked for.
+Starts three custodians, a vault and the sample bank on loopback. Anna keeps her name, her date of birth, her address, her passport and her
+will in the vault. The bank has never seen her. She opens its link and agrees once, and the bank reads the four things that it asked for.
 Anna loses her phone, gets everything back on a new one, sees what the bank has read, and withdraws the passport. The script searches the
 vault's whole data folder for her data. Then she deletes her vault, and the bank's receipt still verifies, without any server.
 
@@ -140,13 +140,15 @@ printf '%s' "$secret" | as anna-phone enroll --new-key "$work/anna-phone/private
 as anna-phone vault setup --root "$work/anna-phone/private.pem" --quiet | show
 took "done"
 
-step "Anna stores her name, her date of birth, a scan of her passport (3 MB) and her will"
-passport=C01X00T478 birth=1990-04-17 name="Anna Lindqvist" will="everything to Ben"
+step "Anna stores her name, her date of birth, her address, a scan of her passport (3 MB) and her will"
+passport=C01X00T478 birth=1990-04-17 name="Anna Lindqvist" address="1 Mill Lane, Leeds" will="everything to Ben"
+printf '\xff\xd8\xff' >"$work/anna-phone/passport.jpg" # the bank checks that the file begins like a JPEG
 awk -v number="$passport" 'BEGIN { for (i = 0; length(line) < 3000000 / 60; i++) line = line "x"; for (i = 0; i < 60; i++) print number, line }' \
-  >"$work/anna-phone/passport.jpg"
+  >>"$work/anna-phone/passport.jpg"
 vault_of anna-phone put "$work/anna-phone/passport.jpg" --name "Passport" | show
 vault_of anna-phone put --text "$name" --name "Name" | show
 vault_of anna-phone put --text "$birth" --name "Date of birth" | show
+vault_of anna-phone put --text "$address" --name "Address" | show
 vault_of anna-phone put --text "$will" --name "Last will" | show
 cp "$work/anna-phone/passport.jpg" "$work/reference.jpg"
 took "encrypted on the phone; the vault gets no key"
@@ -168,16 +170,16 @@ echo "      the script has no terminal, so custody shares nothing yet, and shows
 printf '%s\n' "$consent" | show
 agreement=$(sed -n 's/.*--agree \([0-9a-f]*\).*/\1/p' <<<"$consent")
 code=$(vault_of anna-phone "${answer[@]}" --agree "$agreement" --json | sed 's/.*"code":"\([^"]*\)".*/\1/')
-took "three grants, signed by a key that only Anna's devices have; her return code is $code"
+took "four grants, signed by a key that only Anna's devices have; her return code is $code"
 
-step "Only Anna's browser with Anna's code opens the account. The bank reads the three things"
+step "Only Anna's browser with Anna's code opens the account. The bank reads the four things"
 submit stranger / >/dev/null
 [[ "$(submit stranger /apply "code=$code")" == *"fits no answer"* ]] || fail "the code counts in another browser"
 [[ "$(submit anna /apply "code=AAAAAAAAAAAAAAAA")" == *"fits no answer"* ]] || fail "a guessed code counts"
 submit anna /apply "code=$code" | texts_in h1 | show
 submit staff /login "password=$staff_password" >/dev/null
 found=$(browse staff /staff/1 | texts_in 'p class="value"')
-[ "$found" = "$name"$'\n'"$birth" ] || fail "the bank got something else: $found"
+[ "$found" = "$name"$'\n'"$birth"$'\n'"$address" ] || fail "the bank got something else: $found"
 browse staff "/staff/1?item=2&handler=file" | cmp - "$work/reference.jpg" || fail "the bank got another passport"
 echo "      the staff reads: ${found//$'\n'/, }, and the passport"
 took "the bank has no key for the will"
@@ -219,8 +221,8 @@ if [ -n "$postgres" ]; then
   cp -r "$work/server/second/data" "$work/stolen/second"
   export_storage "$work/stolen"
 fi
-words=("$passport" "$birth" "$name" "$will" "Passport" "Date of birth" "birthdate" "${site#http://}" "$code" "open an account" "High Street"
-  "$(sed -n 2p "$work/anna-new/private.pem")")
+words=("$passport" "$birth" "$name" "$address" "$will" "Passport" "Date of birth" "birthdate" "${site#http://}" "$code" "open an account"
+  "High Street" "$(sed -n 2p "$work/anna-new/private.pem")")
 for word in "${words[@]}"; do
   if grep -rqaF -- "$word" "$work/stolen"; then fail "the vault's data has \"$word\" in it"; fi
 done

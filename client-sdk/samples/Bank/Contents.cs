@@ -14,40 +14,43 @@ public static class Contents
     private const int LongestText = 500;
     private const int LongestFile = 20 << 20;
 
-    public static bool IsText(ReleasedItem item) => item.Kind is "name" or "birthdate";
+    public static bool IsText(ReleasedItem item) => item.Kind is not "passport";
 
-    /// <summary>The content on one line, without characters that could turn or hide the text around it.</summary>
-    public static async Task<string> ReadTextAsync(this BusinessClient vault, ReleasedItem item, CancellationToken cancellation)
+    public static async Task<byte[]> ReadContentAsync(this BusinessClient vault, ReleasedItem item, CancellationToken cancellation)
     {
         using var content = new MemoryStream();
-        await vault.ReadAsync(item, content, LongestText, cancellation);
-        content.Position = 0;
-        using var reader = new StreamReader(content, Encoding.UTF8, detectEncodingFromByteOrderMarks: true);
-        return string.Concat((await reader.ReadToEndAsync(cancellation)).Select(c => IsInvisible(c) ? ' ' : c)).Trim();
-    }
-
-    public static async Task<byte[]> ReadFileAsync(this BusinessClient vault, ReleasedItem item, CancellationToken cancellation)
-    {
-        using var content = new MemoryStream();
-        await vault.ReadAsync(item, content, LongestFile, cancellation);
+        await vault.ReadAsync(item, content, IsText(item) ? LongestText : LongestFile, cancellation);
         return content.ToArray();
     }
 
-    /// <summary>The extension by the first bytes. It is never one that a browser or the system would run.</summary>
-    public static string ExtensionOf(ReadOnlySpan<byte> content) =>
+    /// <summary>The content on one line, without characters that could turn or hide the text around it.</summary>
+    public static string TextOf(byte[] content)
+    {
+        using var reader = new StreamReader(new MemoryStream(content), Encoding.UTF8, detectEncodingFromByteOrderMarks: true);
+        IEnumerable<string> lines = reader
+            .ReadToEnd()
+            .Split('\n')
+            .Select(line => string.Concat(line.Select(c => IsInvisible(c) ? ' ' : c)));
+        return string.Join(", ", lines.Select(line => line.Trim()).Where(line => line.Length > 0));
+    }
+
+    /// <summary>The extension by the first bytes; null for an unknown format. No browser or system would run such a file.</summary>
+    public static string? ExtensionOf(ReadOnlySpan<byte> content) =>
         content switch
         {
             [0xFF, 0xD8, 0xFF, ..] => "jpg",
             [0x89, (byte)'P', (byte)'N', (byte)'G', ..] => "png",
-            _ => content.StartsWith("%PDF-"u8) ? "pdf" : "bin",
+            { Length: >= 12 } when content.StartsWith("RIFF"u8) && content[8..].StartsWith("WEBP"u8) => "webp",
+            _ => content.StartsWith("%PDF-"u8) ? "pdf" : null,
         };
 
     /// <summary>Why this item cannot be read; null if the failure is not about the item.</summary>
-    public static string? Explain(VaultException failure) =>
+    public static string? Explain(VaultException failure, ReleasedItem item) =>
         failure.Failure switch
         {
             VaultFailure.GrantEnded or VaultFailure.NotFound => Ended,
-            VaultFailure.TooLarge => "This is too large.",
+            VaultFailure.TooLarge when IsText(item) => "This is too large. We need a short text here, and no file.",
+            VaultFailure.TooLarge => $"This is too large. We accept up to {LongestFile >> 20} MB.",
             VaultFailure.Untrustworthy => "This is damaged.",
             _ => null,
         };

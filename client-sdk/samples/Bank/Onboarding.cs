@@ -2,18 +2,14 @@ using System.Security.Cryptography;
 
 namespace ExampleBank;
 
-/// <summary>How a visitor's code was taken.</summary>
-public enum Outcome
-{
-    Opened,
-    WrongCode,
-    Unreadable,
-}
+/// <summary>Why the bank has opened no account, in words for the visitor.</summary>
+/// <param name="Problems">A line for each item that the bank refuses. Empty if the code was wrong.</param>
+public sealed record Refusal(string Advice, IReadOnlyList<string> Problems);
 
 /// <summary>The bank's questions, and the way from an answer to an account.</summary>
-public sealed class Onboarding(BusinessClient vault, Ledger ledger, Inbox inbox, BankSettings settings)
+public sealed class Onboarding(BusinessClient vault, Ledger ledger, Inbox inbox, BankSettings settings, TimeProvider time)
 {
-    private static readonly RequestedItem[] Items = [new("name"), new("birthdate"), new("passport")];
+    private static readonly RequestedItem[] Items = [new("name"), new("birthdate"), new("passport"), new("address")];
 
     private static readonly VaultConsent Terms = new(
         "to open an account",
@@ -37,24 +33,40 @@ public sealed class Onboarding(BusinessClient vault, Ledger ledger, Inbox inbox,
 
     /// <param name="reference">From the visitor's cookie, and from nowhere else.</param>
     /// <param name="code">The code that the visitor brought.</param>
-    public async Task<Outcome> OpenAccountAsync(string reference, string? code, CancellationToken cancellation)
+    /// <returns>Null if the account is open.</returns>
+    public async Task<Refusal?> OpenAccountAsync(string reference, string? code, CancellationToken cancellation)
     {
         if (await ReleaseAsync(reference, code, cancellation) is not { } answer)
         {
-            return Outcome.WrongCode;
+            return new("This code fits no answer to this application. Check its 16 characters, or open our request again.", []);
         }
 
+        CheckedItem[] items = await Task.WhenAll(answer.Items.Select(item => CheckAsync(item, cancellation)));
+        string[] problems = [.. items.Where(one => one.Problem is not null).Select(one => $"{Wording.Of(one.Item)}: {one.Problem}")];
+        if (problems.Length > 0)
+        {
+            return new("Please open our request again, and change the items below. If you give up, end the sharing in your app.", problems);
+        }
+
+        // A real bank checks here that the passport is real, or hands the application to its staff.
+        string name = Contents.TextOf(items.Single(one => one.Item.Kind == "name").Content);
+        ledger.OpenAccount(name, answer, [.. items.Select(one => one.Receipt)]);
+        return null;
+    }
+
+    /// <summary>Reads an item as the staff will, so that no account opens with an item that they cannot use.</summary>
+    private async Task<CheckedItem> CheckAsync(ReleasedItem item, CancellationToken cancellation)
+    {
         try
         {
-            // A real bank checks the passport here, or hands the application to its staff.
-            string name = await vault.ReadTextAsync(answer.Items.Single(item => item.Kind == "name"), cancellation);
-            VaultReceipt[] receipts = await Task.WhenAll(answer.Items.Select(item => vault.GetReceiptAsync(item, cancellation)));
-            ledger.OpenAccount(name, answer, [.. receipts.Select(receipt => receipt.ToJson())]);
-            return Outcome.Opened;
+            byte[] content = await vault.ReadContentAsync(item, cancellation);
+            return AnswerCheck.FindProblem(item.Kind, content, DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime)) is { } problem
+                ? new(item, problem, [], "")
+                : new(item, Problem: null, content, (await vault.GetReceiptAsync(item, cancellation)).ToJson());
         }
-        catch (VaultException failure) when (Contents.Explain(failure) is not null)
+        catch (VaultException failure) when (Contents.Explain(failure, item) is { } problem)
         {
-            return Outcome.Unreadable;
+            return new(item, problem, [], "");
         }
     }
 
@@ -68,4 +80,7 @@ public sealed class Onboarding(BusinessClient vault, Ledger ledger, Inbox inbox,
         await inbox.CatchUpAsync(cancellation);
         return await vault.ReleaseAsync(ledger.AnswersTo(reference), reference, code, cancellation);
     }
+
+    /// <summary>A refused item has a problem, and neither content nor receipt.</summary>
+    private sealed record CheckedItem(ReleasedItem Item, string? Problem, byte[] Content, string Receipt);
 }

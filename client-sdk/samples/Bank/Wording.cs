@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace ExampleBank;
 
-/// <summary>Words of the staff's pages.</summary>
+/// <summary>Words of the pages.</summary>
 public static class Wording
 {
     public static string Of(DateTimeOffset time) => time.UtcDateTime.ToString("d MMM yyyy, HH:mm 'UTC'", CultureInfo.InvariantCulture);
@@ -13,6 +13,7 @@ public static class Wording
             "name" => "Name",
             "birthdate" => "Date of birth",
             "passport" => "Passport",
+            "address" => "Address",
             _ => item.Kind,
         };
 

@@ -18,7 +18,7 @@ public sealed class ApplyModel(Onboarding onboarding, Ledger ledger) : PageModel
     /// <summary>The code that did not fit, so that the visitor can correct it.</summary>
     public string? Code { get; private set; }
 
-    public string? Problem { get; private set; }
+    public Refusal? Refusal { get; private set; }
 
     public async Task<IActionResult> OnGetAsync(CancellationToken cancellation)
     {
@@ -46,14 +46,9 @@ public sealed class ApplyModel(Onboarding onboarding, Ledger ledger) : PageModel
             return RedirectToPage();
         }
 
-        Code = code;
-        Problem = await onboarding.OpenAccountAsync(reference, code, cancellation) switch
-        {
-            Outcome.WrongCode => "This code fits no answer to this application. Check its 16 characters, or open our request again.",
-            Outcome.Unreadable => "We cannot read your name. Did you end the sharing, or pick a file for it? Please answer again.",
-            _ => null,
-        };
-        return Problem is null ? RedirectToPage() : await OnGetAsync(cancellation);
+        Refusal = await onboarding.OpenAccountAsync(reference, code, cancellation);
+        Code = Refusal is { Problems: [] } ? code : null;
+        return Refusal is null ? RedirectToPage() : await OnGetAsync(cancellation);
     }
 
     /// <summary>The reference comes from the session that began the request. One in the address or the form could be anybody's.</summary>

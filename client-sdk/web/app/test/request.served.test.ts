@@ -48,6 +48,7 @@ test("BankLink_OfSomebodyWithoutAnAccount_OpensOneThereUntilTheyWithdraw", async
   await tab.sees(`${bank.domain} can read this for 30 days`);
   await question(tab, "Name").getByRole("textbox").fill(" Anna Lindqvist ");
   await question(tab, "Date of birth").locator("input").fill("1990-04-17");
+  await question(tab, "Address").getByRole("textbox").fill("1 Mill Lane\nLeeds");
   await tab.press("Agree and share");
   await question(tab, "Passport").getByText("This still needs an answer").waitFor();
   await tab.inspect("request-new");
@@ -63,17 +64,18 @@ test("BankLink_OfSomebodyWithoutAnAccount_OpensOneThereUntilTheyWithdraw", async
   await staff.press("Sign in");
   await staff.press(/Anna Lindqvist/);
   await staff.sees("1990-04-17");
+  await staff.sees("1 Mill Lane, Leeds");
   const file = await staff.control("Download the file").getAttribute("href");
   const readPassport = async () => (await staff.page.request.get(bank.address + file)).text();
   expect(await readPassport()).toBe(PASSPORT.buffer.toString());
 
-  // The back button leads to the answer that was given, and does not leave again.
+  // The back button leads to the answer that was given.
   await tab.page.goBack();
   await tab.trySecret(SECRET);
   await tab.seesHeading("You have answered this request");
   await tab.inspect("request-answered");
   const vault = await person.recover();
-  expect(vault.list().map(({ card }) => card.name)).toEqual(["Date of birth", "Name", "Passport"]);
+  expect(vault.list().map(({ card }) => card.name)).toEqual(["Address", "Date of birth", "Name", "Passport"]);
   expect(await vault.requests.answers()).toMatchObject([{ returnAddress: await tab.control(/^Continue at/).getAttribute("href") }]);
 
   await tab.press("See what I share");
@@ -82,7 +84,7 @@ test("BankLink_OfSomebodyWithoutAnAccount_OpensOneThereUntilTheyWithdraw", async
   await tab.sees("You share nothing right now");
   expect(await readPassport()).not.toContain("the passport of Anna");
   await staff.page.reload();
-  expect(await staff.page.getByText("The bank may no longer read this").count()).toBe(3);
+  expect(await staff.page.getByText("The bank may no longer read this").count()).toBe(4);
   await tab.page.goBack();
   await tab.sees("You have stopped sharing it since");
 });

@@ -68,6 +68,7 @@ test.each(["Firefox", "WebKit"] as const)(
     await first.sees("passport.png");
     await first.fill("Name", "Anna Lindqvist");
     await first.pickDate("Date of birth", "1990-04-17");
+    await first.fill("Address", "1 Mill Lane");
     await first.press("Agree and share");
     await first.sees("Welcome, Anna Lindqvist");
 

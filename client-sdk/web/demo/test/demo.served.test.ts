@@ -89,13 +89,14 @@ test("Demo_LinkOfTheBank_ReachesTheAppAndItsAnswerOpensAnAccount", async () => {
 
   const vault = await openVaultOf("Ben Okafor");
   const passport = new Uint8Array(randomBytes(20 << 20));
+  passport.set(Buffer.from("%PDF-"));
   const items = [];
-  for (const [name, content] of Object.entries({ name: "Ben Okafor", birthdate: "1990-04-17", passport })) {
+  for (const [name, content] of Object.entries({ name: "Ben Okafor", birthdate: "1990-04-17", passport, address: "1 Mill Lane" })) {
     items.push(await vault.put(content, { name }));
   }
   const request = await vault.requests.open(link);
   const { returnAddress, shares } = await vault.requests.answer(request, items, request.warnings);
-  expect(shares.map(({ isHybrid }) => isHybrid)).toEqual([true, true, true]);
+  expect(shares.map(({ isHybrid }) => isHybrid)).toEqual([true, true, true, true]);
   await tab.page.goto(returnAddress!);
 
   await tab.sees("Your account is open");

@@ -9,6 +9,8 @@ namespace Custodian.Vault.Tests.Business;
 /// <summary>The site in client-sdk/samples/Bank.</summary>
 public sealed class SampleBankTests
 {
+    private const string Scan = "%PDF-1.7 a scan";
+    private const string Address = "1 Mill Lane\r\nLeeds\n";
     private const string Drawing = """<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>""";
 
     [PythonFact]
@@ -22,7 +24,7 @@ public sealed class SampleBankTests
         using Browser visitor = new(bank.Address),
             staff = new(bank.Address);
 
-        GivenAnswer given = await anna.AnswerAsync(await visitor.BeginAsync(), "Anna", "1990-04-17", "a scan");
+        GivenAnswer given = await anna.AnswerAsync(await visitor.BeginAsync(), "Anna", "1990-04-17", Scan, Address);
         Assert.Contains(
             "Your account is open",
             await visitor.SubmitAsync(given.ReturnAddress!.AbsolutePath, "code", given.Code),
@@ -30,7 +32,7 @@ public sealed class SampleBankTests
         );
         await staff.SubmitAsync("/login", "password", SampleBank.StaffPassword);
         Assert.Contains("1990-04-17", await staff.ReadAsync("/staff/1"), StringComparison.Ordinal);
-        Assert.Equal("a scan", await staff.ReadAsync("/staff/1?item=2&handler=file"));
+        Assert.Equal(Scan, await staff.ReadAsync("/staff/1?item=2&handler=file"));
 
         await bank.WhileStoppedAsync(async () =>
         {
@@ -60,7 +62,7 @@ public sealed class SampleBankTests
         using Browser mallorys = new(bank.Address),
             annas = new(bank.Address);
 
-        GivenAnswer given = await anna.AnswerAsync(await mallorys.BeginAsync(), "Anna", "1990-04-17", "a scan");
+        GivenAnswer given = await anna.AnswerAsync(await mallorys.BeginAsync(), "Anna", "1990-04-17", Scan, Address);
 
         Assert.Contains("give the code to nobody", await annas.ReadAsync("/apply"), StringComparison.Ordinal);
         await annas.BeginAsync();
@@ -81,7 +83,13 @@ public sealed class SampleBankTests
         await bank.Site.Services.GetRequiredService<ExampleBank.Inbox>().StopAsync(CancellationToken.None);
         using Customer mallory = await Customer.BeginAsync(vault.OptionsFor("<img src=x>"), contactFile: null);
         using Browser browser = new(bank.Address);
-        GivenAnswer given = await mallory.AnswerAsync(await browser.BeginAsync(), "<img src=x>\u202E", "<img src=x>", Drawing);
+        GivenAnswer given = await mallory.AnswerAsync(
+            await browser.BeginAsync(),
+            "<img src=x>\u202E",
+            "1990-04-17",
+            Scan + Drawing,
+            "<img src=x>"
+        );
 
         using var forged = new FormUrlEncodedContent([new("code", given.Code)]);
         Assert.Equal(HttpStatusCode.BadRequest, (await browser.Http.PostAsync("/apply", forged)).StatusCode);
@@ -102,12 +110,44 @@ public sealed class SampleBankTests
         using HttpResponseMessage file = await browser.Http.GetAsync("/staff/1?item=2&handler=file");
         Assert.Equal("application/octet-stream", file.Content.Headers.ContentType?.MediaType);
         Assert.Equal(
-            ("attachment", "account-1-passport.bin"),
+            ("attachment", "account-1-passport.pdf"),
             (file.Content.Headers.ContentDisposition?.DispositionType, file.Content.Headers.ContentDisposition?.FileName)
         );
         Assert.StartsWith("default-src 'none'", file.Headers.GetValues("Content-Security-Policy").Single(), StringComparison.Ordinal);
         using HttpResponseMessage contact = await browser.Http.GetAsync(BusinessSite.ContactFilePath);
         Assert.Equal("*", contact.Headers.GetValues("Access-Control-Allow-Origin").Single());
+    }
+
+    [Fact]
+    [Trait("Stage", "vault")]
+    public async Task Apply_AnswersThatTheStaffCannotRead_SaysWhyAndAcceptsTheCorrectedOne()
+    {
+        await using TestVault vault = await TestVault.StartAsync();
+        await using SampleBank bank = await StartAsync(vault);
+        using Customer anna = await Customer.BeginAsync(vault.OptionsFor("anna"), contactFile: null);
+        using Browser browser = new(bank.Address);
+        string link = await browser.BeginAsync();
+        async Task<string> ApplyAsync(params string[] texts) =>
+            await browser.SubmitAsync("/apply", "code", (await anna.AnswerAsync(link, texts)).Code);
+
+        Assert.Matches(
+            "(?s)Date of birth: This is no date.*Passport: This is too large. We accept up to 20 MB",
+            await ApplyAsync("Anna", "soon", Scan + new string('x', 22_000_000), Address)
+        );
+        Assert.Matches(
+            "(?s)Date of birth: This date is in the future.*Passport: This is no JPEG.*Address: This is no text",
+            await ApplyAsync("Anna", "2099-01-01", Drawing, Scan)
+        );
+        GivenAnswer ended = await anna.AnswerAsync(link, "Anna", "1990-04-17", Scan, Address);
+        await anna.App.WithdrawAsync(ended.Shares.Single(share => share.Question!.Kind == "address").Id);
+        Assert.Matches("Address: The bank may no longer read this", await browser.SubmitAsync("/apply", "code", ended.Code));
+        Assert.Empty(bank.Site.Services.GetRequiredService<ExampleBank.Ledger>().ListAccounts(long.MaxValue, 1));
+
+        Assert.Matches("Your account is open", await ApplyAsync("Anna", "1990-04-17", "RIFF1234WEBPVP8 ", Address));
+        await browser.SubmitAsync("/login", "password", SampleBank.StaffPassword);
+        Assert.Matches("(?s)<h2>Address</h2>.*<bdi>1 Mill Lane, Leeds</bdi>", await browser.ReadAsync("/staff/1"));
+        using HttpResponseMessage file = await browser.Http.GetAsync("/staff/1?item=2&handler=file");
+        Assert.Equal("account-1-passport.webp", file.Content.Headers.ContentDisposition?.FileName);
     }
 
     [Fact]

@@ -47,10 +47,10 @@ public sealed class AccountModel(BusinessClient vault, Ledger ledger, TimeProvid
 
         try
         {
-            byte[] content = await vault.ReadFileAsync(found, cancellation);
-            return File(content, Download, $"account-{number}-{found.Kind}.{Contents.ExtensionOf(content)}");
+            byte[] content = await vault.ReadContentAsync(found, cancellation);
+            return File(content, Download, $"account-{number}-{found.Kind}.{Contents.ExtensionOf(content) ?? "bin"}");
         }
-        catch (VaultException failure) when (Contents.Explain(failure) is { } problem)
+        catch (VaultException failure) when (Contents.Explain(failure, found) is { } problem)
         {
             return StatusCode(StatusCodes.Status410Gone, problem);
         }
@@ -69,11 +69,11 @@ public sealed class AccountModel(BusinessClient vault, Ledger ledger, TimeProvid
 
         try
         {
-            return Contents.IsText(item) ? shown with { Text = await vault.ReadTextAsync(item, cancellation) } : shown;
+            return Contents.IsText(item) ? shown with { Text = Contents.TextOf(await vault.ReadContentAsync(item, cancellation)) } : shown;
         }
         catch (VaultException failure)
         {
-            return shown with { Problem = Contents.Explain(failure) ?? "The vault does not answer now." };
+            return shown with { Problem = Contents.Explain(failure, item) ?? "The vault does not answer now." };
         }
     }
 

@@ -58,6 +58,7 @@ test.each(BROWSERS)("Extension_NewUser_StoresSharesPrintsAndStaysUnlockedWithout
   await browser.sees("passport.png");
   await browser.fill("Name", "Anna Lindqvist");
   await browser.pickDate("Date of birth", "1990-04-17");
+  await browser.fill("Address", "1 Mill Lane");
   await browser.press("Agree and share");
   await browser.sees("Welcome, Anna Lindqvist");
 

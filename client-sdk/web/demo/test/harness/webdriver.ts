@@ -152,7 +152,7 @@ export class Browser {
 }
 
 function inputOf(label: string): string {
-  return `//input[@aria-labelledby = //*[normalize-space()="${label}"]/@id]`;
+  return `//*[self::input or self::textarea][@aria-labelledby = //*[normalize-space()="${label}"]/@id]`;
 }
 
 /** Gives undefined if no answer comes. */
