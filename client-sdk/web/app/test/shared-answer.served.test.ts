@@ -24,6 +24,7 @@ test("Shared_AnAnswerToABusiness_IsOneEntryWhoseReceiptWarnsOfTheCode", async ()
   expect(await tab.page.getByRole("main").locator("li strong").allTextContents()).toEqual(["Full name", "Address"]);
   await tab.press("Receipt for Full name");
   await tab.sees("contains your code");
+  await tab.sees(/custody vault receipt verify receipt-\S+\.json --keys vault-keys\.json/);
   await tab.inspect("receipt");
   await tab.press("Close");
   await tab.press("Stop sharing");

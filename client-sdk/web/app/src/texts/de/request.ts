@@ -60,6 +60,10 @@ export const itemPicker: typeof english.itemPicker = {
   cancel: "Abbrechen",
 };
 
+export const receiptCheck: typeof english.receiptCheck = {
+  how: "Prüfen Sie die Datei mit diesem Befehl. Holen Sie vault-keys.json vom Betreiber des Tresors, nie vom Absender der Datei.",
+};
+
 export const chosenItem: typeof english.chosenItem = { fromItems: "Aus der Ablage" };
 
 export const requestTerms: typeof english.requestTerms = {

@@ -61,6 +61,10 @@ export const itemPicker = {
   cancel: "Cancel",
 };
 
+export const receiptCheck = {
+  how: "To verify the file, run this command. Get vault-keys.json from the operator of the vault, never from whoever shows the receipt.",
+};
+
 export const chosenItem = { fromItems: "From my items" };
 
 export const requestTerms = {
