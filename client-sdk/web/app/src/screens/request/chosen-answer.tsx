@@ -25,7 +25,7 @@ export function ChosenAnswer({ choice }: { choice: Exclude<Choice, { from: "typi
   const source = (
     <>
       {t.fromItems}: <bdi>{ownNameOf(item)}</bdi>
-      {name !== file && <ReadersName item={item} />}
+      <ReadersName item={item} />
     </>
   );
   return !file && type.startsWith("text/plain") && item.size <= LONGEST_SHOWN ? (

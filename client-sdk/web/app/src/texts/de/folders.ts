@@ -41,6 +41,7 @@ export const folders: typeof english.folders = {
   newer: "Ihre Ordner brauchen eine neuere Version dieser App",
   newerAdvice: "Alle Einträge sind da, auch die aus dem Papierkorb, unter den Namen, mit denen sie gespeichert wurden.",
   readersName: "Der Empfänger sieht den früheren Namen:",
+  readersFile: "Der Empfänger sieht auch den Dateinamen:",
   bringBack: (version) => `Version ${version} zurückholen`,
   broughtBack: (version) => `Version ${version} ist wieder die neueste`,
 };

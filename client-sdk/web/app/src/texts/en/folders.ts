@@ -39,6 +39,7 @@ export const folders = {
   newer: "Your folders need a newer version of this app",
   newerAdvice: "All your items are here, also those from the trash, under the names that they were stored with.",
   readersName: "The reader sees its former name:",
+  readersFile: "The reader also sees the file name:",
   bringBack: (version: number) => `Bring back version ${version}`,
   broughtBack: (version: number) => `Version ${version} is the newest again`,
 };
