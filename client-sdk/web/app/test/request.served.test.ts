@@ -53,9 +53,11 @@ test("BankLink_OfSomebodyWithoutAnAccount_OpensOneThereUntilTheyWithdraw", async
   await question(tab, "Passport").getByText("This still needs an answer").waitFor();
   await tab.inspect("request-new");
   await question(tab, "Passport").locator("input[type=file]").setInputFiles(PASSPORT);
+  await tab.press("Agree and share");
+  await tab.seesHeading("Your answer is shared");
   // Each look at a page counts as the person's touch. After a touch, the form that the bank's script sends adds a step to the history.
   const codeSent = tab.page.waitForRequest((request) => request.isNavigationRequest() && request.method() === "POST");
-  await Promise.all([codeSent, tab.press("Agree and share")]);
+  await Promise.all([codeSent, tab.press(/^Continue at/)]);
   await tab.seesHeading("Welcome, Anna Lindqvist");
 
   const staff = await app.beside(tab);
@@ -218,6 +220,7 @@ test("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnce", 
   await tab.press("Agree and share");
   await tab.sees("Confirm this, or decline");
   await tab.page.getByLabel("I want to answer a second time").check();
+  await tab.page.getByLabel("Stop sharing my earlier answer").uncheck();
   // This time only the replies to changes are lost, so the app finds the answer by itself.
   await tab.page.context().route("**/custodian.vault.v1.Vault/Change", (route) => route.fetch().then(() => route.abort()));
   await tab.press("Agree and share");
@@ -233,6 +236,7 @@ test("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnce", 
   await tab.inspect("request-warning");
   await vault.refresh();
   expect(await vault.requests.answers()).toHaveLength(2);
+  expect((await vault.shares.list()).filter(({ withdrawn }) => withdrawn)).toEqual([]);
 });
 
 test("Request_OfABusinessWhoseHybridKeyIsGone_AsksFirst", async () => {

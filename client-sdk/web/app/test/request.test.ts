@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import type { VaultItem } from "../../sdk/src/entries/vault.js";
+import type { OpenedRequest, VaultItem, VaultShare } from "../../sdk/src/entries/vault.js";
 import { readJson } from "../../sdk/test/harness/repository.js";
+import { replacedBy } from "../src/engine/sharing/replaced.js";
 import { fewLines, oneLine } from "../src/parts/sharing/foreign-text.js";
-import { nameOf, propose } from "../src/parts/sharing/kinds.js";
+import { extraFileNameOf, nameOf, propose } from "../src/parts/sharing/kinds.js";
 
 const proposals: { kind: string; items: string[]; at_once?: true; expect: string | null }[] = readJson(
   "docs/spec/vectors/proposals-v1.json",
@@ -15,6 +16,35 @@ test.each(proposals)("Propose_InASharedCase_TakesTheNewestAnswer: $kind among $i
   });
 
   expect(propose(kind, stored)?.id ?? null).toBe(proposed);
+});
+
+test.each([
+  ["Letter", undefined, undefined],
+  ["Letter", "Letter.txt", undefined],
+  ["scan.pdf", "scan.pdf", undefined],
+  ["Letter", "clinic.txt", "clinic.txt"],
+  ["Letter", "Letter from the clinic.txt", "Letter from the clinic.txt"],
+  ["Letter", "Letter.clinic.txt", "Letter.clinic.txt"],
+  ["Letter", "Letter.from the clinic", "Letter.from the clinic"],
+])("ExtraFileName_OfACard_IsWhatSaysMoreThanTitleAndEnding: %s, %s", (name, file, extra) => {
+  expect(extraFileNameOf({ name, type: "text/plain", file })).toBe(extra);
+});
+
+test("ReplacedBy_SharesOfAllSorts_AreOnlyTheRunningAnswersToTheSameQuestions", () => {
+  const [question, consent] = [{ domain: "bank.example", reference: "17", kind: "name" }, { purpose: "an account" }];
+  const request = { ...question, terms: consent, questions: [{ kind: "name" }] } as unknown as OpenedRequest;
+  const shares = [
+    {},
+    { question: undefined },
+    { question: { ...question, domain: "shop.example" } },
+    { question: { ...question, reference: "18" } },
+    { question: { ...question, kind: "passport" } },
+    { consent: { purpose: "a loan" } },
+    { withdrawn: new Date(0) },
+    { until: new Date(1) },
+  ].map((differences) => ({ question, consent, until: new Date(2), ...differences }) as VaultShare);
+
+  expect(replacedBy(request, shares, new Date(1))).toEqual([shares[0]]);
 });
 
 test("NameOf_KindsThatTheAppDoesNotKnow_AreVisibleText", () => {

@@ -70,6 +70,7 @@ test.each(["Firefox", "WebKit"] as const)(
     await first.pickDate("Date of birth", "1990-04-17");
     await first.fill("Address", "1 Mill Lane");
     await first.press("Agree and share");
+    await first.press(`Continue at ${new URL(demo.bank).host}`);
     await first.sees("Welcome, Anna Lindqvist");
 
     // The browser may have kept the app's page in memory. WebKit's driver answers no call after Back.

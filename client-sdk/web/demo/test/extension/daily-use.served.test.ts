@@ -60,6 +60,7 @@ test.each(BROWSERS)("Extension_NewUser_StoresSharesPrintsAndStaysUnlockedWithout
   await browser.pickDate("Date of birth", "1990-04-17");
   await browser.fill("Address", "1 Mill Lane");
   await browser.press("Agree and share");
+  await browser.press("Continue at bank.example");
   await browser.sees("Welcome, Anna Lindqvist");
 
   await browser.visit(`${APP}/#/contacts`);

@@ -1,10 +1,11 @@
-import type { ChosenItem, GivenAnswer, OpenedRequest, RequestWarning, VaultItem } from "@custodian/client/vault";
+import type { ChosenItem, GivenAnswer, GrantId, OpenedRequest, RequestWarning, VaultItem } from "@custodian/client/vault";
 import { problemOf } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
 import { filingOf } from "../items/filing.js";
 import { FreeNames, tidy } from "../items/names.js";
 import { FACT } from "../items/items.js";
 import { Upload } from "../items/upload.js";
+import { replacedBy } from "./replaced.js";
 
 /** The person's side of a business's request. */
 export class Requests {
@@ -19,11 +20,18 @@ export class Requests {
   }
 
   /** Checks the link with the website that it names. */
-  async open(link: string): Promise<{ request: OpenedRequest; items: readonly VaultItem[] }> {
+  async open(link: string): Promise<{ request: OpenedRequest; items: readonly VaultItem[]; replaced: GrantId[] }> {
     const { vault } = this.session;
     // If another device has answered, the page hears of it now, even if the link is refused below.
     await this.session.refresh();
-    return { request: await vault.requests.open(link), items: (await filingOf(this.session).list()).items };
+    const request = await vault.requests.open(link);
+    const replaced = replacedBy(request, await vault.shares.list(), vault.now).map(({ id }) => id);
+    return { request, items: (await filingOf(this.session).list()).items, replaced };
+  }
+
+  /** Ends only these grants, because another application at the same business may share the same versions. */
+  async stopReplaced(grants: readonly GrantId[]): Promise<void> {
+    await this.session.change(({ shares }) => shares.withdraw(...grants));
   }
 
   /** Stores a fact or a file while the person waits. After a failure, the same call goes on with it, and never stores it twice. */

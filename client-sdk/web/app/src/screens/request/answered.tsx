@@ -1,7 +1,6 @@
 import type { GivenAnswer } from "@custodian/client/vault";
 import { CircleCheck, Copy, Undo2 } from "lucide-react";
-import { type ReactNode, useEffect, useRef } from "react";
-import { useTopic } from "../../page/engine.js";
+import type { ReactNode } from "react";
 import { useFormats } from "../../page/formats.js";
 import { useLanguage, useTexts } from "../../page/language.js";
 import { nameOf } from "../../parts/sharing/kinds.js";
@@ -17,14 +16,13 @@ interface AnsweredProps {
   readonly onAgain: () => void;
 }
 
-/** The way back to the business, and the return code. */
+/** The return code and the way back. The app never leaves by itself, because the person may have begun in another browser. */
 export function Answered({ answer, isNew, onAgain }: AnsweredProps): ReactNode {
   const t = useTexts().answered;
   const formats = useFormats();
   const language = useLanguage();
   const { domain, code, returnAddress, time, shares } = answer;
   const isStopped = shares.every(({ withdrawn }) => withdrawn);
-  useReturn(isNew ? returnAddress : undefined);
 
   const lead = (
     <>
@@ -80,16 +78,4 @@ function Code({ code, advice }: { code: string; advice: string }): ReactNode {
       <Notice title={t.secret}>{t.why}</Notice>
     </>
   );
-}
-
-/** Goes to the business once, so that the back button can come back here. It waits for running work, which leaving would break off. */
-function useReturn(address: string | undefined): void {
-  const isBusy = useTopic("busy") > 0;
-  const hasLeft = useRef(false);
-  useEffect(() => {
-    if (address && !isBusy && !hasLeft.current) {
-      hasLeft.current = true;
-      location.assign(address);
-    }
-  }, [address, isBusy]);
 }

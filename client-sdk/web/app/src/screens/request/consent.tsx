@@ -1,4 +1,4 @@
-import type { OpenedRequest, RequestWarning, VaultItem } from "@custodian/client/vault";
+import type { GrantId, OpenedRequest, RequestWarning, VaultItem } from "@custodian/client/vault";
 import { Clock, Globe, Hand, Undo2 } from "lucide-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { engine } from "../../page/engine.js";
@@ -9,6 +9,7 @@ import { useAction } from "../../page/work.js";
 import { useDowngrade } from "../../parts/sharing/downgrade.js";
 import { nameOf } from "../../parts/sharing/kinds.js";
 import { Button } from "../../ui/button.js";
+import { Checkbox } from "../../ui/fields.js";
 import { Gate, Points } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
@@ -23,18 +24,21 @@ import { Warnings } from "./warnings.js";
 interface ConsentProps {
   readonly request: OpenedRequest;
   readonly items: readonly VaultItem[];
+  /** The shares of an earlier answer to the same questions, which the business may have refused. */
+  readonly replaced: readonly GrantId[];
   readonly onAnswered: (code: string) => void;
   /** The request must be opened again, because it may have a new warning. */
   readonly onOutdated: () => void;
 }
 
 /** Who asks, for what, why and how long; and the one button that agrees. */
-export function Consent({ request, items, onAnswered, onOutdated }: ConsentProps): ReactNode {
+export function Consent({ request, items, replaced, onAnswered, onOutdated }: ConsentProps): ReactNode {
   const t = useTexts().consent;
   const formats = useFormats();
   const language = useLanguage();
   const [drafts, setDrafts] = useState(() => request.questions.map((question) => firstDraft(question, items)));
   const [confirmed, setConfirmed] = useState<readonly RequestWarning[]>([]);
+  const [stopsReplaced, setStopsReplaced] = useState(replaced.length > 0);
   const [refusals, setRefusals] = useState(0);
   const [isAnswered, setIsAnswered] = useState(false);
   const { run, isRunning, problem, clear } = useAction();
@@ -55,6 +59,10 @@ export function Consent({ request, items, onAnswered, onOutdated }: ConsentProps
       const item = isIncluded ? await store(choice, nameOf(kind, language)) : null;
       change(at, item ? { choice: { from: "vault", item } } : {});
       answers.push(item);
+    }
+    // This comes first, because the answer ends this screen, which could then neither show a failure nor try again.
+    if (stopsReplaced) {
+      await engine().requests.stopReplaced(replaced);
     }
     onAnswered((await downgrade.send((isAllowed) => engine().requests.answer(request, answers, confirmed, isAllowed))).code);
     setIsAnswered(true);
@@ -87,6 +95,11 @@ export function Consent({ request, items, onAnswered, onOutdated }: ConsentProps
           </ul>
           {included.some(({ choice }) => choice.from !== "vault") && <p className="muted small">{t.staysInVault}</p>}
         </Section>
+        {replaced.length > 0 && (
+          <Checkbox isChecked={stopsReplaced} onChange={setStopsReplaced}>
+            {t.stopReplaced}
+          </Checkbox>
+        )}
         <Warnings request={request} confirmed={confirmed} isChecked={refusals > 0} onChange={setConfirmed} />
       </fieldset>
       <Points

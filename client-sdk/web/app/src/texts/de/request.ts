@@ -33,7 +33,10 @@ export const consent: typeof english.consent = {
   checked:
     "Die Website unter dieser Adresse bestätigt, dass die Anfrage von ihr stammt. Lesen Sie die Adresse genau: Nur sie sagt, wer fragt.",
   what: "Was Sie teilen",
-  staysInVault: "Was Sie hier ergänzen, bleibt für das nächste Mal auch in Ihrem Tresor.",
+  staysInVault:
+    "Was Sie hier ergänzen, bleibt für das nächste Mal auch in Ihrem Tresor. " +
+    "Der Empfänger sieht es unter dem Namen der Frage, etwa „Reisepass“ oder „Reisepass (2)“.",
+  stopReplaced: "Meine frühere Antwort auf diese Fragen nicht mehr teilen",
   readFor: (domain: string, time: string) => `${domain} kann dies ${time} lang lesen.`,
   stop: "Unter „Geteilt“ können Sie das jederzeit beenden. Was bis dahin gelesen wurde, bleibt dort.",
   onlyIfExpected: "Stimmen Sie nur zu, wenn Sie dies selbst begonnen oder den Link erwartet haben.",

@@ -34,7 +34,10 @@ export const consent = {
   asks: "asks for your details",
   checked: "The website at this address confirms that the request is its own. Read the address closely: only it says who asks.",
   what: "What you share",
-  staysInVault: "What you add here also stays in your vault, for the next time.",
+  staysInVault:
+    "What you add here also stays in your vault, for the next time. " +
+    "The reader sees it under the name of its question, such as “Passport” or “Passport (2)”.",
+  stopReplaced: "Stop sharing my earlier answer to these questions",
   readFor: (domain: string, time: string) => `${domain} can read this for ${time}.`,
   stop: "You can stop that at any time under “Shared”. What it has read by then stays with it.",
   onlyIfExpected: "Agree only if you began this yourself, or expected this link.",
