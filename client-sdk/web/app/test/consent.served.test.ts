@@ -4,7 +4,7 @@ import { VaultFolders } from "../../sdk/src/entries/folders.js";
 import { ItemKey } from "../../sdk/src/vault/formats/item.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { opened } from "../../sdk/test/vault/opened.js";
-import { WORDS } from "../../sdk/test/vault/people.js";
+import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { startBank } from "./harness/bank.js";
 import type { Tab } from "./harness/tab.js";
@@ -56,6 +56,10 @@ test("Request_AfterTheBankRefusedAnAnswer_ReplacesItAndIsProposedNextTime", asyn
   await tab.press("Agree and share");
   await tab.press(/^Continue at/);
   await tab.sees("Passport: This is no JPEG, PNG, WebP or PDF file.");
+  // The bank has the same version of an item for another purpose too.
+  await vault.refresh();
+  const [refused] = await vault.shares.list();
+  const other = await vault.shares.share({ id: refused!.attribute, version: refused!.version }, refused!.reader, WORDS, tomorrow());
 
   await tab.press("Open my app");
   await tab.trySecret(SECRET);
@@ -74,6 +78,7 @@ test("Request_AfterTheBankRefusedAnAnswer_ReplacesItAndIsProposedNextTime", asyn
     return (await vault.requests.answers()).map(({ shares }) => shares.filter(({ withdrawn }) => withdrawn).length);
   };
   expect(await stoppedOfEachAnswer()).toEqual([0, 4]);
+  expect((await vault.shares.list()).filter(({ withdrawn }) => !withdrawn).map(({ id }) => id)).toContain(other.id);
 
   // Another application replaces nothing.
   await tab.page.goto(bank.address);
