@@ -284,4 +284,10 @@ test("Shares_AfterARestore_AreCalledPausedInEachList", async () => {
   await tab.visit(`#/things/${address.id}`);
   await tab.sees("Sharing is paused, so nobody can read it right now");
   await tab.sees(/^Paused$/);
+
+  await tab.page.getByRole("link", { name: "Check your shares" }).click();
+  await tab.press("Resume the shares below");
+  await tab.page.getByText("Your vault was restored from a backup").waitFor({ state: "detached" });
+  const [shared] = await ben.vault.shares.sharedWithMe();
+  expect(await (await ben.vault.shares.getShared(shared!)).data.text()).toBe("1 Mill Lane");
 });

@@ -78,7 +78,8 @@ internal static class RestoredVault
         var paths = call.ListWithTrash().ToDictionary(item => item.Id, item => Wording.Line(ItemNames.PathOf(item)));
         ContactNames contacts = call.ReadContacts();
         return shares.Select(share =>
-            $"{contacts.Of(share.Reader)}: {paths.GetValueOrDefault(share.Attribute)}, until {VaultWording.LastDay(share.Until)}"
+            $"{contacts.Of(share.Reader)}: {paths.GetValueOrDefault(share.Attribute)}, version {share.Version}, "
+            + $"until {VaultWording.LastDay(share.Until)}"
         );
     }
 

@@ -30,7 +30,7 @@ internal static class OutdatedShares
         }
     }
 
-    /// <summary>The command that shares the newest version on the same terms. It has ids where a name would be ambiguous.</summary>
+    /// <summary>The commands that share the newest version in place of this one. They have ids where a name would be ambiguous.</summary>
     internal static string Advice(VaultCommandContext call, ContactNames contacts, VaultShare share, VaultItem newest)
     {
         if (share.Question is { } question)
@@ -44,7 +44,8 @@ internal static class OutdatedShares
         string reader = IsTypable(name) && contacts.Of(share.Reader) == name ? name : ContactNames.IdOf(share.Reader);
         string purpose = VaultWording.Words(share.Consent.Purpose).TrimStart('-');
         string day = share.Until.AddTicks(-1).ToLocalTime().ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        return $"to share the newest version, run custody vault share {Wording.Argument(item)} --with {Wording.Argument(reader)} "
+        return $"to replace the share, run custody vault withdraw {Wording.Argument(item)} --from {Wording.Argument(reader)}, and then "
+            + $"custody vault share {Wording.Argument(item)} --with {Wording.Argument(reader)} "
             + $"--for {Wording.Argument(purpose)} --until {day}";
     }
 

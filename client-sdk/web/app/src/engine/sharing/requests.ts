@@ -31,7 +31,7 @@ export class Requests {
 
   /** Ends only these grants, because another application at the same business may share the same versions. */
   async stopReplaced(grants: readonly GrantId[]): Promise<void> {
-    await this.session.change(({ shares }) => shares.withdraw(...grants));
+    await this.session.change(({ shares }) => shares.withdrawOnly(...grants));
   }
 
   /** Stores a fact or a file while the person waits. After a failure, the same call goes on with it, and never stores it twice. */

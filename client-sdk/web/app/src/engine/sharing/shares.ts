@@ -91,7 +91,7 @@ export class Shares {
 
   /** Also stops the other shares of the same versions with the same reader. Returns those that still run. */
   async stop(ids: readonly string[]): Promise<Overlap> {
-    await this.session.change(({ shares }) => shares.endAccess(...ids));
+    await this.session.change(({ shares }) => shares.withdraw(...ids));
     return this.overlapOf(ids);
   }
 
