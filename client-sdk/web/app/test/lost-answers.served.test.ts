@@ -164,6 +164,7 @@ test("Items_EachAnswerIsLost_ChangeOnce", async () => {
 
 test("Sharing_EachAnswerIsLost_ChangesOnce", async () => {
   const { person, anna, ben, toAnna, readable } = await annaAndBen();
+  await anna.hybridKey.remove();
   const tab = await (await app.newDevice()).enter(person, "#/contacts");
   const contacts = () => anna.refresh().then(async () => (await anna.contacts.list()).map(({ name }) => name));
 

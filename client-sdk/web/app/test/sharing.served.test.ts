@@ -279,6 +279,7 @@ test("Contacts_AfterNewKeys_GetNothingUntilTheirOwnLinkConfirmsThem", async () =
 test("HybridKey_OfAnOlderVault_IsOfferedOnceAndCanBeTurnedOnAndOff", async () => {
   const { person, anna, ben } = await annaAndBen();
   const offer = "Protect what others share with you for longer";
+  await anna.hybridKey.remove();
   await meet(anna, "Ben", ben);
   const tab = await (await app.newDevice()).enter(person);
   await tab.press("Shared");
@@ -302,6 +303,7 @@ test("HybridKey_OfAnOlderVault_IsOfferedOnceAndCanBeTurnedOnAndOff", async () =>
 
 test("HybridKey_TurningOnFailsAfterNoThanks_SaysSo", async () => {
   const { person, anna } = await annaAndBen();
+  await anna.hybridKey.remove();
   const tab = await (await app.newDevice()).enter(person, "#/shared/with-me");
   await tab.press("No, thanks");
   await tab.sees("encryption is off");
