@@ -1,5 +1,4 @@
 using Custodian.Client;
-using Custodian.Vault.Flows;
 using Custodian.Vault.NewKeys;
 
 namespace Custodian.Vault;

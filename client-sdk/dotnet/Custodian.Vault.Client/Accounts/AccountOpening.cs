@@ -1,4 +1,3 @@
-using Custodian.Vault.Flows;
 using Custodian.Vault.Transport;
 
 namespace Custodian.Vault.Accounts;

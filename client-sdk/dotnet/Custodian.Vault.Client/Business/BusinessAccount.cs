@@ -1,5 +1,3 @@
-using Custodian.Vault.Flows;
-
 namespace Custodian.Vault.Business;
 
 /// <summary>

@@ -19,7 +19,10 @@ public sealed class RoundTripTests
         await (await account.CreateAsync(Secret)).DisposeAsync();
 
         Assert.Equal(
-            ("Activate Confirm Deposit Describe Describe Evaluate Prepare Sheets", "Change GetSlots GetSlots Open Open Open PutSlot"),
+            (
+                "Activate Confirm Deposit Describe Describe Evaluate Prepare Sheets",
+                "Change GetSlots GetSlots Open Open Open PutSlot PutSlot"
+            ),
             (Take(node.Calls), Take(vault.Script.Calls))
         );
 

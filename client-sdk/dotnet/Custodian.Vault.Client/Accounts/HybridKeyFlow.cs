@@ -1,4 +1,4 @@
-namespace Custodian.Vault.Flows;
+namespace Custodian.Vault.Accounts;
 
 /// <summary>Publishes and removes the account's own hybrid key (hybrid.md, section 4).</summary>
 internal sealed class HybridKeyFlow(VaultSession session)
