@@ -132,26 +132,28 @@ public sealed class RequestFramingTests(TestNode node) : IClassFixture<TestNode>
             encoding: null,
             "framing-user"
         );
+        Task<HttpResponseMessage> answering = node.Http.SendAsync(request, gone.Token);
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => node.Http.SendAsync(request, gone.Token));
+        // A request that is given up too early may never reach the node.
+        await LoggedAsync("Request starting");
+        await gone.CancelAsync();
 
-        await Eventually.HoldsAsync(() =>
-            node.Log.Lines.Any(line =>
-                line.StartsWith("Request finished", StringComparison.Ordinal) && line.Contains("Custody/Confirm", StringComparison.Ordinal)
-            )
-        );
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => answering);
+        await LoggedAsync("Request finished");
+
+        Task LoggedAsync(string start) =>
+            Eventually.HoldsAsync(() =>
+                node.Log.Lines.Any(line =>
+                    line.StartsWith(start, StringComparison.Ordinal) && line.Contains("Custody/Confirm", StringComparison.Ordinal)
+                )
+            );
     }
 
     [Fact]
     public async Task Call_RequestNeverEnds_IsRefusedAfterTheLongestWait()
     {
         using var sent = new CancellationTokenSource();
-        using HttpRequestMessage request = Request(
-            Describe,
-            new UnfinishedRequest(Half, sent, goes: false),
-            encoding: null,
-            "framing-user"
-        );
+        using HttpRequestMessage request = Request(Describe, new UnfinishedRequest(Half, sent), encoding: null, "framing-user");
         Task<HttpResponseMessage> answering = node.Http.SendAsync(request);
         await Eventually.HoldsAsync(() => node.Clock.Waits.Contains(TimeSpan.FromSeconds(30)));
 
@@ -168,7 +170,7 @@ public sealed class RequestFramingTests(TestNode node) : IClassFixture<TestNode>
     public async Task Health_RequestNeverEnds_IsRefusedAfterTwoSeconds(string method)
     {
         using var sent = new CancellationTokenSource();
-        var content = new UnfinishedRequest(Half, sent, goes: false);
+        var content = new UnfinishedRequest(Half, sent);
         using HttpRequestMessage request = Request($"/grpc.health.v1.Health/{method}", content, encoding: null, subject: null);
         Task<HttpResponseMessage> answering = node.Http.SendAsync(request);
         await node.Clock.WaitsAsync(wait => wait == TimeSpan.FromSeconds(2));

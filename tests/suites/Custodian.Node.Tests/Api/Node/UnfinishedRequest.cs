@@ -2,15 +2,15 @@ using System.Net;
 
 namespace Custodian.Node.Tests.Api.Node;
 
-/// <summary>Sends the start of a request. Then the sender disconnects, or stays connected but sends nothing more.</summary>
-internal sealed class UnfinishedRequest(byte[] start, CancellationTokenSource gone, bool goes = true) : HttpContent
+/// <summary>Sends the start of a request. Then the sender stays connected, but sends nothing more.</summary>
+internal sealed class UnfinishedRequest(byte[] start, CancellationTokenSource gone) : HttpContent
 {
     /// <summary>Begins a request that stays open until <paramref name="end"/> is cancelled.</summary>
     internal static Task<HttpResponseMessage> SendAsync(TestNode node, string path, CancellationTokenSource end, string? token = null)
     {
         var request = new HttpRequestMessage(HttpMethod.Post, path)
         {
-            Content = new UnfinishedRequest([0, 0, 0], end, goes: false) { Headers = { ContentType = new("application/grpc") } },
+            Content = new UnfinishedRequest([0, 0, 0], end) { Headers = { ContentType = new("application/grpc") } },
             Version = HttpVersion.Version20,
             VersionPolicy = HttpVersionPolicy.RequestVersionExact,
         };
@@ -35,11 +35,6 @@ internal sealed class UnfinishedRequest(byte[] start, CancellationTokenSource go
     {
         await stream.WriteAsync(start);
         await stream.FlushAsync();
-        if (goes)
-        {
-            await gone.CancelAsync();
-        }
-
         await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, gone.Token);
     }
 
