@@ -143,6 +143,7 @@ public sealed class VaultException : Exception
             ),
             VaultCause.TokenRejected => $"the vault rejected your access token ({outcome.Refusal})",
             VaultCause.ServerUntrusted => $"the server at the vault's address is {outcome.Explanation}",
+            _ when outcome.Refusal?.Reason == RefusalReason.GrantEnded => "this share has ended, or is paused",
             _ => $"the vault failed: {outcome.Explanation}",
         };
         return new VaultException(MeaningOf(outcome), message, failure)

@@ -100,8 +100,9 @@ internal static class AccountTable
     }
 
     /// <summary>If an account's grants are paused, extends the pause over its next Change. Call it before that Change is written.</summary>
-    internal static void KeepPause(Sql sql, long account, long nextCounter) =>
-        sql.Run("UPDATE accounts SET restored_counter = ?2 WHERE id = ?1 AND counter <= restored_counter", account, nextCounter);
+    /// <returns>Whether they are paused.</returns>
+    internal static bool TryKeepPause(Sql sql, long account, long next) =>
+        sql.Finds("UPDATE accounts SET restored_counter = ?2 WHERE id = ?1 AND counter <= restored_counter RETURNING id", account, next);
 
     /// <summary>Pauses an account's grants, so that nobody can read them. Returns false if they are paused already.</summary>
     internal static bool TryPause(Sql sql, long account) =>

@@ -68,9 +68,11 @@ internal sealed class ChangeWriter(
             throw new RefusedException(RefusalReason.Changed);
         }
 
-        if (ready.KeepsPause)
+        bool staysPaused = ready.KeepsPause && AccountTable.TryKeepPause(sql, head.Id, ready.Change.Counter);
+        if (staysPaused && !ready.Change.Grant.IsEmpty)
         {
-            AccountTable.KeepPause(sql, head.Id, ready.Change.Counter);
+            // The device has not seen the pause, and would report a share that nobody can read.
+            throw new RefusedException(RefusalReason.Changed);
         }
 
         head = AccountTable.Write(sql, Follow(EndReset(head, ready), ready));

@@ -65,10 +65,10 @@ internal static class ChangeDelivery
         }
     }
 
-    /// <summary>Refuses a Change that would revive paused grants, or whose new grant would be paused from the start.</summary>
+    /// <summary>Refuses a Change that would revive paused grants, or that must wait until the pause has ended.</summary>
     private static VaultException? FindPauseRefusal(Protocol.Wire.AccountState state, SignedChange change) =>
         !state.Paused || !change.KeepsPause ? null
-        : change.GivesGrants ? VaultException.SharingPaused("nothing was shared")
+        : change.WaitsForPause ? VaultException.SharingPaused("nothing was shared or changed")
         : !state.CanKeepPause ? VaultException.SharingPaused("nothing was changed, because this vault is too old to keep a pause")
         : null;
 

@@ -180,7 +180,7 @@ internal sealed class ChangeDraft : IDisposable
         {
             Confirmations = _confirmations,
             Answers = _answers,
-            GivesGrants = _grants.Count > 0,
+            WaitsForPause = _grants.Count > 0 || (formerKey is not null && !_state.IsRootChanging),
             KeepsPause = !ConfirmsGrants && !DeleteAccount && LeavesValidGrants(after),
         };
     }

@@ -11,7 +11,10 @@ internal sealed record SignedChange(string Jws, IReadOnlyList<string> Objects)
     /// <summary>The owner's encrypted copies of answers, by the hashes of their grants. The Change does not name them.</summary>
     internal IReadOnlyDictionary<ObjectHash, string> Answers { get; init; } = new Dictionary<ObjectHash, string>();
 
-    internal bool GivesGrants { get; init; }
+    /// <summary>
+    /// Whether it cannot be made while grants are paused. A new grant would be paused too, and a second root would end all paused grants.
+    /// </summary>
+    internal bool WaitsForPause { get; init; }
 
     /// <summary>
     /// Whether paused grants must stay paused. It is set even if the device knows of no pause, because the vault may have been restored

@@ -98,7 +98,8 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
 
         // A real vault also takes objects that were uploaded because a message had no room for them.
         IEnumerable<string> uploaded = change.Objects.Where(_contents.ContainsKey).Select(TextOf);
-        if (!account.TryApply(request.Change, [.. request.Objects.Select(item => item.ToStringUtf8()), .. uploaded]))
+        bool givesPausedGrant = account.IsPaused && request.KeepPause && !change.Grant.IsEmpty;
+        if (givesPausedGrant || !account.TryApply(request.Change, [.. request.Objects.Select(item => item.ToStringUtf8()), .. uploaded]))
         {
             throw RefusedCall.Because(RefusalReason.Changed);
         }

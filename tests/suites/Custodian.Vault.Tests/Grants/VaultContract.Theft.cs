@@ -42,6 +42,7 @@ public abstract partial class VaultContract
 
         Assert.True((await owner.OpenAsync())[0].State is { Paused: true, CanKeepPause: true });
         Assert.Equal("GRANT_ENDED", await Device.RefusalOf(ReadAsync));
+        Assert.Equal("CHANGED", await Device.RefusalOf(() => _anna.GrantAsync(_bank.Person, _passport)));
         _anna.KeepsPause = false;
         await _anna.ApplyAsync(_anna.Next());
         await ReadAsync();

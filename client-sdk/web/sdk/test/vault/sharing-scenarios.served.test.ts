@@ -48,6 +48,7 @@ test.each<{ name: string; steps: any[] }>(scenarios)("Scenario_OfSharing_GivesWh
     share: ({ name }) => owner.shares.share(itemOf(name)!, toBen, WORDS, tomorrow()),
     withdraw: async ({ name }) => owner.shares.withdraw(await grantOf(name)),
     withdrawOnly: async ({ name }) => owner.shares.withdrawOnly(await grantOf(name)),
+    changeRoot: () => owner.changeRoot(randomBytes(32)),
     confirmShares: () => owner.shares.confirm(),
     renameContact: () => owner.contacts.rename(toBen, "Benjamin"),
     cancelReset: async () => {

@@ -62,7 +62,10 @@ internal sealed record VaultCommandContext(
         VaultItem stored = Client.List().First(listed => listed.Id == item.Id);
         if (stored.Card.Name != item.Card.Name)
         {
-            Reporter.Warn($"a reader of {Wording.Line(item.Card.Name)} sees its former name, {Wording.Line(stored.Card.Name)}");
+            Reporter.Warn(
+                $"a reader of {Wording.Line(item.Card.Name)} sees its former name, {Wording.Line(stored.Card.Name)}",
+                "to avoid that, first store it again under its new name with custody vault put"
+            );
         }
 
         return stored;

@@ -27,7 +27,7 @@ internal static class VaultConfirmSharesCommand
             {
                 string text =
                     $"Your contacts will be able to read this again:\n\n  {string.Join("\n  ", RestoredVault.Describe(call, paused))}\n\n"
-                    + "If you no longer share one of these, first end it with custody vault withdraw.\n";
+                    + "Check each line, because the backup may have shares that you had ended. custody vault withdraw ends them again.\n";
                 byte[] hash = SHA256.HashData(Encoding.UTF8.GetBytes(string.Join(' ', paused.Select(share => share.Id))));
                 await ConsentQuestion.AskAsync(
                     call,

@@ -72,7 +72,7 @@ function ShareForm({ title, newest, contacts, now, onClose }: Choices & { title:
       const text = `${t.purpose}: ${purpose}\n\n${agreed.sentence}`;
       const consent = { purpose, controller: reader.name, text, withdraw: agreed.withdraw, language };
       await downgrade.send((isAllowed) => engine().shares.share(newest, reader, consent, agreed.until, isAllowed));
-      toast((await engine().shares.isPaused()) ? t.sharedPaused : t.shared);
+      toast(t.shared);
     }
   }
   const options = (obstacle: Obstacle): ReactNode[] =>

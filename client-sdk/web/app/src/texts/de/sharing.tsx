@@ -15,7 +15,6 @@ export const shareDialog: typeof english.shareDialog = {
   purposeHint: "Etwa „um unseren Flug zu buchen“. Ihr Kontakt sieht das.",
   share: "Teilen",
   shared: "Freigegeben. Beenden können Sie das unter „Geteilt“.",
-  sharedPaused: "Freigegeben, aber das Teilen ist angehalten. Niemand kann es lesen, bis Sie Ihre Freigaben bestätigen.",
 };
 
 export const agreement: typeof english.agreement = {

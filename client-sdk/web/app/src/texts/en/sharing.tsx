@@ -15,7 +15,6 @@ export const shareDialog = {
   purposeHint: "Such as “to book our flight”. Your contact sees this.",
   share: "Share",
   shared: "Done. You can stop it under Shared.",
-  sharedPaused: "Done, but sharing is paused. Nobody can read it until you confirm your shares.",
 };
 
 export const agreement = {

@@ -10,12 +10,14 @@ import type { SignedChange } from "./change-draft.js";
 /** A request has at most 8 MiB. The rest is for the framing of its fields. */
 const MOST_INLINE = 7 * 1024 * 1024;
 
-/** Refuses a Change that would revive paused grants, or whose new grant would be paused from the start. */
-export function pauseRefusal(state: AccountState, change: SignedChange, givesGrants: boolean): VaultError | undefined {
-  if (!state.paused || !change.keepsPause || (state.canKeepPause && !givesGrants)) {
+/** Refuses a Change that would revive paused grants, or that must wait until the pause has ended. */
+export function pauseRefusal(state: AccountState, change: SignedChange): VaultError | undefined {
+  if (!state.paused || !change.keepsPause || (state.canKeepPause && !change.waitsForPause)) {
     return undefined;
   }
-  const outcome = givesGrants ? "nothing was shared" : "nothing was changed, because this vault is too old to keep a pause";
+  const outcome = change.waitsForPause
+    ? "nothing was shared or changed"
+    : "nothing was changed, because this vault is too old to keep a pause";
   const message = `${outcome}: your shares are paused since a backup was restored, and you must confirm them first`;
   return new VaultError("refused", message, { cause: "sharingPaused" });
 }

@@ -25,6 +25,8 @@ export interface SignedChange {
    * the device last looked.
    */
   readonly keepsPause: boolean;
+  /** Whether it cannot be made while grants are paused. A new grant would be paused too, and a second root would end all paused grants. */
+  readonly waitsForPause?: boolean;
 }
 
 /** The next Change of an account. If another device changes the account first, a new draft begins from the newest state. */
@@ -140,6 +142,7 @@ export class ChangeDraft {
       answers: this.answers,
       // Without a valid grant from before, a pause has nothing left to protect.
       keepsPause: !this.confirmsGrants && remaining.some(({ grant }) => grant.until > this.now),
+      waitsForPause: this.grants.length > 0 || (formerKey !== undefined && !state.isRootChanging),
     };
   }
 

@@ -242,7 +242,7 @@ export class Session {
       // holds a keyring that opens with the new root and contains keys that the thief knows.
       const key = draft.replacesKeys ? this.#root.key : this.#key;
       const change = await (newKey ? draft.sign(newKey, key) : draft.sign(key));
-      const refusal = pauseRefusal(this.told.state, change, draft.grants.length > 0);
+      const refusal = pauseRefusal(this.told.state, change);
       if (refusal) {
         // Another device may have confirmed the grants since this one last looked.
         if ((await this.#refresh()).state.paused) {

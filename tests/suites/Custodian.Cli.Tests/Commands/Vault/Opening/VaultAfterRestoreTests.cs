@@ -90,8 +90,13 @@ public sealed class VaultAfterRestoreTests : CustodyVaultTests
         await ShareAndPauseAsync();
         Account.IsPaused = false;
         using VaultClient app = await VaultClient.OpenAsync(await RootAsync(), _vault.OptionsFor("anna"));
+        using VaultClient other = await VaultClient.OpenAsync(await RootAsync(), _vault.OptionsFor("anna"));
         Account.IsPaused = true;
 
+        VaultException refused = await Assert.ThrowsAsync<VaultException>(() =>
+            other.ShareAsync(other.List()[0].Id, other.Contacts[0], new("a loan", "Example Bank", "It reads it."), other.Now.AddDays(1))
+        );
+        Assert.Equal(VaultCause.SharingPaused, refused.Cause);
         await app.ConfirmSharesAsync();
         await app.RenameContactAsync(app.Contacts[0], "My bank");
 
