@@ -213,7 +213,7 @@ test("Contact_WhoDeletedTheirVault_CannotRead_GetsNoShare_AndLeavesReceipts", as
   await anna.vault.shares.share(address, toBen, WORDS, tomorrow());
   await ben.vault.shares.share(await ben.vault.put("4711", { name: "Door code" }), toAnna, wordsFor("Anna", "Door code"), tomorrow());
   const tab = await enter(anna);
-  const checked = tab.page.waitForEvent("requestfinished", (request) => request.url().endsWith("/GetKeys"));
+  const checked = tab.page.waitForResponse(/\/GetKeys$/);
   await beginSharing(tab, address, "Ben");
   await checked;
   await ben.vault.deleteAccount();
