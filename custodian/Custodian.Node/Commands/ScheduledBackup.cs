@@ -13,7 +13,8 @@ internal static class ScheduledBackup
     internal static async Task<string> AddAsync(NodeConfiguration configuration, string folder, int keep, CancellationToken cancellation)
     {
         long createdMs = NodeDatabase.ReadIdentity(configuration.Database).CreatedMs;
-        using BackupSeries series = await BackupSeries.OpenAsync(folder, keep, configuration.Name, createdMs, cancellation);
+        var source = new BackupSource(configuration.Name, createdMs, configuration.Database, "audit", NodeDatabase.Options);
+        using BackupSeries series = await BackupSeries.OpenAsync(folder, keep, source, cancellation);
         series.RequireSpace(configuration.DatabaseFile);
 
         // A former unchecked backup may be the newest copy of a failing disk. So it stays until its successor is complete.

@@ -59,7 +59,7 @@ internal static class StatusCommand
             For each retired or gone node, counts the records and sheets here that still name it. A retired node says whether it may close.
             With replicas, lists the live ones and their leader, and asks only the one at 'listen'.
             Exit status 4: the node does not answer or is not ready. 5: it is ready, but its HSM lacks the key of some records, a disk takes no
-            writes, PostgreSQL lacks an index or a constraint, or the last backup is older than backup:max_age_days.
+            writes, PostgreSQL may forget commits or lacks an index or a constraint, or the last backup is older than backup:max_age_days.
             """,
             [],
             (parsed, configuration, cancellation) => RunAsync(common, parsed, configuration, cancellation)

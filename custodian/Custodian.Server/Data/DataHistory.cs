@@ -4,12 +4,13 @@ using Custodian.Server.Files;
 namespace Custodian.Server.Data;
 
 /// <summary>
-/// Stores in files beside the database when it was last backed up, and when commits failed. Other processes need both: another process
-/// makes the backup, and a failed commit ends the node. Only metrics use this, so failures are ignored.
+/// Stores in files beside the database when it was last backed up, which backups were set aside, and when commits failed. Other processes
+/// need these: another process makes the backup, and a failed commit ends the node. Only reports use this, so failures are ignored.
 /// </summary>
 internal static class DataHistory
 {
     private const string BackupSuffix = ".last-backup";
+    private const string AsideSuffix = ".newer-backups";
     private const string FailureSuffix = ".failed-commits";
 
     /// <summary>Records a finished backup.</summary>
@@ -28,6 +29,18 @@ internal static class DataHistory
         });
         Try(() => File.Delete(unfinished));
     }
+
+    /// <summary>Records the paths of backups that are newer than the database.</summary>
+    internal static void NoteSetAside(string database, string[] backups)
+    {
+        if (backups.Except(LinesOf(database + AsideSuffix)).ToArray() is [_, ..] added)
+        {
+            Try(() => File.AppendAllLines(database + AsideSuffix, added));
+        }
+    }
+
+    /// <summary>The backups that were set aside, and that the operator has not moved or deleted since.</summary>
+    internal static IEnumerable<string> ListSetAside(string database) => LinesOf(database + AsideSuffix).Where(Path.Exists);
 
     /// <summary>Records that a commit failed with an unknown outcome.</summary>
     internal static void NoteFailedCommit(string database, DateTimeOffset failed) =>

@@ -20,7 +20,7 @@ internal sealed record PostgresFacts
     /// <summary><c>synchronous_standby_names</c>.</summary>
     internal required string StandbyNames { get; init; }
 
-    /// <summary>The <c>application_name</c> of each standby that is connected.</summary>
+    /// <summary>The <c>application_name</c> of each standby or backup that streams the physical log.</summary>
     internal required ImmutableArray<string> Standbys { get; init; }
 
     /// <summary>Whether Patroni has a session, and so chooses the standby to promote. Other cluster managers are not recognised.</summary>

@@ -28,6 +28,8 @@ internal sealed partial record PostgresHost(string Host, int Port)
 internal sealed partial record PostgresSettings
 {
     internal const string Section = "database:postgres";
+    internal const string AcceptLossAtCrash = $"{Section}:accept_loss_at_crash";
+    internal const string AcceptLossAtFailover = $"{Section}:accept_loss_at_failover";
 
     /// <summary>The primary and its standbys, in any order. The driver finds the primary.</summary>
     internal required ImmutableArray<PostgresHost> Hosts { get; init; }
@@ -61,6 +63,12 @@ internal sealed partial record PostgresSettings
     /// <summary>How long connecting to one host may take. The settings make it a quarter of <see cref="CommitWait"/>.</summary>
     internal TimeSpan ConnectWait { get; init; } = TimeSpan.FromSeconds(2.5);
 
+    /// <summary>Whether the operator lets the server run on a PostgreSQL with <c>fsync</c> off.</summary>
+    internal bool AcceptsLossAtCrash { get; init; }
+
+    /// <summary>Whether the operator lets the server run although its commits wait for none of the standbys.</summary>
+    internal bool AcceptsLossAtFailover { get; init; }
+
     /// <summary>The database's time. Copies of these settings share it.</summary>
     internal DatabaseClock Clock { get; init; } = new();
 
@@ -83,6 +91,10 @@ internal sealed partial record PostgresSettings
     /// quarter of it.</setting>
     /// <setting name="database:postgres:lease_ms">How long the leader's lease, a command's lease and a replica's entry in the list last
     /// after a renewal.</setting>
+    /// <setting name="database:postgres:accept_loss_at_crash">Lets the server run on a PostgreSQL with <c>fsync</c> off. Then a power
+    /// failure can lose confirmed writes, or the whole database.</setting>
+    /// <setting name="database:postgres:accept_loss_at_failover">Lets the server run on a PostgreSQL whose standbys are all asynchronous.
+    /// Then a failover can lose confirmed writes.</setting>
     internal static PostgresSettings? Read(SettingsReader settings, string usualSchema)
     {
         if (settings.Optional(Section) is not null)
@@ -108,6 +120,8 @@ internal sealed partial record PostgresSettings
             IdleWrite = TimeSpan.FromMilliseconds(settings.Number($"{Section}:idle_write_ms", 2000, 100, 600_000)),
             CommitWait = TimeSpan.FromMilliseconds(settings.Number($"{Section}:commit_wait_ms", 10_000, 100, 600_000)),
             Lease = TimeSpan.FromMilliseconds(settings.Number($"{Section}:lease_ms", 10_000, 100, 600_000)),
+            AcceptsLossAtCrash = settings.Flag(AcceptLossAtCrash),
+            AcceptsLossAtFailover = settings.Flag(AcceptLossAtFailover),
         };
         if ((settings.Optional($"{Section}:certificate") is null) != (settings.Optional($"{Section}:key") is null))
         {

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using Custodian.Server.Data;
 using Custodian.Server.Files;
 using Custodian.Server.Host;
 
@@ -13,7 +14,8 @@ namespace Custodian.Server.Operating;
 /// <remarks>
 /// A new backup is named <c>unchecked-ID</c> until it has passed its check, and then <c>TIME-ID</c>. So a crash or a finding leaves at most
 /// one unchecked backup, and never removes the newest sound one. ID comes from the database. So the series leaves the operator's own
-/// backups alone, and also those of another server, or of a database that was lost.
+/// backups alone, and also those of another server, or of a database that was lost. A backup with changes that the database lacks may be
+/// their only copy. It leaves the series as <c>newer-TIME-ID</c>, and only the operator deletes it.
 /// </remarks>
 internal sealed class BackupSeries : IDisposable
 {
@@ -24,13 +26,16 @@ internal sealed class BackupSeries : IDisposable
 
     private const string TimeFormat = "yyyy-MM-dd'T'HHmmss.fff'Z'";
 
+    private const string AsidePrefix = "newer-";
+
+    private readonly BackupSource _source;
     private readonly string _folder;
     private readonly string _suffix;
     private readonly int _keep;
     private readonly DataLock _lock;
 
-    private BackupSeries(string folder, string suffix, int keep, DataLock held) =>
-        (_folder, _suffix, _keep, _lock) = (folder, suffix, keep, held);
+    private BackupSeries(BackupSource source, string folder, string suffix, int keep, DataLock held) =>
+        (_source, _folder, _suffix, _keep, _lock) = (source, folder, suffix, keep, held);
 
     /// <summary>Where the next backup is written and checked.</summary>
     internal string Unchecked => Path.Combine(_folder, $"unchecked{_suffix}");
@@ -50,15 +55,9 @@ internal sealed class BackupSeries : IDisposable
             CustomParser = given => WholeNumber.Parse<int>(given),
         };
 
-    /// <param name="createdMs">When the server's database was made.</param>
+    /// <summary>Locks the folder, and sets aside the backups that are newer than the database.</summary>
     /// <exception cref="OperatorException">The count is below 2, or another process uses the folder.</exception>
-    internal static async Task<BackupSeries> OpenAsync(
-        string folder,
-        int keep,
-        string server,
-        long createdMs,
-        CancellationToken cancellation
-    )
+    internal static async Task<BackupSeries> OpenAsync(string folder, int keep, BackupSource source, CancellationToken cancellation)
     {
         if (keep < 2)
         {
@@ -68,8 +67,18 @@ internal sealed class BackupSeries : IDisposable
         DurableFile.MakeFolder(folder);
         DataLock held = await DataLock.TryTakeAloneAsync(folder, TimeSpan.Zero, cancellation)
             ?? throw new OperatorException($"another process uses {folder}; wait for its end, or choose another folder");
-        byte[] id = SHA256.HashData(Encoding.UTF8.GetBytes($"{server} {createdMs}"));
-        return new BackupSeries(folder, $"-{Convert.ToHexStringLower(id, 0, 4)}", keep, held);
+        byte[] id = SHA256.HashData(Encoding.UTF8.GetBytes($"{source.Server} {source.CreatedMs}"));
+        var series = new BackupSeries(source, folder, $"-{Convert.ToHexStringLower(id, 0, 4)}", keep, held);
+        try
+        {
+            series.SetNewerAside();
+            return series;
+        }
+        catch
+        {
+            series.Dispose();
+            throw;
+        }
     }
 
     /// <param name="database">The path of the database that will be copied.</param>
@@ -100,7 +109,7 @@ internal sealed class BackupSeries : IDisposable
     internal string Accept(DateTimeOffset made)
     {
         string[] passed = [.. ListPassed()];
-        string name = made.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture) + _suffix;
+        string name = NameOf(made.UtcDateTime);
         string path = Path.Combine(_folder, name);
 
         // A crash after this leaves the name of a backup that does not exist, and the next run drops it.
@@ -115,7 +124,8 @@ internal sealed class BackupSeries : IDisposable
 
         File.CreateSymbolicLink(LinkToNewest, name);
         DurableFile.SyncFolderOf(path);
-        Array.ForEach([.. passed.Skip(_keep - 1)], Remove);
+        SetNewerAside();
+        Array.ForEach([.. ListPassed().Skip(_keep)], Remove);
         DurableFile.SyncFolderOf(path);
         return path;
     }
@@ -125,6 +135,23 @@ internal sealed class BackupSeries : IDisposable
         new($"the backup has findings; it stays as {Unchecked} until the next run, and so do the backups that passed", ExitCode.Findings);
 
     public void Dispose() => _lock.Dispose();
+
+    private string NameOf(DateTime made) => made.ToString(TimeFormat, CultureInfo.InvariantCulture) + _suffix;
+
+    /// <summary>
+    /// Spares the backup that passed last, because the link must stay usable until another one has passed. A crash between the steps
+    /// leaves a backup that <c>status</c> names only after the next run.
+    /// </summary>
+    private void SetNewerAside()
+    {
+        foreach (string backup in ListPassed().Skip(1).Append(Unchecked).Where(_source.IsOlderThan).ToArray())
+        {
+            string name = backup == Unchecked ? NameOf(File.GetLastWriteTimeUtc(backup)) : Path.GetFileName(backup);
+            Directory.Move(backup, Path.Combine(_folder, AsidePrefix + name));
+        }
+
+        DataHistory.NoteSetAside(_source.Database.Path, Directory.GetFileSystemEntries(_folder, $"{AsidePrefix}*{_suffix}"));
+    }
 
     /// <summary>A folder first loses its name, so that a crash leaves no half-deleted backup that seems to have passed.</summary>
     private void Remove(string backup)

@@ -22,7 +22,13 @@ internal static class DatabaseExaminer
             }
 
             DatabaseFinding primary = new(Needed, $"version {facts.Version}; {DescribeSchema(database)}", DatabaseFitness.Good);
-            return [primary, Try(database), .. JudgeIndexes(FindMissingIndexes(database)), .. PostgresRules.Judge(facts, loss)];
+            return
+            [
+                primary,
+                Try(database),
+                .. JudgeIndexes(FindMissingIndexes(database)),
+                .. PostgresRules.Judge(facts, database.Postgres!, loss),
+            ];
         }
         catch (StorageException unusable)
         {
@@ -33,9 +39,14 @@ internal static class DatabaseExaminer
     /// <summary>The findings that operators must not miss, so that <c>status</c> and the log repeat them. It writes nothing.</summary>
     /// <exception cref="StorageException">A shared database cannot be reached.</exception>
     internal static DatabaseFinding[] FindWarnings(DatabaseOptions database, string loss) =>
-        database.Examine() is { } facts
-            ? [.. JudgeIndexes(FindMissingIndexes(database)), .. PostgresRules.FindLossAtFailover(facts, loss)]
-            : JudgeDisk(database);
+        database.IsShared
+            ? [.. JudgeIndexes(FindMissingIndexes(database)), .. FindLosses(database, loss)]
+            : [.. JudgeDisk(database), .. DataHistory.ListSetAside(database.Path).Select(JudgeSetAside)];
+
+    /// <summary>The ways in which a shared database may forget commits, unless the operator has accepted them.</summary>
+    /// <exception cref="StorageException">The database cannot be reached.</exception>
+    internal static DatabaseFinding[] FindLosses(DatabaseOptions shared, string loss) =>
+        [.. PostgresRules.FindLosses(shared.Examine()!, shared.Postgres!, loss)];
 
     /// <summary>Returns none for a file, and before <c>init</c>.</summary>
     /// <exception cref="StorageException">A shared database cannot be reached.</exception>
@@ -64,7 +75,15 @@ internal static class DatabaseExaminer
             ? [new("a disk that takes writes", trouble, DatabaseFitness.Unfit)]
             : [];
 
-    private static DatabaseFinding[] JudgeIndexes(IReadOnlyList<IndexShape> missing) =>
+    private static DatabaseFinding JudgeSetAside(string backup) =>
+        new(
+            "no newer backup",
+            $"{backup} has changes that this database lacks",
+            DatabaseFitness.Weaker,
+            "it was set aside after a restore; restore it, or delete it once you are sure that nobody needs it"
+        );
+
+    internal static DatabaseFinding[] JudgeIndexes(IReadOnlyList<IndexShape> missing) =>
         MissingIndexes.Describe(missing) is { } found ? [new("a whole schema", found, DatabaseFitness.Unfit, MissingIndexes.Advice)] : [];
 
     private static DatabaseFinding Try(DatabaseOptions database)

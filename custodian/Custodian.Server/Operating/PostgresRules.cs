@@ -12,37 +12,90 @@ internal static partial class PostgresRules
     private const string Standbys = "synchronous standbys";
     private const string PatroniSettings = "synchronous_mode, synchronous_mode_strict and failsafe_mode";
     private const string Managers = "A cluster manager may promote any standby, unless its own synchronous mode is on";
+    private const string ForPatroni = $"set {PatroniSettings} in Patroni, and leave synchronous_standby_names to it";
 
     /// <param name="loss">What the program loses with its last commits; a clause.</param>
-    internal static IEnumerable<DatabaseFinding> Judge(PostgresFacts facts, string loss) =>
-        [JudgeSync(facts, loss), JudgePages(facts), JudgeCommit(facts, loss), JudgeStandbys(facts, loss), JudgeTimeouts(facts)];
+    internal static IEnumerable<DatabaseFinding> Judge(PostgresFacts facts, PostgresSettings settings, string loss) =>
+        [
+            JudgeSync(facts, settings, loss),
+            JudgePages(facts),
+            JudgeCommit(facts, loss),
+            JudgeAsynchronous(facts, settings, loss) ?? JudgePatroni(facts, loss) ?? JudgeStandbys(facts, loss),
+            JudgeTimeouts(facts),
+        ];
 
-    /// <summary>Returns a finding if a failover can forget commits, even if the operator makes no mistake in it.</summary>
-    internal static DatabaseFinding[] FindLossAtFailover(PostgresFacts facts, string loss)
+    /// <summary>
+    /// Finds the ways to forget commits that the operator has not accepted. An unfit one keeps the server from starting. The other only
+    /// draws a warning, because Patroni's quorum mode looks the same and is safe.
+    /// </summary>
+    internal static IEnumerable<DatabaseFinding> FindLosses(PostgresFacts facts, PostgresSettings settings, string loss) =>
+        new[] { JudgeSync(facts, settings, loss), JudgeAsynchronous(facts, settings, loss) }
+            .Where(finding => finding?.Fitness == Unfit)
+            .Append(settings.AcceptsLossAtFailover ? null : JudgePatroni(facts, loss))
+            .OfType<DatabaseFinding>();
+
+    /// <summary>Returns null if each commit waits for a standby.</summary>
+    private static DatabaseFinding? JudgeAsynchronous(PostgresFacts facts, PostgresSettings settings, string loss)
     {
-        const string ForPatroni = $"set {PatroniSettings} in Patroni, and leave synchronous_standby_names to it";
-        if (string.IsNullOrWhiteSpace(facts.StandbyNames))
+        (int wanted, string[] names) = Parse(facts.StandbyNames);
+        bool waitsForStandby = names.Length > 0 && names.Count(StreamingBackup().IsMatch) < wanted;
+        if (waitsForStandby)
         {
-            string advice = facts.HasPatroni
-                ? ForPatroni
-                : "turn on the synchronous mode of your cluster manager; without a manager, set synchronous_standby_names, such as "
-                    + "'ANY 1 (a, b)'; ignore this if your provider replicates the disk itself";
-            return [new(Standbys, "replication is asynchronous", Weaker, $"a failover forgets the last commits, so that {loss}; {advice}")];
+            return null;
         }
 
+        // A standby that is down is not connected, and is the furthest behind. Only the list of hosts tells of it.
+        bool hasStandby = !facts.Standbys.All(StreamingBackup().IsMatch) || settings.Hosts.Distinct().Count() > 1;
+        if (!hasStandby)
+        {
+            string meaning =
+                $"the loss of the disk forgets all since the last backup, so that {loss}; ignore this if your provider replicates the disk";
+            return new(Standbys, "there is no standby", Weaker, meaning);
+        }
+
+        string advice = facts.HasPatroni
+            ? ForPatroni
+            : "turn on the synchronous mode of your cluster manager; without a manager, set synchronous_standby_names, such as 'ANY 1 (a, b)'";
+        DatabaseFinding found = new(
+            Standbys,
+            "replication is asynchronous",
+            Unfit,
+            $"a failover forgets the last commits, so that {loss}; {advice}"
+        );
+        return Waive(found, settings.AcceptsLossAtFailover, PostgresSettings.AcceptLossAtFailover);
+    }
+
+    /// <summary>Returns null unless Patroni seems to choose among standbys that the operator has named by hand.</summary>
+    private static DatabaseFinding? JudgePatroni(PostgresFacts facts, string loss)
+    {
         // Patroni names exactly the standbys that a commit waits for, without ANY or FIRST, except in its quorum mode.
         (int wanted, int connected) = CountStandbys(facts);
         string meaning = $"a failover can forget the last commits, so that {loss}; unless its synchronous_mode is 'quorum', {ForPatroni}";
         bool isByHand = connected > wanted || (connected == wanted && Method().IsMatch(facts.StandbyNames));
         return facts.HasPatroni && isByHand
-            ? [new(Standbys, $"Patroni may promote a standby that '{facts.StandbyNames}' did not wait for", Weaker, meaning)]
-            : [];
+            ? new(Standbys, $"Patroni may promote a standby that '{facts.StandbyNames}' did not wait for", Weaker, meaning)
+            : null;
     }
 
-    private static DatabaseFinding JudgeSync(PostgresFacts facts, string loss) =>
-        facts.HasFsync
+    private static DatabaseFinding JudgeSync(PostgresFacts facts, PostgresSettings settings, string loss)
+    {
+        string meaning = $"a power failure can destroy the database, or forget commits, so that {loss}; set fsync on in PostgreSQL";
+        return facts.HasFsync
             ? new("fsync", "on", Good)
-            : new("fsync", "off", Unfit, $"a power failure can destroy the database, or forget commits, so that {loss}; set it on");
+            : Waive(new("fsync", "fsync is off", Unfit, meaning), settings.AcceptsLossAtCrash, PostgresSettings.AcceptLossAtCrash);
+    }
+
+    private static DatabaseFinding Waive(DatabaseFinding unfit, bool isAccepted, string setting) =>
+        isAccepted
+            ? unfit with
+            {
+                Fitness = Weaker,
+                Meaning = $"{unfit.Meaning}; {setting} accepts this loss",
+            }
+            : unfit with
+            {
+                Meaning = $"{unfit.Meaning}; only if you accept this loss, set {setting} to true",
+            };
 
     private static DatabaseFinding JudgePages(PostgresFacts facts) =>
         facts.HasFullPageWrites
@@ -65,13 +118,8 @@ internal static partial class PostgresRules
 
     private static DatabaseFinding JudgeStandbys(PostgresFacts facts, string loss)
     {
-        if (FindLossAtFailover(facts, loss) is [var risk])
-        {
-            return risk;
-        }
-
         (int wanted, int connected) = CountStandbys(facts);
-        bool hasSpare = facts.Standbys.Length > connected;
+        bool hasSpare = facts.Standbys.Count(standby => !StreamingBackup().IsMatch(standby)) > connected;
         (DatabaseFitness fitness, string meaning) =
             connected < wanted ? (Unfit, "no write is answered; start the standbys, and check their application_name")
             : connected > wanted
@@ -87,7 +135,9 @@ internal static partial class PostgresRules
         (int wanted, string[] names) = Parse(facts.StandbyNames);
         return (
             wanted,
-            facts.Standbys.Count(standby => names.Any(name => name == "*" || name.Equals(standby, StringComparison.OrdinalIgnoreCase)))
+            facts
+                .Standbys.Where(standby => !StreamingBackup().IsMatch(standby))
+                .Count(standby => names.Any(name => name == "*" || name.Equals(standby, StringComparison.OrdinalIgnoreCase)))
         );
     }
 
@@ -126,6 +176,10 @@ internal static partial class PostgresRules
 
     [GeneratedRegex(@"\A\s*(?:(?:ANY|FIRST)\s+)?([0-9]{1,9})\s*\((.*)\)\s*\z", RegexOptions.IgnoreCase | RegexOptions.Singleline)]
     private static partial Regex Counted();
+
+    /// <summary>The default names of backup programs. A role without special rights sees nothing else that tells them from standbys.</summary>
+    [GeneratedRegex(@"\A(pg_basebackup|pg_receivewal|barman_receive_wal|barman_streaming_backup)\z", RegexOptions.IgnoreCase)]
+    private static partial Regex StreamingBackup();
 
     [GeneratedRegex(@"\A\s*(ANY|FIRST)\s", RegexOptions.IgnoreCase)]
     private static partial Regex Method();

@@ -7,7 +7,7 @@ namespace Custodian.Server.Operating;
 internal static partial class ServerStart
 {
     /// <summary>Logs the version, and then what is wrong with the database.</summary>
-    /// <exception cref="OperatorException">A shared database lacks a unique index.</exception>
+    /// <exception cref="OperatorException">A shared database lacks a unique index, or may forget what the server confirms.</exception>
     /// <exception cref="StorageException">A shared database cannot be reached.</exception>
     internal static void Begin(ServerSettings server)
     {
@@ -26,7 +26,13 @@ internal static partial class ServerStart
             throw new OperatorException($"{MissingIndexes.Describe(missing)}; {MissingIndexes.Advice}");
         }
 
-        Array.ForEach(DatabaseExaminer.FindWarnings(server.Database, server.Loss), finding => LogWarning(logger, finding.Text));
+        DatabaseFinding[] losses = DatabaseExaminer.FindLosses(server.Database, server.Loss);
+        if (losses.Where(loss => loss.Fitness == DatabaseFitness.Unfit).Select(loss => loss.Text).ToArray() is [_, ..] unfit)
+        {
+            throw new OperatorException($"PostgreSQL may forget what this server confirms: {string.Join("; also, ", unfit)}");
+        }
+
+        Array.ForEach([.. DatabaseExaminer.JudgeIndexes(missing), .. losses], finding => LogWarning(logger, finding.Text));
     }
 
     [LoggerMessage(1, LogLevel.Information, "{Program} {Version} starts")]

@@ -63,7 +63,8 @@ internal static class BackupCommand
     )
     {
         long createdMs = configuration.Database.Read(VaultDatabase.ReadIdentity).CreatedMs;
-        using BackupSeries series = await BackupSeries.OpenAsync(folder, keep, configuration.Name, createdMs, cancellation);
+        var source = new BackupSource(configuration.Name, createdMs, configuration.Database, "log", VaultDatabase.Options);
+        using BackupSeries series = await BackupSeries.OpenAsync(folder, keep, source, cancellation);
         string? oldest = Directory.Exists(series.Unchecked) ? null : series.FindOldest();
         var present = new ContentFolder(oldest ?? series.Unchecked);
         var contents = configuration.Database.Read(VaultBackup.ReadContents);

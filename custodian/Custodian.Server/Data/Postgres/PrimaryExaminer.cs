@@ -5,6 +5,11 @@ namespace Custodian.Server.Data.Postgres;
 /// <summary>Asks the primary for its settings and standbys. The role needs no special right, and the schema need not exist.</summary>
 internal static class PrimaryExaminer
 {
+    /// <summary>A logical subscriber is connected to one database, and cannot be promoted.</summary>
+    private const string FindStandbys = """
+        SELECT coalesce(r.application_name, '') FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid) WHERE a.datid IS NULL
+        """;
+
     /// <exception cref="StorageException">The database cannot be reached.</exception>
     internal static PostgresFacts Read(PostgresSettings settings, TimeSpan lockWait)
     {
@@ -17,7 +22,7 @@ internal static class PrimaryExaminer
             UsualCommit = Read("synchronous_commit", column: 1)!,
             OwnCommit = Read("synchronous_commit")!,
             StandbyNames = Read("synchronous_standby_names")!,
-            Standbys = [.. sql.ReadAll("SELECT coalesce(application_name, '') FROM pg_stat_replication", found => found.Text(0))],
+            Standbys = [.. sql.ReadAll(FindStandbys, found => found.Text(0))],
             HasPatroni = sql.Finds("SELECT 1 FROM pg_stat_activity WHERE application_name LIKE 'Patroni%'"),
             IdleWriteMs = ReadMs("idle_in_transaction_session_timeout"),
             IdleSessionMs = ReadMs("idle_session_timeout"),

@@ -21,7 +21,6 @@ public sealed class MovedDataTests : IAsyncLifetime
     [FakeClockFact]
     public async Task Move_OfTheSecondReleaseToPostgresAndBack_GivesKeyAndVaultBackEachTime()
     {
-        _release.Expected = ["replication is asynchronous"];
         NameSharedServers();
         await MoveAsync("postgres");
 

@@ -121,7 +121,12 @@ public sealed class BackupSeriesTests : IDisposable
         ];
 
     private Task<BackupSeries> OpenAsync(long createdMs = 1, int keep = 2) =>
-        BackupSeries.OpenAsync(Folder, keep, "node-1", createdMs, CancellationToken.None);
+        BackupSeries.OpenAsync(
+            Folder,
+            keep,
+            new("node-1", createdMs, NodeDatabase.Options(_folder["custodian.db"]), "audit", NodeDatabase.Options),
+            CancellationToken.None
+        );
 
     private async Task<string> AddAsync(DateTimeOffset made, long createdMs = 1, int keep = 2)
     {

@@ -21,9 +21,17 @@ public sealed class PostgresRulesTests
         TransactionMs = 0,
     };
 
+    private static readonly PostgresSettings OneHost = new()
+    {
+        Hosts = [new("pg-1", 5432)],
+        Database = "custodian",
+        User = "custodian",
+        Schema = "custodian",
+    };
+
     [Fact]
     public void Judge_SoundServer_FindsAllGood() =>
-        Assert.Equal(["ok", "ok", "ok", "ok", "ok"], PostgresRules.Judge(Sound, Loss).Select(part => part.Word));
+        Assert.Equal(["ok", "ok", "ok", "ok", "ok"], PostgresRules.Judge(Sound, OneHost, Loss).Select(part => part.Word));
 
     [Fact]
     public void Judge_OneSettingWrong_NamesItAndWhatFollows()
@@ -31,7 +39,7 @@ public sealed class PostgresRulesTests
         AssertOnly(Sound with { HasFsync = false }, "UNFIT fsync", Loss);
         AssertOnly(Sound with { HasFullPageWrites = false }, "weaker full_page_writes", "can damage the database");
         AssertOnly(Sound with { OwnCommit = "remote_write" }, "UNFIT synchronous_commit", Loss);
-        AssertOnly(Sound with { StandbyNames = "" }, "weaker synchronous standbys", $"a failover forgets the last commits, so that {Loss}");
+        AssertOnly(Sound with { StandbyNames = "" }, "UNFIT synchronous standbys", $"a failover forgets the last commits, so that {Loss}");
         AssertOnly(Sound with { IdleWriteMs = 0 }, "UNFIT time-outs of the role", "blocks all others");
         AssertOnly(Sound with { IdleSessionMs = 1 }, "weaker time-outs of the role", "idle_session_timeout");
         AssertOnly(Sound with { TransactionMs = 1 }, "weaker time-outs of the role", "transaction_timeout");
@@ -50,26 +58,60 @@ public sealed class PostgresRulesTests
     {
         PostgresFacts facts = Sound with { StandbyNames = names, Standbys = [.. connected.Split(',')] };
 
-        Assert.Equal(word, PostgresRules.Judge(facts, Loss).Single(part => part.Needed == "synchronous standbys").Word);
+        Assert.Equal(word, PostgresRules.Judge(facts, OneHost, Loss).Single(part => part.Needed == "synchronous standbys").Word);
     }
 
     [Theory]
-    [InlineData(true, "", "weaker", "set synchronous_mode, synchronous_mode_strict and failsafe_mode in Patroni")]
+    [InlineData(true, "", "UNFIT", "set synchronous_mode, synchronous_mode_strict and failsafe_mode in Patroni")]
     [InlineData(true, "ANY 1 (a, b, c)", "weaker", "leave synchronous_standby_names to it")]
     [InlineData(true, "FIRST 1 (a)", "weaker", "leave synchronous_standby_names to it")]
     [InlineData(true, "a", "ok", "Patroni names another")]
-    [InlineData(false, "", "weaker", "turn on the synchronous mode of your cluster manager")]
+    [InlineData(false, "", "UNFIT", "turn on the synchronous mode of your cluster manager")]
     [InlineData(false, "ANY 1 (a, b, c)", "ok", "A cluster manager may promote any standby")]
     [InlineData(false, "a", "weaker", "name another connected standby")]
     public void Judge_TwoStandbysStream_GivesAdviceThatFitsAClusterManager(bool hasPatroni, string names, string word, string advice)
     {
         PostgresFacts facts = Sound with { StandbyNames = names, HasPatroni = hasPatroni };
 
-        DatabaseFinding found = PostgresRules.Judge(facts, Loss).Single(part => part.Needed == "synchronous standbys");
+        DatabaseFinding found = PostgresRules.Judge(facts, OneHost, Loss).Single(part => part.Needed == "synchronous standbys");
 
         Assert.Equal(word, found.Word);
         Assert.Contains(advice, found.Text, StringComparison.Ordinal);
-        Assert.Equal(names == "" || (hasPatroni && word != "ok") ? [found] : [], PostgresRules.FindLossAtFailover(facts, Loss));
+        Assert.Equal(names == "" || (hasPatroni && word != "ok") ? [found] : [], PostgresRules.FindLosses(facts, OneHost, Loss));
+    }
+
+    [Theory]
+    [InlineData("", "", 1, false)]
+    [InlineData("", "pg_basebackup,pg_receivewal,barman_receive_wal", 1, false)]
+    [InlineData("pg_receivewal", "pg_receivewal", 1, false)]
+    [InlineData("*", "a,pg_basebackup", 2, false)]
+    [InlineData("a", "", 2, false)]
+    [InlineData("ANY 2 (a, barman_receive_wal)", "a,barman_receive_wal", 2, false)]
+    [InlineData("", "walreceiver", 1, true)]
+    [InlineData(" ", "backup", 1, true)]
+    [InlineData("", "", 2, true)]
+    [InlineData("ANY 1 (a, barman_receive_wal)", "a,barman_receive_wal", 2, true)]
+    public void FindLosses_Standbys_IsUnfitOnlyIfThereIsOneAndACommitWaitsForNone(string names, string connected, int hosts, bool isUnfit)
+    {
+        PostgresFacts facts = Sound with
+        {
+            StandbyNames = names,
+            Standbys = [.. connected.Split(',', StringSplitOptions.RemoveEmptyEntries)],
+        };
+        PostgresSettings settings = OneHost with { Hosts = [.. Enumerable.Range(1, hosts).Select(n => new PostgresHost($"pg-{n}", 5432))] };
+
+        Assert.Equal(isUnfit ? ["UNFIT"] : [], PostgresRules.FindLosses(facts, settings, Loss).Select(finding => finding.Word));
+    }
+
+    [Fact]
+    public void FindLosses_OneOfTwoIsAccepted_NamesTheSettingOfTheOther()
+    {
+        PostgresFacts facts = Sound with { HasFsync = false, StandbyNames = "" };
+
+        Assert.Contains("accept_loss_at_failover", TextOf(OneHost with { AcceptsLossAtCrash = true }), StringComparison.Ordinal);
+        Assert.Contains("accept_loss_at_crash", TextOf(OneHost with { AcceptsLossAtFailover = true }), StringComparison.Ordinal);
+
+        string TextOf(PostgresSettings settings) => Assert.Single(PostgresRules.FindLosses(facts, settings, Loss)).Text;
     }
 
     [Fact]
@@ -97,7 +139,7 @@ public sealed class PostgresRulesTests
 
     private static void AssertOnly(PostgresFacts facts, string expected, string words)
     {
-        DatabaseFinding found = Assert.Single(PostgresRules.Judge(facts, Loss), part => part.Fitness != DatabaseFitness.Good);
+        DatabaseFinding found = Assert.Single(PostgresRules.Judge(facts, OneHost, Loss), part => part.Fitness != DatabaseFitness.Good);
         Assert.Equal(expected, $"{found.Word} {found.Needed}");
         Assert.Contains(words, found.Text, StringComparison.Ordinal);
     }

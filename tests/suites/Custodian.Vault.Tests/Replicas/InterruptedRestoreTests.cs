@@ -41,11 +41,8 @@ public sealed class InterruptedRestoreTests : IDisposable
 
         ProcessOutcome status = await RunAsync("status", "--override", $"listen={vault.Address.Authority}");
         ProcessOutcome served = Expect.Success(await vault.StopAsync());
-        Assert.All(["versions_account_fkey", "replication is asynchronous"], warning =>
-        {
-            Expect.Says(warning, Expect.ExitCode(5, status));
-            Expect.Says(warning, served);
-        });
+        Expect.Says("versions_account_fkey", Expect.ExitCode(5, status));
+        Expect.Says("versions_account_fkey", served);
     }
 
     [Fact]

@@ -174,6 +174,32 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
+    public async Task BackupWithKeep_AfterARestore_SetsTheNewerBackupAsideAndGoesOn()
+    {
+        string folder = _folder.At("scheduled");
+        string[] nightly = ["--to", folder, "--keep", "2"];
+        await using (ServedVault vault = await ServedVault.StartAsync(_folder))
+        {
+            Device anna = await new Device(vault.ClientFor("anna"), new Person("anna")).BeginAsync();
+            Assert.Equal(0, await _folder.RunAsync("backup", nightly));
+            await anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
+            Assert.Equal(0, await _folder.RunAsync("backup", nightly));
+        }
+
+        await _folder.RestoreAsync(Directory.GetDirectories(folder, "2*").Min(StringComparer.Ordinal)!);
+
+        for (int night = 0; night < 3; night++)
+        {
+            Assert.Equal(0, await _folder.RunAsync("backup", nightly));
+        }
+
+        string aside = Assert.Single(Directory.GetDirectories(folder, "newer-*"));
+        Assert.Single(Directory.GetFiles(Path.Combine(aside, "content")));
+        Assert.Equal(0, await _folder.RunAsync("verify", "--folder", aside));
+        Expect.Says(aside, await ChildProcess.RunAsync(VaultProcess.Program, ["status", "--config", _folder.At("vault.json")]));
+    }
+
+    [Fact]
     public async Task BackupWithKeep_VaultIsDamagedAndThenRepaired_AlwaysHasABackupThatPassed()
     {
         (string original, string copy) = await BackUpOneAsync();

@@ -103,6 +103,7 @@ internal sealed class RegionSetup(Realm realm, PostgresCluster database)
                 ["user"] = "custodian",
                 ["password_file"] = PrivateCopyOf(database.Primary["password"]),
                 ["ca_file"] = database.Primary["ca.pem"],
+                ["accept_loss_at_crash"] = true,
             },
         };
     }
