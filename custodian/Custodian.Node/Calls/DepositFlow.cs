@@ -2,15 +2,24 @@ using Custodian.Core.Requests;
 using Custodian.Core.Rules;
 using Custodian.Protocol.Wire;
 using Custodian.Server.Calls;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Calls;
 
 /// <summary>
 /// Deposit (protocol.md section 11). The rule runs twice: first to refuse what it can without the HSM, whose time is scarce, and then
 /// inside the transaction, because the account may have changed. After a crash the client sends the Deposit again. If the record was
-/// committed, the answer is its state.
+/// committed, the answer is its state. A node that refuses Evaluate refuses Deposit too, because it could not give the key back.
 /// </summary>
-internal sealed class DepositFlow(NodeProfile profile, IHsm hsm, HsmQueue queue, NodeStore store, WriteRate writes, HsmCallMetrics metrics)
+internal sealed class DepositFlow(
+    NodeProfile profile,
+    IHsm hsm,
+    HsmQueue queue,
+    NodeStore store,
+    WitnessedLog auditLog,
+    WriteRate writes,
+    HsmCallMetrics metrics
+)
 {
     internal async Task<Outcome<DepositResponse>> ExecuteAsync(DepositRequest wire, Caller caller, CallScope scope)
     {
@@ -35,14 +44,13 @@ internal sealed class DepositFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
             return new Refusal(RefusalReason.SealedKeyRejected);
         }
 
-        return ToOutcome(
-            await store.DecideAsync(
-                name,
-                now =>
-                    writes.Limit(scope, DepositRule.Decide(now, deposit, sealedPart, account, profile.Node, store.NowMs())).By(scope.Login),
-                scope.Waiting
-            )
-        );
+        return ToOutcome(await store.DecideAsync(name, Decide, scope.Waiting));
+
+        // This transaction may be the first to use a new connection, or to find another replica's restore mark.
+        Decision<StateAnswer> Decide(Account now) =>
+            auditLog.TakesEntries
+                ? writes.Limit(scope, DepositRule.Decide(now, deposit, sealedPart, account, profile.Node, store.NowMs())).By(scope.Login)
+                : Decision<StateAnswer>.Refuse(RefusalReason.StorageUnavailable);
     }
 
     private bool RequireSheetTable(Sql sql)
@@ -54,6 +62,11 @@ internal sealed class DepositFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
     /// <summary>The answer or refusal, if the HSM is not needed for it. Otherwise null.</summary>
     private Outcome<DepositResponse>? CheckWithoutHsm(Account stored, AccountId account, Deposit deposit)
     {
+        if (!auditLog.TakesEntries)
+        {
+            return new Refusal(RefusalReason.StorageUnavailable);
+        }
+
         if (DepositRule.FindStored(stored, deposit) is { } known)
         {
             return ToOutcome(known);

@@ -1,6 +1,7 @@
 using Custodian.Core.Requests;
 using Custodian.Protocol.Wire;
 using Custodian.Server.Calls;
+using Custodian.Server.Log;
 using Google.Protobuf;
 
 namespace Custodian.Node.Calls;
@@ -8,7 +9,14 @@ namespace Custodian.Node.Calls;
 /// <summary>
 /// Prepare (protocol.md section 11): makes a key in the HSM and returns it sealed. The node stores nothing, so a crash leaves nothing.
 /// </summary>
-internal sealed class PrepareFlow(NodeProfile profile, IHsm hsm, HsmQueue queue, NodeStore store, HsmCallMetrics metrics)
+internal sealed class PrepareFlow(
+    NodeProfile profile,
+    IHsm hsm,
+    HsmQueue queue,
+    NodeStore store,
+    WitnessedLog auditLog,
+    HsmCallMetrics metrics
+)
 {
     internal async Task<Outcome<PrepareResponse>> ExecuteAsync(PrepareRequest wire, Caller caller, CallScope scope)
     {
@@ -17,6 +25,12 @@ internal sealed class PrepareFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
         if (store.Membership.HasRunOut(store.Database.Options.Clock))
         {
             // A replica without its database may have missed a rotation, and no retirement waits for it any more.
+            throw new RefusedException(RefusalReason.StorageUnavailable);
+        }
+
+        if (!auditLog.TakesEntries)
+        {
+            // The Deposit would be refused. This way the client stops before it has stored anything at the other nodes.
             throw new RefusedException(RefusalReason.StorageUnavailable);
         }
 

@@ -2,14 +2,16 @@ using Custodian.Core.Requests;
 using Custodian.Core.Rules;
 using Custodian.Protocol.Wire;
 using Custodian.Server.Calls;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Calls;
 
 /// <summary>
 /// The calls that change a record without the HSM (protocol.md section 11). Each is one transaction, so a crash leaves all of it or
-/// nothing. Sending the same call again has no further effect.
+/// nothing. Sending the same call again has no further effect. A node that may be behind refuses them all, because its operator may put
+/// the newer database back, which would undo them.
 /// </summary>
-internal sealed class RecordFlow(NodeProfile profile, NodeStore store)
+internal sealed class RecordFlow(NodeProfile profile, NodeStore store, OwnLog log)
 {
     private delegate Decision<StateAnswer> Rule<TCall>(Account account, TCall call, AccountId id, NodeId node);
 
@@ -48,7 +50,10 @@ internal sealed class RecordFlow(NodeProfile profile, NodeStore store)
     {
         Decision<StateAnswer> decision = await store.DecideAsync(
             name,
-            account => rule(account, call, name.Id, profile.Node).By(scope.Login),
+            account =>
+                log.IsWhole
+                    ? rule(account, call, name.Id, profile.Node).By(scope.Login)
+                    : Decision<StateAnswer>.Refuse(RefusalReason.StorageUnavailable),
             scope.Waiting
         );
         return decision.Refusal is { } refusal ? refusal : toResponse(decision.Answer!);

@@ -10,7 +10,7 @@ namespace Custodian.Node.Calls;
 /// Claim, Stop and Resume (sheets.md section 5). Each is one transaction with its log entry and its notice, so a crash leaves all of it or
 /// nothing. Sending the same call again has no further effect.
 /// </summary>
-internal sealed class SheetFlow(NodeProfile profile, NodeStore store, WitnessedLog auditLog)
+internal sealed class SheetFlow(NodeProfile profile, NodeStore store, OwnLog log, WitnessedLog auditLog)
 {
     private static readonly Refusal NeedsToken = new(RefusalReason.ScopeMissing, new FieldFault("typ", KeyToken.SheetType));
 
@@ -29,12 +29,15 @@ internal sealed class SheetFlow(NodeProfile profile, NodeStore store, WitnessedL
             : Decision<StoredRecord>.Refuse(RefusalReason.StorageUnavailable);
     }
 
-    /// <summary>A full queue of the database does not refuse a Stop, because the claim's wait goes on.</summary>
+    /// <summary>A Stop works even if the database is behind or its queue is full, because the claim's wait goes on elsewhere.</summary>
     internal Task<Outcome<SheetStatus>> StopAsync(SheetRequest wire, Caller caller, CallScope scope) =>
         DecideAsync(wire, caller, scope, SheetRule.Stop, WriteTurn.Patient);
 
     internal Task<Outcome<SheetStatus>> ResumeAsync(SheetRequest wire, Caller caller, CallScope scope) =>
-        DecideAsync(wire, caller, scope, SheetRule.Resume, WriteTurn.IfRoom);
+        DecideAsync(wire, caller, scope, ResumeIfWhole, WriteTurn.IfRoom);
+
+    private Decision<StoredRecord> ResumeIfWhole(Account account, RecordId record, long nowMs) =>
+        log.IsWhole ? SheetRule.Resume(account, record, nowMs) : Decision<StoredRecord>.Refuse(RefusalReason.StorageUnavailable);
 
     private async Task<Outcome<SheetStatus>> DecideAsync(SheetRequest wire, Caller caller, CallScope scope, Rule rule, WriteTurn turn)
     {

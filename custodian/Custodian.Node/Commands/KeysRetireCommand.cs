@@ -92,6 +92,7 @@ internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurp
     private async Task<KeyList> CheckAsync(HsmPin pin, bool mustVerify, CancellationToken cancellation)
     {
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, pin: pin);
+        await runtime.Store.Restore.RequireAcceptedAsync(cancellation);
         KeyReport report = mustVerify
             ? await KeyReport.ReadVerifiedAsync(
                 configuration.Database,

@@ -46,7 +46,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
             Stop the node first. A crash leaves either the old database or the new one.
             The restored node has forgotten the attempts made since the backup. So every record has at most one attempt a day until its owner has
             recovered once. A guesser gets the forgotten attempts again at that pace, or all at once if the node's clock is false.
-            You must accept that in words that the command shows. Until then a node on a restored copy is not ready and refuses Evaluate.
+            You must accept that in words that the command shows. Until then a node on a restored copy is not ready, and serves no key.
             A backup of PostgreSQL is restored with PostgreSQL's own tools. Then run this command with --mark, before a replica starts.
             Exit status 5: the backup has findings.
             """,

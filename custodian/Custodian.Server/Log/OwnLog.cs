@@ -44,6 +44,22 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
     /// </summary>
     internal bool MayBeOffered => !store.Restore.AwaitsAcceptance;
 
+    /// <summary>
+    /// Refuses a call unless the database <see cref="IsWhole"/>. A write calls this inside its transaction, because what it confirmed would
+    /// be lost if the operator put the newer database back.
+    /// </summary>
+    /// <exception cref="RefusedException">The operator has not accepted the loss yet, or the witnesses have not answered yet.</exception>
+    internal void RequireWhole()
+    {
+        if (!IsWhole)
+        {
+            string expected = Standing.IsChecked
+                ? "as new as it was; the server's operator must first accept the loss of newer changes"
+                : "compared with the checkpoints of the server's witnesses, who have not answered yet";
+            throw new RefusedException(new Refusal(RefusalReason.StorageUnavailable, new FieldFault("database", expected)));
+        }
+    }
+
     /// <summary>Adds newly committed entries to the tree, and returns it.</summary>
     /// <exception cref="StorageException">The log cannot be read, or it is not the server's own.</exception>
     internal async Task<AuditTree> GrowAsync(CancellationToken cancellation)

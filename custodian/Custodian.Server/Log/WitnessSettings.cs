@@ -79,8 +79,8 @@ internal sealed record WitnessSettings
     /// <setting name="witness:set_files">Set files. Their nodes that are not retired are the server's peers, and witness its log. A node
     /// witnesses their logs, and those of the retired nodes that are not gone.</setting>
     /// <setting name="witness:keys">The file <c>log-keys.json</c> with the keys of these nodes.</setting>
-    /// <setting name="witness:answers" default="half of the peers, rounded up" range="0 to the number of peers">After a start, a node
-    /// answers Evaluate, and a vault Change and Read, only when this many peers have sent their copy of its newest checkpoint. 0 switches
+    /// <setting name="witness:answers" default="half of the peers, rounded up" range="0 to the number of peers">After a start, a server
+    /// stores data and gives out keys or contents only when this many peers have sent their copy of its newest checkpoint. 0 switches
     /// this off.</setting>
     /// <setting name="witness:nodes" default="all peers">The <c>node_id</c> of each witness, if only some nodes witness the log.</setting>
     /// <setting name="witness:logs">The <c>vault_id</c> of each vault whose log this node witnesses, too. They are no peers.</setting>

@@ -11,7 +11,7 @@ namespace Custodian.Server.Notices;
 /// their notices. After a crash, the same call succeeds if it is repeated.
 /// </summary>
 /// <param name="time">The clock of the store's other times.</param>
-internal sealed class AddressCalls(ServerStore store, CallRates rates, TimeProvider time)
+internal sealed class AddressCalls(ServerStore store, OwnLog log, CallRates rates, TimeProvider time)
 {
     /// <exception cref="Grpc.Core.RpcException">UNIMPLEMENTED: the operator has not run <c>migrate</c> yet.</exception>
     internal Task<NoticeState> GetAsync(NoticeAccount account, CallScope scope) =>
@@ -61,6 +61,7 @@ internal sealed class AddressCalls(ServerStore store, CallRates rates, TimeProvi
             return new(StateOf(account, stored), WriteEffect.None);
         }
 
+        log.RequireWhole();
         Refusal? delay = next.Where(address => address.Id == 0)
             .Select(added => AddressRule.Delay(AddressTable.ReadAdded(sql, store, account.Row, added.Address, nowMs), nowMs))
             .MaxBy(refusal => refusal?.RetryAfter);

@@ -39,6 +39,16 @@ internal sealed class RestoreSequence(
     internal Task<Restoration?> ReadAsync(CancellationToken cancellation) =>
         _acceptance.ReadAsync(() => database.ReadAsync(steps.Read, cancellation));
 
+    /// <summary>Comes before a command destroys something. The newer database may need it, or would bring it back.</summary>
+    /// <exception cref="OperatorException">The operator has not accepted the loss yet.</exception>
+    internal async Task RequireAcceptedAsync(CancellationToken cancellation)
+    {
+        if (await ReadAsync(cancellation) is { AwaitsAcceptance: true } restoration)
+        {
+            throw new OperatorException($"nothing was changed, because a newer database may exist: {restoration.Advice}");
+        }
+    }
+
     /// <summary>
     /// Checks, inside a write batch, whether another replica has flagged the database as restored. Flagging always begins a new epoch of
     /// the audit log, so the check needs no query while the epoch is unchanged.

@@ -1,4 +1,5 @@
 using Custodian.Server.Limits;
+using Custodian.Server.Log;
 using Custodian.Server.Notices;
 using Custodian.Vault.Protocol.Wire;
 using NoticeState = Custodian.Protocol.Wire.NoticeState;
@@ -6,9 +7,9 @@ using NoticeState = Custodian.Protocol.Wire.NoticeState;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>Handles GetNotices, SetAddresses and SendTestMail (docs/spec/notices.md, "Addresses").</summary>
-internal sealed class NoticesFlow(VaultProfile profile, VaultStore store, CallRates rates, TimeProvider time)
+internal sealed class NoticesFlow(VaultProfile profile, VaultStore store, OwnLog log, CallRates rates, TimeProvider time)
 {
-    private readonly AddressCalls _addresses = new(store, rates, time);
+    private readonly AddressCalls _addresses = new(store, log, rates, time);
 
     internal async Task<Outcome<NoticeState>> GetAsync(GetNoticesRequest wire, Caller caller, CallScope scope) =>
         await _addresses.GetAsync(VaultNotices.AccountOf(store, profile.AccountOf(caller, wire.VaultId)), scope);

@@ -3,9 +3,9 @@ using Custodian.Server.Log;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Refuses Change, Read, Received, GetGrant, PutIndex, KeepHalf and the calls for slots (stored passkeys and owner keys) while the database
-/// may have been rolled back, and no operator has accepted that. An older database can lack the withdrawal of a grant, the removal of a
-/// slot, or the newest Changes of an account.
+/// Refuses calls while the database may have been rolled back, and no operator has accepted that. An older database can lack the withdrawal
+/// of a grant, the removal of a slot, or the newest Changes of an account. So the vault sends no content and stores nothing, except what
+/// locks a thief out.
 /// </summary>
 /// <remarks>
 /// A call's own transaction may be the first to notice a rollback: it may use a new connection, or find that another replica has flagged
@@ -13,17 +13,8 @@ namespace Custodian.Vault.Service.Calls;
 /// </remarks>
 internal sealed class RollbackGate(OwnLog log, WitnessedLog witnessed)
 {
-    /// <exception cref="RefusedException">The operator has not accepted the loss yet, or the witnesses have not answered yet.</exception>
-    internal void Require()
-    {
-        if (!log.IsWhole)
-        {
-            string expected = log.Standing.IsChecked
-                ? "as new as it was; the vault's operator must first accept the loss of newer changes"
-                : "compared with the checkpoints of the vault's witnesses, who have not answered yet";
-            throw new RefusedException(new Refusal(RefusalReason.StorageUnavailable, new FieldFault("database", expected)));
-        }
-    }
+    /// <inheritdoc cref="OwnLog.RequireWhole"/>
+    internal void Require() => log.RequireWhole();
 
     /// <summary>
     /// Refuses reads of other people's data while the audit log cannot be signed, because the owner could not check who has read. Owners
