@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 using Custodian.Node.Tests.Api.Node;
+using Custodian.Node.Tests.Storage;
 using Custodian.Protocol.Sets;
 using Custodian.Server.Health;
 using Custodian.Server.Limits;
@@ -54,15 +55,17 @@ public sealed class WitnessedNodeTests : IDisposable
     }
 
     [Fact]
-    public async Task Start_PeerDoesNotAnswer_RefusesEvaluateAloneAndNamesThePeer()
+    public async Task Start_PeerDoesNotAnswer_RefusesEvaluateAndPrepareAndNamesThePeer()
     {
         await using Limited limited = await Limited.StartAsync(new TestNode { Witnesses = Of(answers: 1) });
         TestUser user = limited.Node.NewUser();
 
-        ClientRecord record = await user.EnrolAsync();
-        Refused refused = await Refused.ByAsync(user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token));
+        ClientRecord record = user.NewRecord();
+        Refused evaluate = await Refused.ByAsync(user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token));
+        Refused prepare = await Refused.ByAsync(user.Node.PrepareAsync(record.Prepare(), user.Token));
 
-        Assert.Equal("STORAGE_UNAVAILABLE", refused.Reason);
+        Assert.Equal(("STORAGE_UNAVAILABLE", "STORAGE_UNAVAILABLE"), (evaluate.Reason, prepare.Reason));
+        Assert.Empty((await user.DescribeAsync()).Records);
         Assert.Contains(_log.Node.Value, limited.Node.Readiness.Current.Faults[ReadinessPart.Log], StringComparison.Ordinal);
     }
 
@@ -89,7 +92,8 @@ public sealed class WitnessedNodeTests : IDisposable
             }
         );
         TestNode node = limited.Node;
-        await node.NewUser().EnrolAsync();
+        AccountId account = node.NewUser().Account;
+        await node.Store.AddAsync(account, Samples.Record(account));
 
         await Eventually.HoldsAsync(() =>
         {
