@@ -12,11 +12,16 @@ internal sealed record WrittenChange(bool Destroyed, AuditTail Entry);
 /// </summary>
 internal sealed class AccountWriter(Sql sql, NodeId node, NodeSecrets secrets, TimeProvider time)
 {
+    /// <summary>The search for a key can stop at the newest account. The upper bound leaves out keys that only an edit gives.</summary>
+    private const string HighestAccountId =
+        "coalesce((SELECT id FROM accounts WHERE id BETWEEN 1 AND 1000000000000 ORDER BY id DESC LIMIT 1), 1)";
+
     /// <summary>
     /// The key of a new account row. It must not be a key that record rows name already: if somebody deleted an account's row, its records
     /// would belong to the next user who enrols. New records and bodies are protected in the same way.
     /// </summary>
-    internal static readonly string NewAccountId = RowKeys.New(("accounts", "id"), ("records", "account"));
+    internal static string NewAccountId(Sql sql) =>
+        RowKeys.New(("accounts", "id"), ("records", "account"), sql.IsShared ? HighestAccountId : null);
 
     internal const string AccountColumnNames = "id, row, highest_generation, forgotten_generation, tombstones, newest_audit, mac";
 
@@ -31,15 +36,16 @@ internal sealed class AccountWriter(Sql sql, NodeId node, NodeSecrets secrets, T
         WHERE id = ?1
         """;
 
-    private static readonly string InsertAccount =
-        $"INSERT INTO accounts ({AccountColumnNames}) VALUES ({NewAccountId}, ?1, ?2, ?3, ?4, ?5, ?6) RETURNING id";
+    private string InsertAccount =>
+        $"INSERT INTO accounts ({AccountColumnNames}) VALUES ({NewAccountId(sql)}, ?1, ?2, ?3, ?4, ?5, ?6) RETURNING id";
 
-    private static readonly string InsertRecord = $"""
-        INSERT INTO records (id, account, record_id, state, charges, last_sequence, confirmed_attempt, confirmed_sequence, stored_ms,
-                             slot, body_tag, mac)
-        VALUES ({RowKeys.New(("records", "id"), ("bodies", "id"))}, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
-        RETURNING id
-        """;
+    private string InsertRecord =>
+        $"""
+            INSERT INTO records (id, account, record_id, state, charges, last_sequence, confirmed_attempt, confirmed_sequence, stored_ms,
+                                 slot, body_tag, mac)
+            VALUES ({RowKeys.New(("records", "id"), ("bodies", "id"), RowKeys.Floor(sql))}, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
+            RETURNING id
+            """;
 
     /// <exception cref="RefusedException">See <see cref="SheetTable.Follow"/>.</exception>
     internal WrittenChange Write(LoadedAccount loaded, Change change)

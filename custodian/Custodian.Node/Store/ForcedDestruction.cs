@@ -68,7 +68,7 @@ internal sealed class ForcedDestruction(Sql sql, NodeId node, NodeSecrets secret
         RemoveEntriesAbove(row, entry.Id);
         sql.Write(
             $"""
-            INSERT INTO accounts ({AccountWriter.AccountColumnNames}) VALUES ({AccountWriter.NewAccountId}, ?1, ?2, ?3, ?4, ?5, ?6)
+            INSERT INTO accounts ({AccountWriter.AccountColumnNames}) VALUES ({AccountWriter.NewAccountId(sql)}, ?1, ?2, ?3, ?4, ?5, ?6)
             ON CONFLICT (row) DO UPDATE SET highest_generation = ?2, forgotten_generation = ?3, tombstones = ?4, newest_audit = ?5, mac = ?6
             """,
             row,

@@ -10,10 +10,11 @@ namespace Custodian.Node.Store;
 /// </remarks>
 internal sealed class SealedNotes(Sql sql, NodeStore store)
 {
-    private static readonly string Insert = $"""
-        INSERT INTO notice_webhooks (id, place, name, body, stored_ms, due_ms, tries)
-        VALUES ({RowKeys.New(("notice_webhooks", "id"), ("notice_webhooks", "id"))}, ?1, '', ?2, 0, 0, 0)
-        """;
+    private string Insert =>
+        $"""
+            INSERT INTO notice_webhooks (id, place, name, body, stored_ms, due_ms, tries)
+            VALUES ({RowKeys.New(("notice_webhooks", "id"), ("notice_webhooks", "id"), RowKeys.Floor(sql))}, ?1, '', ?2, 0, 0, 0)
+            """;
 
     internal byte[]? Read(string place) =>
         sql.ReadFirst("SELECT body FROM notice_webhooks WHERE place = ?1", found => store.OpenWebhook(place, "", found.Blob(0)), place);

@@ -8,10 +8,6 @@ namespace Custodian.Server.Notices;
 /// <remarks>No statement here returns rows, so a notice costs PostgreSQL no round trip.</remarks>
 internal sealed class NoticeWriter
 {
-    private static readonly string NewWebhookKey = NewKeyIn("notice_webhooks");
-    private static readonly string MailToAccount = MailTo("account = ?1 AND (ends_ms = 0 OR ends_ms > ?3)");
-    private static readonly string MailToAddress = MailTo("id = ?1");
-
     private readonly Sql _sql;
     private readonly ServerStore _store;
     private readonly NoticeAccount _account;
@@ -19,6 +15,10 @@ internal sealed class NoticeWriter
 
     private NoticeWriter(Sql sql, ServerStore store, NoticeAccount account, long nowMs) =>
         (_sql, _store, _account, _nowMs) = (sql, store, account, nowMs);
+
+    private string MailToAccount => MailTo("account = ?1 AND (ends_ms = 0 OR ends_ms > ?3)");
+
+    private string MailToAddress => MailTo("id = ?1");
 
     /// <summary>Whether the store keeps notices. While they are off, this runs no query.</summary>
     internal static bool IsOn(Sql sql, ServerStore store) => !store.NoticeWays.AreOff && store.IsMigrated(sql);
@@ -53,7 +53,7 @@ internal sealed class NoticeWriter
         _sql.Write(
             $"""
             INSERT INTO notice_webhooks (id, place, name, body, stored_ms, due_ms, tries)
-            VALUES ({NewWebhookKey}, ?1, ?2, ?3, ?4, ?4, 0)
+            VALUES ({NewKeyIn("notice_webhooks")}, ?1, ?2, ?3, ?4, ?4, 0)
             """,
             _account.Place,
             name,
@@ -83,11 +83,11 @@ internal sealed class NoticeWriter
     private long DueMs(NoticeKind kind) => MergeRule.DueMs(kind, _nowMs, _store.NoticeWays.Merge);
 
     /// <summary>A damaged row with the highest possible key must not stop all events.</summary>
-    private static string NewKeyIn(string table) => RowKeys.New((table, "id"), (table, "id"));
+    private string NewKeyIn(string table) => RowKeys.New((table, "id"), (table, "id"), RowKeys.Floor(_sql));
 
     /// <summary>A further event joins the row that is there. A damaged count cannot overflow.</summary>
     /// <remarks>The <c>due_ms</c> of a row with events stays: the sender compares it, and further events must not put it off.</remarks>
-    private static string MailTo(string addresses) =>
+    private string MailTo(string addresses) =>
         $"""
             INSERT INTO notice_mails (id, address, kind, topic, events, first_ms, last_ms, until_ms, due_ms, tries)
             SELECT {NewKeyIn("notice_mails")} - 1 + row_number() OVER (ORDER BY id), id, ?2, ?5, 1, ?3, ?3, ?4, ?6, 0

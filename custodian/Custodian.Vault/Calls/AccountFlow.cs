@@ -99,7 +99,7 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
         byte[] bytes = Encoding.UTF8.GetBytes(ask);
         sql.Run("DELETE FROM asks WHERE owner = ?1 AND asker = ?2 AND ask = ?3", owner, asker, bytes);
         sql.Write(
-            $"INSERT INTO asks (id, ask_id, owner, asker, asked_ms, ask) VALUES ({RowKeys.Next("asks")}, ?1, ?2, ?3, ?4, ?5)",
+            $"INSERT INTO asks (id, ask_id, owner, asker, asked_ms, ask) VALUES ({RowKeys.Rising(sql, "asks")}, ?1, ?2, ?3, ?4, ?5)",
             id,
             owner,
             asker,

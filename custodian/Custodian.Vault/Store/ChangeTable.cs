@@ -43,7 +43,7 @@ internal static class ChangeTable
 
     internal static void Add(Sql sql, long account, long counter, byte[] signed) =>
         sql.Write(
-            $"INSERT INTO changes (id, account, counter, bytes, change) VALUES ({RowKeys.Next("changes")}, ?1, ?2, ?3, ?4)",
+            $"INSERT INTO changes (id, account, counter, bytes, change) VALUES ({RowKeys.Rising(sql, "changes")}, ?1, ?2, ?3, ?4)",
             account,
             counter,
             (long)signed.Length,

@@ -47,11 +47,12 @@ internal static class GrantTable
           + (SELECT coalesce(sum(bytes), 0) FROM ended_grants WHERE owner = ?2 AND reader = ?3)
         """;
 
-    private static readonly string InsertOne = $"""
-        INSERT INTO grants
-          (id, account, hash, reader, attribute, version, counter, withdrawn_counter, bytes, signed, consent, own_consent, key, withdrawal)
-        VALUES ({RowKeys.Next("grants")}, ?1, ?2, ?3, ?4, ?5, ?6, 0, ?7, ?8, ?9, ?10, ?11, ?12)
-        """;
+    private static string InsertOne(Sql sql) =>
+        $"""
+            INSERT INTO grants
+              (id, account, hash, reader, attribute, version, counter, withdrawn_counter, bytes, signed, consent, own_consent, key, withdrawal)
+            VALUES ({RowKeys.Rising(sql, "grants")}, ?1, ?2, ?3, ?4, ?5, ?6, 0, ?7, ?8, ?9, ?10, ?11, ?12)
+            """;
 
     /// <summary>Announces <see cref="Find"/>.</summary>
     internal static void Expect(Sql sql, ObjectHash hash) => sql.Expect(FindOne, hash.ToArray());
@@ -98,7 +99,7 @@ internal static class GrantTable
     internal static void Insert(Sql sql, long account, long counter, byte[] reader, Grant grant, ObjectHash hash, GrantObjects objects)
     {
         sql.Write(
-            InsertOne,
+            InsertOne(sql),
             account,
             hash.ToArray(),
             reader,

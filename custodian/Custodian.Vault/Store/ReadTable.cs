@@ -14,7 +14,7 @@ internal static class ReadTable
     internal static bool TryAdd(Sql sql, byte[] reader, byte[] name, long nowMs) =>
         sql.Finds(
             $"""
-            INSERT INTO reads (id, reader, read, logged_ms) VALUES ({RowKeys.Next("reads")}, ?1, ?2, ?3)
+            INSERT INTO reads (id, reader, read, logged_ms) VALUES ({RowKeys.Rising(sql, "reads")}, ?1, ?2, ?3)
             ON CONFLICT (reader, read) DO UPDATE SET logged_ms = ?3 WHERE reads.logged_ms < ?3 - ?4 RETURNING id
             """,
             reader,

@@ -95,7 +95,7 @@ internal static class SlotTable
     private static void Insert(Sql sql, AccountHead head, ObjectHash id, string jws)
     {
         sql.Write(
-            $"INSERT INTO slots (id, account, hash, counter, slot) VALUES ({RowKeys.Next(Name)}, ?1, ?2, ?3, ?4)",
+            $"INSERT INTO slots (id, account, hash, counter, slot) VALUES ({RowKeys.Rising(sql, Name)}, ?1, ?2, ?3, ?4)",
             head.Id,
             id.ToArray(),
             head.Counter,

@@ -27,7 +27,7 @@ internal static class TabHalfTable
     {
         sql.Write(
             $"""
-            INSERT INTO tab_halves (id, row, name, half, ends_ms) VALUES ({RowKeys.Next("tab_halves")}, ?1, ?2, ?3, ?4)
+            INSERT INTO tab_halves (id, row, name, half, ends_ms) VALUES ({RowKeys.Rising(sql, "tab_halves")}, ?1, ?2, ?3, ?4)
             ON CONFLICT (row, name) DO UPDATE SET half = ?3, ends_ms = ?4
             """,
             row,

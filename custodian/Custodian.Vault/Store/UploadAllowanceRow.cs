@@ -31,7 +31,7 @@ internal static class UploadAllowanceRow
         {
             sql.Run(
                 $"""
-                INSERT INTO reads (id, reader, read, logged_ms) VALUES ({RowKeys.Next("reads")}, ?1, ?2, ?3)
+                INSERT INTO reads (id, reader, read, logged_ms) VALUES ({RowKeys.Rising(sql, "reads")}, ?1, ?2, ?3)
                 ON CONFLICT (reader, read) DO UPDATE SET logged_ms = ?3
                 """,
                 row,

@@ -27,7 +27,7 @@ internal static class UploadTable
         sql.Write(
             $"""
             INSERT INTO uploads (id, row, hash, size, file, started_ms, is_whole)
-            VALUES ({RowKeys.Next("uploads")}, ?1, ?2, ?3, ?4, ?5, 0)
+            VALUES ({RowKeys.Rising(sql, "uploads")}, ?1, ?2, ?3, ?4, ?5, 0)
             """,
             row,
             hash.ToArray(),
@@ -61,7 +61,7 @@ internal static class UploadTable
     {
         sql.Run(
             $"""
-            INSERT INTO removals (id, file) SELECT {RowKeys.Next("removals")}, file FROM uploads WHERE file = ?1
+            INSERT INTO removals (id, file) SELECT {RowKeys.Rising(sql, "removals")}, file FROM uploads WHERE file = ?1
             ON CONFLICT (file) DO NOTHING
             """,
             upload.File
@@ -97,7 +97,7 @@ internal static class UploadTable
 
     /// <summary>Lists a file for removal. It may be listed already: an upload can be deleted while a Change uses it.</summary>
     internal static void Remove(Sql sql, string file) =>
-        sql.Run($"INSERT INTO removals (id, file) VALUES ({RowKeys.Next("removals")}, ?1) ON CONFLICT (file) DO NOTHING", file);
+        sql.Run($"INSERT INTO removals (id, file) VALUES ({RowKeys.Rising(sql, "removals")}, ?1) ON CONFLICT (file) DO NOTHING", file);
 
     private static StoredUpload ReadOne(Rows found) => new(found.Number(0), found.Text(1), found.Number(2) != 0);
 }

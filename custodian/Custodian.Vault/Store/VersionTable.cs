@@ -24,10 +24,11 @@ internal static class VersionTable
 
     private const string FindNewest = "SELECT coalesce(max(version), 0) FROM versions WHERE account = ?1 AND attribute = ?2";
 
-    private static readonly string InsertOne = $"""
-        INSERT INTO versions (id, account, attribute, version, counter, bytes, size, content, file, manifest, card, key)
-        VALUES ({RowKeys.Next("versions")}, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
-        """;
+    private static string InsertOne(Sql sql) =>
+        $"""
+            INSERT INTO versions (id, account, attribute, version, counter, bytes, size, content, file, manifest, card, key)
+            VALUES ({RowKeys.Rising(sql, "versions")}, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
+            """;
 
     /// <summary>Announces <see cref="Find"/>.</summary>
     internal static void Expect(Sql sql, long account, AttributeId itemId, uint version) =>
@@ -65,7 +66,7 @@ internal static class VersionTable
 
     internal static void Insert(Sql sql, long account, AttributeId itemId, uint version, long counter, StoredVersion row) =>
         sql.Write(
-            InsertOne,
+            InsertOne(sql),
             account,
             itemId.ToArray(),
             (long)version,

@@ -291,21 +291,22 @@ public sealed class MailLoopTests() : DeliveryTests(isMail: true)
     [Theory]
     [InlineData("UPDATE notice_addresses SET account = x'02' WHERE id = 1")]
     [InlineData("DELETE FROM notice_addresses WHERE id = 1")]
-    [InlineData("UPDATE notice_mails SET kind = 3 WHERE id = 1")]
-    [InlineData("UPDATE notice_mails SET kind = 4294967297 WHERE id = 1")]
-    [InlineData("UPDATE notice_mails SET events = -1 WHERE id = 1")]
+    [InlineData("UPDATE notice_mails SET kind = 3 WHERE address = 1")]
+    [InlineData("UPDATE notice_mails SET kind = 4294967297 WHERE address = 1")]
+    [InlineData("UPDATE notice_mails SET events = -1 WHERE address = 1")]
     public async Task Row_ThatIsDamaged_IsDroppedAndReported(string edit)
     {
         await using MailLoop loop = Loop();
         await AddAsync(Anna);
         await AddAsync(Ben);
+        long damaged = _folder.Number("SELECT id FROM notice_mails WHERE address = 1");
         _folder.Tamper(edit);
 
         await DrainAsync(loop);
 
         Assert.Contains(Ben, Assert.Single(_peer.Taken), StringComparison.Ordinal);
         Assert.Equal(1, Rows("mails"));
-        Assert.Contains("row 1 of notice_mails", Assert.Single(_log.TakeWarnings()), StringComparison.Ordinal);
+        Assert.Contains($"row {damaged} of notice_mails", Assert.Single(_log.TakeWarnings()), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -307,7 +307,7 @@ public sealed class ResealingTests : SealedNodeTests
         // This is the first record's slot. The store is closed, so that it has nothing of it in its cache.
         string sql = fault switch
         {
-            "a row that was edited" => "UPDATE records SET stored_ms = stored_ms + 1 WHERE id = 1",
+            "a row that was edited" => "UPDATE records SET stored_ms = stored_ms + 1 WHERE slot = 1",
             "the part of another record" => "UPDATE sealed_parts SET part = (SELECT part FROM sealed_parts WHERE slot = 2) WHERE slot = 1",
             _ => """
                 UPDATE sealed_parts

@@ -81,7 +81,7 @@ public sealed class ForcedDestructionTests : StoreTests
     public async Task DestroyTampered_SlotOfAnotherAccount_LeavesThatAccountsPart()
     {
         await FillAsync();
-        _folder.Tamper("UPDATE records SET slot = 2 WHERE id = 1");
+        _folder.Tamper("UPDATE records SET slot = 2 WHERE slot = 1");
         await using NodeStore store = _folder.Open();
 
         Destruction? done = await _parts.DestroyAsync(store, _victim);
@@ -172,7 +172,7 @@ public sealed class ForcedDestructionTests : StoreTests
     public async Task Refusal_OfATamperedAccount_IsCountedInStatusOverRestartsUntilItIsDestroyed()
     {
         await FillAsync();
-        _folder.Tamper("UPDATE records SET charges = x'' WHERE id = 1");
+        _folder.Tamper("UPDATE records SET charges = x'' WHERE slot = 1");
         await using (NodeStore store = _folder.Open())
         {
             await Assert.ThrowsAsync<StorageException>(() => store.ReadAsync(_victim));

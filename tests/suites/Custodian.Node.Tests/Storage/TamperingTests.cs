@@ -248,6 +248,9 @@ public sealed class TamperingTests : StoreTests
         await store.EvaluateAsync(_victim, _records.Victim.Id);
         await store.EvaluateAsync(_other, _records.Other.Id);
         await store.EvaluateAsync(_bystander, _records.Bystander.Id);
+
+        // On PostgreSQL, the keys of records follow the clock.
+        _folder.Tamper("UPDATE bodies SET id = (SELECT slot FROM records WHERE records.id = bodies.id); UPDATE records SET id = slot");
     }
 
     private string Kept => $"kept_{_folder.Options.Postgres?.Schema}";

@@ -15,9 +15,7 @@ namespace Custodian.Vault.Tests.Replicas;
 public sealed class LongChangeTests(ITestOutputHelper output) : IDisposable
 {
     /// <summary>Leaves the statistics of a vault in which each account has one version and one grant.</summary>
-    /// <remarks>
-    /// Autovacuum must not replace them. If it analyses the emptied table, each new grant reads a whole index to find the highest key.
-    /// </remarks>
+    /// <remarks>Autovacuum must not replace them.</remarks>
     private const string SmallAccounts = """
         ALTER TABLE versions SET (autovacuum_enabled = off);
         ALTER TABLE grants SET (autovacuum_enabled = off);
