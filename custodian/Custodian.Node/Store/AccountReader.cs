@@ -13,11 +13,11 @@ internal sealed class AccountReader(Sql sql, NodeSecrets secrets, BodyCache cach
     private const string FindAccount =
         "SELECT id, highest_generation, forgotten_generation, tombstones, newest_audit, mac FROM accounts WHERE row = ?1";
 
+    /// <remarks>With a join or an ORDER BY, PostgreSQL would walk whole tables that it has analysed while they were empty.</remarks>
     private const string FindRecords = """
         SELECT r.id, r.record_id, r.state, r.charges, r.last_sequence, r.confirmed_attempt, r.confirmed_sequence, r.stored_ms,
-               r.slot, r.body_tag, r.mac, s.part
-        FROM records r JOIN sealed_parts s ON s.slot = r.slot
-        WHERE r.account = (SELECT id FROM accounts WHERE row = ?1) ORDER BY r.id
+               r.slot, r.body_tag, r.mac, (SELECT part FROM sealed_parts WHERE slot = r.slot)
+        FROM records r WHERE r.account = (SELECT id FROM accounts WHERE row = ?1)
         """;
 
     private const string FindEntries = "SELECT id, entry, mac FROM audit WHERE account = ?2 AND id <= ?1 ORDER BY id DESC";
@@ -53,7 +53,7 @@ internal sealed class AccountReader(Sql sql, NodeSecrets secrets, BodyCache cach
     {
         List<(string, string)> faults = [];
         using Rows reader = sql.Query(FindRecords, row);
-        while (reader.Read())
+        while (MoveToRecord(reader))
         {
             if (FaultOf(reader, row) is { } what)
             {
@@ -152,12 +152,26 @@ internal sealed class AccountReader(Sql sql, NodeSecrets secrets, BodyCache cach
     {
         using Rows reader = sql.Query(FindRecords, row);
         List<LoadedRecord> records = [];
-        while (reader.Read())
+        while (MoveToRecord(reader))
         {
             records.Add(ReadRecord(reader, row));
         }
 
-        return records;
+        return [.. records.OrderBy(record => record.Id)];
+    }
+
+    /// <summary>Skips a record whose sealed part is gone. The account's MAC then shows that a record is missing.</summary>
+    private static bool MoveToRecord(Rows reader)
+    {
+        while (reader.Read())
+        {
+            if (!reader.IsNull(11))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private LoadedRecord ReadRecord(Rows reader, byte[] row)
