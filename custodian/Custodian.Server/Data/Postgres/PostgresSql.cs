@@ -6,6 +6,8 @@ namespace Custodian.Server.Data.Postgres;
 /// </summary>
 internal sealed partial class PostgresSql : Sql
 {
+    private const int TransactionsOfPlan = 100;
+
     /// <summary>For statements over a whole table.</summary>
     private static readonly TimeSpan LongWait = TimeSpan.FromMinutes(30);
 
@@ -19,6 +21,7 @@ internal sealed partial class PostgresSql : Sql
 
     private bool _isInTransaction;
     private long _changed;
+    private long _transactions;
 
     /// <summary>The row <c>log_head</c> as this write transaction found it.</summary>
     private (int Schema, long Stamp)? _head;
@@ -85,6 +88,7 @@ internal sealed partial class PostgresSql : Sql
     {
         _isInTransaction = true;
         Run("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
+        ExpirePlans();
     }
 
     /// <inheritdoc/>
@@ -172,6 +176,16 @@ internal sealed partial class PostgresSql : Sql
         _isInTransaction = true;
         Run("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
         Queue(QueryOf(Catalogue.ObeyReadOnly, []));
+        ExpirePlans();
+    }
+
+    /// <summary>A plan for a table that was analysed while empty may walk a whole index. A new plan sees its present size.</summary>
+    private void ExpirePlans()
+    {
+        if (++_transactions % TransactionsOfPlan == 0)
+        {
+            Run("DISCARD PLANS");
+        }
     }
 
     private static Statement QueryOf(string text, ReadOnlySpan<object> values) => new(text, values) { WantsRows = true };

@@ -27,6 +27,7 @@ public sealed class CallCostTests(ITestOutputHelper output)
 
     [Theory]
     [InlineData(Hardship.OldSnapshot)]
+    [InlineData(Hardship.AnalysedWhileEmpty)]
     public async Task Calls_OfMoreAndMorePeople_ReadTheSameForEach(Hardship hardship)
     {
         List<string> steep = await FindSteepAsync(hardship, async (vault, rounds) =>
