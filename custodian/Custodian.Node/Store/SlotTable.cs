@@ -13,7 +13,9 @@ internal static class SlotTable
     internal static long Fill(Sql sql, ReadOnlySpan<byte> part)
     {
         byte[] padded = SealedSlot.Pad(part);
-        if (FindFree(sql, padded.Length) is not { } slot)
+
+        // PostgreSQL overwrites nothing in place. During a dump, each search for a free slot would pass all that were taken since it began.
+        if (sql.IsShared || FindFree(sql, padded.Length) is not { } slot)
         {
             return sql.Number(Append, padded);
         }

@@ -9,9 +9,6 @@ public sealed class CallCostTests(ITestOutputHelper output)
     /// <summary>Every write updates this row, and an old snapshot keeps all its versions.</summary>
     private static readonly string[] Unavoidable = ["log_head_pkey"];
 
-    /// <summary>A slot is freed and filled again and again, and the search for a free one passes its former versions.</summary>
-    private static readonly string[] OfReusedSlots = ["free_slots_of_size", "free_slots_pkey", "sealed_parts_pkey"];
-
     [Theory]
     [InlineData(Hardship.OldSnapshot)]
     [InlineData(Hardship.AnalysedWhileEmpty)]
@@ -38,7 +35,7 @@ public sealed class CallCostTests(ITestOutputHelper output)
             Assert.NotNull((await store.DestroyAsync(account, record.Id)).Answer);
         });
 
-        Assert.Empty(steep.Except(Unavoidable).Except(OfReusedSlots));
+        Assert.Empty(steep.Except(Unavoidable));
     }
 
     [Theory]
@@ -53,7 +50,7 @@ public sealed class CallCostTests(ITestOutputHelper output)
             Assert.NotNull((await store.DestroyAsync(account, former.Id)).Answer);
         });
 
-        Assert.Empty(steep.Except(Unavoidable).Except(OfReusedSlots));
+        Assert.Empty(steep.Except(Unavoidable));
     }
 
     [Fact]
