@@ -264,6 +264,11 @@ internal static class Objections
         "add --from with the package that people have now; for the first version, add --fingerprint");
 
     internal static readonly Objection RiskyChange = new("risky_change", "this change puts keys at risk: {risk}", "{advice}");
+
+    internal static readonly Objection NoSpareNode = new(
+        "no_spare_node", "a recovery would need all {count} nodes, so the loss of one node would lose every key",
+        "add the card of another node, or lower {setting} if there are three nodes or more",
+        Condition: "if this is a trial, or no other node can join yet");
     // csharpier-ignore-end
 
     private static Objection OfVault(string name, string message, string safeWay, bool isAsked = false) =>

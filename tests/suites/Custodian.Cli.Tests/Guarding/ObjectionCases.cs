@@ -201,6 +201,21 @@ internal sealed partial class ObjectionCases(DeviceWithVault device) : IDisposab
         return new("", "deployment", "make", desk.Folder["deployment.json"], "--out", desk.Folder["out"]);
     }
 
+    public Task<ObjectionCase> NoSpareNode()
+    {
+        OperatorsDesk desk = Keep(new OperatorsDesk());
+        return Case(
+            "",
+            "set",
+            "make",
+            "--allow-dominant-operator",
+            desk.Folder["node-1.json"],
+            desk.Folder["node-2.json"],
+            "--out",
+            desk.Folder["set.json"]
+        );
+    }
+
     internal Task<ObjectionCase> ArrangeAsync(string name) =>
         (Task<ObjectionCase>)typeof(ObjectionCases).GetMethod(name)!.Invoke(this, [])!;
 

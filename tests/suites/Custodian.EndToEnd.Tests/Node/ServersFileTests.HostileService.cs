@@ -91,7 +91,8 @@ public sealed partial class ServersFileTests
             nodes = nodes.Select(name => $"{name}.json"),
         };
         _folder.Write("deployment.json", JsonSerializer.Serialize(description));
-        Expect.Success(await PersonAsync("deployment", "make", "deployment.json", "--out", "out", "--app", "app"));
+        string[] waiver = nodes.Length - retired.Length == 2 ? ["--allow", "no_spare_node"] : [];
+        Expect.Success(await PersonAsync(["deployment", "make", "deployment.json", "--out", "out", "--app", "app", .. waiver]));
         return Expect.Success(await PersonAsync("set", "fingerprint", $"{Published}/custodians.json")).Output.Trim();
     }
 

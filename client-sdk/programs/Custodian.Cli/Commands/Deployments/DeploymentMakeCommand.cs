@@ -57,7 +57,9 @@ internal sealed class DeploymentMakeCommand
             app = await MadeApp.AddToAsync(files, description, package, output);
         }
 
-        SetCommand.Weigh(caller, [.. deployment.Warnings, .. ofMove]);
+        // The service's own set is not checked, because it may have a single node.
+        Objection[] ofSet = SetCommand.CheckSpareNodes(former?.Custodians.Set, deployment.Custodians.Set, "set.threshold");
+        SetCommand.Weigh(caller, [.. deployment.Warnings, .. ofMove], ofSet);
         output.Write(files);
         reporter.Step(
             former is null

@@ -128,7 +128,8 @@ internal sealed class SetMakeCommand
         bool force = parsed.GetValue(_force);
         string text = json.ToJsonString(s_readable) + "\n";
         reporter.Step(SetFileBuilder.Promise(set, _threshold.Name));
-        SetCommand.Weigh(caller, former is null ? [] : [.. SetWarnings.Of(former.ToDraft(), set.ToDraft())]);
+        Warning[] risks = former is null ? [] : [.. SetWarnings.Of(former.ToDraft(), set.ToDraft())];
+        SetCommand.Weigh(caller, risks, SetCommand.CheckSpareNodes(former, set, _threshold.Name));
 
         if (path is not null)
         {

@@ -39,10 +39,50 @@ public sealed class DeploymentChangeTests : IDisposable
     }
 
     [Fact]
+    public async Task Make_SetThatNeedsEveryNode_NeedsTheWaiverOnlyOnce()
+    {
+        _desk.UseNodes(1, 2);
+        await _desk.MustMakeAtARiskAsync("no_spare_node");
+        _desk.WriteApp(("public/index.html", "<p>the next release"));
+
+        await _desk.MustMakeAsync();
+        _desk.Set("set.from", "'out/current/published/custodians.json'");
+        await _desk.MustMakeAsync("other");
+    }
+
+    [Theory]
+    [InlineData("set.retired", "['node-3']")]
+    [InlineData("set.gone", "['node-3']")]
+    [InlineData("set.threshold", "3")]
+    public async Task Make_ChangeThatLeavesNoNodeToSpare_IsRefusedAndTheLinkStays(string field, string json)
+    {
+        await _desk.MustMakeAsync();
+        _desk.Set(field, json);
+
+        Assert.Equal(ExitCode.Conflict, await _desk.MakeAsync(options: ["--allow", "risky_change"]));
+
+        Assert.Equal("1", new FileInfo(_desk.Folder["out/current"]).LinkTarget);
+        await _desk.MustMakeAtARiskAsync("no_spare_node");
+    }
+
+    [Fact]
+    public async Task Make_SetThatGivesNoKeyBack_IsRefusedAndTheLinkStays()
+    {
+        await _desk.MustMakeAsync();
+        _desk.UseNodes(1, 4, 5);
+        _desk.Set("set.gone", "['node-2', 'node-3']");
+
+        Assert.Equal(ExitCode.Conflict, await _desk.MakeAsync(options: ["--allow", "no_spare_node"]));
+
+        Assert.Equal("1", new FileInfo(_desk.Folder["out/current"]).LinkTarget);
+        Assert.Contains("no secret and no sheet gives a key back", await _desk.MustMakeAtARiskAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Make_TooManyNewNodes_Warns()
     {
         _desk.UseNodes(1, 2);
-        await _desk.MustMakeAsync();
+        await _desk.MustMakeAtARiskAsync("no_spare_node");
         _desk.UseNodes(1, 2, 3, 4, 5);
 
         await _desk.MustMakeAsync();

@@ -338,9 +338,9 @@ public sealed class DeploymentMakeTests : IDisposable
     {
         using Console console = new();
 
-        await console.RunAsync("set", "make", "--allow-dominant-operator", _desk.Folder["node-1.json"], _desk.Folder["node-2.json"]);
+        await console.RunAsync(["set", "make", "--allow-dominant-operator", .. "123".Select(n => _desk.Folder[$"node-{n}.json"])]);
 
-        Assert.Equal(2, CustodianSet.Parse(console.Output).Nodes.Length);
+        Assert.Equal(3, CustodianSet.Parse(console.Output).Nodes.Length);
     }
 
     private async Task PackAsync()

@@ -62,7 +62,7 @@ public sealed class ExtensionTests : IDisposable
         await _desk.MustMakeAsync();
         _desk.UseNodes(1, 2, 3, 4, 5);
         _desk.Set("set.retired", "['node-1', 'node-2', 'node-3']");
-        await _desk.MustMakeAsync();
+        await _desk.MustMakeAtARiskAsync("no_spare_node");
         string[] update = ["--from", _desk.Folder["out/1/extension/chromium.zip"], "--out", _desk.Folder["packages"]];
 
         (_, string unasked) = await RunAsync(_desk.Folder[Published]);

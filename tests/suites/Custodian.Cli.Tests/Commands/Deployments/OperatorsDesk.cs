@@ -112,13 +112,13 @@ internal sealed class OperatorsDesk : IDisposable
         Assert.True(await MakeAsync(output, app) == ExitCode.Done, Messages);
 
     /// <summary>Asserts that a run is refused and writes nothing, and that it works with the waiver. Returns the refusal.</summary>
-    internal async Task<string> MustMakeAtARiskAsync()
+    internal async Task<string> MustMakeAtARiskAsync(string objection = "risky_change")
     {
         string[] before = Everything();
         Assert.Equal(ExitCode.Conflict, await MakeAsync());
         Assert.Equal(before, Everything());
         string refusal = Messages;
-        Assert.True(await MakeAsync(options: ["--allow", "risky_change"]) == ExitCode.Done, Messages);
+        Assert.True(await MakeAsync(options: ["--allow", objection]) == ExitCode.Done, Messages);
         return refusal;
     }
 

@@ -30,10 +30,61 @@ public sealed class SetCommandTests : IDisposable
     [Fact]
     public async Task Make_WithoutOut_PrintsTheSetAlone()
     {
-        Assert.Equal(ExitCode.Done, await _console.RunAsync(["set", "make", .. Cards(2)]));
+        Assert.Equal(ExitCode.Done, await _console.RunAsync(["set", "make", .. Cards(2), "--allow", "no_spare_node"]));
 
         Assert.Equal(2, CustodianSet.Parse(_console.Output).Threshold);
         Assert.Contains("all 2 nodes are needed", _console.Messages, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(2, 2)]
+    [InlineData(3, 3)]
+    public async Task Make_NewSetThatNeedsEveryNode_IsRefusedAndNothingIsWritten(int nodes, int threshold)
+    {
+        Assert.Equal(
+            ExitCode.Conflict,
+            await _console.RunAsync(["set", "make", "--out", Out, "--threshold", $"{threshold}", .. Cards(nodes)])
+        );
+
+        Assert.True(Warned($"a recovery would need all {nodes} nodes"), _console.Messages);
+        Assert.False(File.Exists(Out));
+    }
+
+    /// <summary>In a change, a number after <c>+</c> stands for a node's card.</summary>
+    [Theory]
+    [InlineData(3, 2, "--retire node-1", true)]
+    [InlineData(3, 2, "--gone node-1", true)]
+    [InlineData(3, 2, "--threshold 3", true)]
+    [InlineData(5, 3, "--gone node-1 --gone node-2", true)]
+    [InlineData(2, 2, "--threshold 3 +3", true)]
+    [InlineData(3, 2, "--gone node-1 +4", false)]
+    [InlineData(2, 2, "+1", false)]
+    [InlineData(2, 2, "--retire node-1 +3", false)]
+    [InlineData(3, 3, "--retire node-1", false)]
+    public async Task Make_FromASetInUse_RefusesOnlyAChangeForTheWorse(int nodes, int threshold, string change, bool isRefused)
+    {
+        string[] cards = Cards(5);
+        await _console.RunAsync([
+            "set",
+            "make",
+            "--out",
+            Out,
+            "--threshold",
+            $"{threshold}",
+            .. cards[..nodes],
+            "--allow",
+            "no_spare_node",
+        ]);
+        string before = await File.ReadAllTextAsync(Out);
+        IEnumerable<string> words = change.Split(' ').Select(word => word is ['+', var number] ? cards[number - '1'] : word);
+
+        int status = await _console.RunAsync(["set", "make", "--from", Out, "--out", Out, "--force", .. words]);
+
+        Assert.Equal((isRefused ? ExitCode.Conflict : ExitCode.Done, isRefused), (status, Warned("add --allow no_spare_node")));
+        if (isRefused)
+        {
+            Assert.Equal(before, await File.ReadAllTextAsync(Out));
+        }
     }
 
     [Fact]
@@ -131,6 +182,7 @@ public sealed class SetCommandTests : IDisposable
         await _console.RunAsync(["set", "make", "--out", Out, .. cards[..before]]);
 
         string[] change = [.. Enumerable.Range(1, gone).SelectMany(i => new[] { "--gone", $"node-{i}" }), .. cards[before..]];
+        change = after - gone == 3 && before == 5 ? [.. change, "--allow", "no_spare_node"] : change;
         int status = await _console.RunAsync(["set", "make", "--from", Out, .. change]);
         await ChangeSetAsync([.. change, "--allow", "risky_change"]);
 
@@ -267,7 +319,7 @@ public sealed class SetCommandTests : IDisposable
     [Fact]
     public async Task Fingerprint_GoneNode_NeedsNoLogKeysButItsEntryInTheLogin()
     {
-        await _console.RunAsync(["set", "make", "--out", Out, "--gone", "node-3", .. Cards(3)]);
+        await _console.RunAsync(["set", "make", "--out", Out, "--gone", "node-3", .. Cards(3), "--allow", "no_spare_node"]);
         _folder.Write("log-keys.json", PublishedFiles.NewKeys("node-1", "node-2"));
         _folder.Write(
             "login.json",
