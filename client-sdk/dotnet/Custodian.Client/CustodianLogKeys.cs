@@ -30,7 +30,7 @@ public sealed class CustodianLogKeys
     /// <exception cref="IOException">The file cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">The file may not be read.</exception>
     /// <exception cref="FormatException">The file is wrong; the message names the field.</exception>
-    public static CustodianLogKeys Load(string path) => Parse(SharedFile.ReadText(path));
+    public static CustodianLogKeys Load(string path) => Parse(SharedFile.ReadText(path, ReadLimit.Small));
 
     /// <summary>Reads the text of such a file.</summary>
     /// <exception cref="FormatException">The text is wrong; the message names the field.</exception>

@@ -61,9 +61,9 @@ public sealed class VaultPlace
     /// <exception cref="FormatException">A field is wrong; the message names it.</exception>
     public static VaultPlace Load(string path)
     {
-        string json = SharedFile.ReadText(path);
+        string json = SharedFile.ReadText(path, ReadLimit.Small);
         string folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? "";
-        return Parse(json, CertificateFile(json) is { } name ? SharedFile.ReadText(Path.Combine(folder, name)) : null);
+        return Parse(json, CertificateFile(json) is { } name ? SharedFile.ReadText(Path.Combine(folder, name), ReadLimit.Small) : null);
     }
 
     /// <summary>The options for a client of this vault. Change further ones by <c>with</c>.</summary>

@@ -16,25 +16,16 @@ internal static class SharedFile
     internal static FileStream OpenRead(string path) =>
         new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, bufferSize: 0, FileOptions.SequentialScan);
 
-    internal static string ReadText(string path)
-    {
-        using StreamReader reader = new(OpenRead(path));
-        return reader.ReadToEnd();
-    }
+    /// <exception cref="TooLargeException">The file is past the limit. The same holds for the other readers.</exception>
+    internal static string ReadText(string path, ReadLimit limit) => Read(path, limit, content => content.ToText());
 
-    internal static async Task<string> ReadTextAsync(string path, CancellationToken cancellation)
-    {
-        using StreamReader reader = new(OpenRead(path));
-        return await reader.ReadToEndAsync(cancellation).ConfigureAwait(false);
-    }
-
-    internal static byte[] ReadBytes(string path)
+    internal static async Task<string> ReadTextAsync(string path, ReadLimit limit, CancellationToken cancellation)
     {
         using FileStream file = OpenRead(path);
-        using MemoryStream content = new();
-        file.CopyTo(content);
-        return content.ToArray();
+        return await LimitedBuffer.ReadTextAsync(file, path, limit, cancellation).ConfigureAwait(false);
     }
+
+    internal static byte[] ReadBytes(string path, ReadLimit limit) => Read(path, limit, content => content.ToArray());
 
     internal static void Move(string from, string to, bool overwrite = false) => Retry(() => File.Move(from, to, overwrite));
 
@@ -63,5 +54,13 @@ internal static class SharedFile
                 return false;
             }
         }
+    }
+
+    private static T Read<T>(string path, ReadLimit limit, Func<LimitedBuffer, T> convert)
+    {
+        using FileStream file = OpenRead(path);
+        using var content = LimitedBuffer.For(file, path, limit);
+        file.CopyTo(content);
+        return convert(content);
     }
 }

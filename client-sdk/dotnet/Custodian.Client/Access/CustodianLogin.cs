@@ -60,7 +60,8 @@ public sealed class CustodianLogin
     /// <exception cref="IOException">The file cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">The file may not be read.</exception>
     /// <exception cref="FormatException">The file is wrong; names every wrong field.</exception>
-    public static CustodianLogin Load(string path, CustodianSet custodians) => Parse(SharedFile.ReadText(path), custodians);
+    public static CustodianLogin Load(string path, CustodianSet custodians) =>
+        Parse(SharedFile.ReadText(path, ReadLimit.Small), custodians);
 
     /// <summary>Reads the text of a login file.</summary>
     /// <param name="json">The text.</param>

@@ -32,7 +32,7 @@ public sealed class RefreshTokenFile(string path) : IRefreshTokenStore
     /// <exception cref="IOException">The file cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">The file may not be read.</exception>
     public async Task<string?> ReadAsync(CancellationToken cancellation) =>
-        File.Exists(path) ? await SharedFile.ReadTextAsync(path, cancellation).ConfigureAwait(false) : null;
+        File.Exists(path) ? await SharedFile.ReadTextAsync(path, ReadLimit.Small, cancellation).ConfigureAwait(false) : null;
 
     /// <inheritdoc/>
     /// <exception cref="IOException">The file cannot be written.</exception>

@@ -80,7 +80,11 @@ public sealed class FileAttemptStore : IAttemptStore
     }
 
     private IEnumerable<string> Digests() =>
-        SharedFile.ReadText(_path).Split('\r', '\n').Where(line => line.Length >= DigitsOfDigest).Select(line => line[^DigitsOfDigest..]);
+        SharedFile
+            .ReadText(_path, ReadLimit.Medium)
+            .Split('\r', '\n')
+            .Where(line => line.Length >= DigitsOfDigest)
+            .Select(line => line[^DigitsOfDigest..]);
 
     private void Shorten()
     {

@@ -141,7 +141,7 @@ public sealed class CustodianSet
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
         string full = Path.GetFullPath(path);
-        return Parse(SharedFile.ReadText(full), Path.GetDirectoryName(full));
+        return Parse(SharedFile.ReadText(full, ReadLimit.Small), Path.GetDirectoryName(full));
     }
 
     /// <summary>Reads the text of a set file.</summary>
@@ -151,7 +151,7 @@ public sealed class CustodianSet
     public static CustodianSet Parse([StringSyntax(StringSyntaxAttribute.Json)] string json, string? folder = null)
     {
         string start = folder ?? Directory.GetCurrentDirectory();
-        return ParseEmbedded(json, name => SharedFile.ReadText(Path.Combine(start, name)));
+        return ParseEmbedded(json, name => SharedFile.ReadText(Path.Combine(start, name), ReadLimit.Small));
     }
 
     /// <summary>Reads the text of a set file whose <c>ca_file</c>s are no files here, but for example resources of the app.</summary>

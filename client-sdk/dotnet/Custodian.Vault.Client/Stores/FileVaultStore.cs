@@ -9,7 +9,7 @@ public sealed class FileVaultStore(string path) : IVaultStore
 {
     /// <inheritdoc/>
     /// <exception cref="IOException">The file cannot be read.</exception>
-    public string? Load() => File.Exists(path) ? SharedFile.ReadText(path) : null;
+    public string? Load() => File.Exists(path) ? SharedFile.ReadText(path, ReadLimit.VaultState) : null;
 
     /// <inheritdoc/>
     /// <exception cref="IOException">The file cannot be written.</exception>

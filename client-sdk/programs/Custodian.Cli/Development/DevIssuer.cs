@@ -100,7 +100,8 @@ internal sealed class DevIssuer : IDisposable
     {
         try
         {
-            return (string?)JsonNode.Parse(SharedFile.ReadBytes(path))?["issuer"] ?? throw new FormatException($"{path} names no issuer");
+            return (string?)JsonNode.Parse(SharedFile.ReadBytes(path, ReadLimit.Small))?["issuer"]
+                ?? throw new FormatException($"{path} names no issuer");
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {

@@ -13,7 +13,7 @@ internal static class SetNames
     {
         try
         {
-            using var document = JsonDocument.Parse(SharedFile.ReadBytes(path));
+            using var document = JsonDocument.Parse(SharedFile.ReadBytes(path, ReadLimit.Small));
             ImmutableArray<NodeId> names = [.. document.RootElement.GetProperty("nodes").EnumerateArray().Select(NameOf)];
             return names.IsEmpty ? throw new FormatException("it has no nodes") : names;
         }

@@ -21,7 +21,7 @@ internal static class LoginInput
         string mistake;
         try
         {
-            string json = SharedFile.ReadText(set.LoginPath);
+            string json = SharedFile.ReadText(set.LoginPath, ReadLimit.Small);
             if (!IsLogin(json))
             {
                 reporter.Warn($"{set.LoginPath} is ignored: it is no login file of custodians");

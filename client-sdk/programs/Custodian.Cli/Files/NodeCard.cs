@@ -22,11 +22,11 @@ internal sealed record NodeCard(string NodeId, ImmutableArray<string> Sets, Json
     {
         try
         {
-            return Parse(SharedFile.ReadText(path));
+            return Parse(SharedFile.ReadText(path, ReadLimit.Small));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException or JsonException)
         {
-            throw CommandFailedException.Usage($"cannot read {path}: {Wording.OfFile(error)}", "a card is what custodian card prints");
+            throw CommandFailedException.Unreadable(path, error, "a card is what custodian card prints");
         }
         catch (FormatException error)
         {

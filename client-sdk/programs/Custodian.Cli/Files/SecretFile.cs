@@ -34,7 +34,7 @@ internal static class SecretFile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw CommandFailedException.Usage($"cannot read {path}: {Wording.OfFile(error)}");
+            throw CommandFailedException.Unreadable(path, error);
         }
     }
 

@@ -14,7 +14,7 @@ internal sealed record SetInput(CustodianSet Set, string LoginPath, ImmutableArr
     {
         string full = Path.GetFullPath(path);
         string folder = Path.GetDirectoryName(full) ?? full;
-        string json = SharedFile.ReadText(full);
+        string json = SharedFile.ReadText(full, ReadLimit.Small);
         var set = CustodianSet.Parse(json, folder);
         IEnumerable<NamedFile> certificates = CertificateFiles(json)
             .Select(file => new NamedFile("a ca_file of the set", Path.Combine(folder, file)));

@@ -25,4 +25,8 @@ internal sealed class CommandFailedException(int exitCode, string code, string m
     /// <summary>The command line, the set file or an input cannot be used.</summary>
     internal static CommandFailedException Usage(string message, string? hint = null) =>
         new(Reporting.ExitCode.Usage, "usage", message, hint);
+
+    /// <summary>A file cannot be read. If the file or one that it names is too large, the error's own message says which.</summary>
+    internal static CommandFailedException Unreadable(string path, Exception error, string? hint = null) =>
+        Usage(error is TooLargeException ? error.Message : $"cannot read {path}: {Wording.OfFile(error)}", hint);
 }

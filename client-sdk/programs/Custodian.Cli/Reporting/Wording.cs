@@ -25,6 +25,7 @@ internal static class Wording
             DirectoryNotFoundException => "there is no such folder",
             UnauthorizedAccessException => "permission denied, or it is a folder",
             ArgumentException => "this is not a valid file name",
+            TooLargeException => error.Message,
             DiskSyncException failed => $"the disk failed to store it ({failed.Reason})",
             JsonException { LineNumber: { } line } => $"it is not complete JSON: see line {line + 1}",
             _ => Of(error.Message.Split(" : '")[0]),

@@ -33,7 +33,7 @@ internal sealed class StateFolder
     internal string this[string name] => Path.Combine(_path, name);
 
     /// <summary>The text of a file; null if there is none.</summary>
-    internal string? Text(string name) => File.Exists(this[name]) ? SharedFile.ReadText(this[name]) : null;
+    internal string? Text(string name) => File.Exists(this[name]) ? SharedFile.ReadText(this[name], ReadLimit.Medium) : null;
 
     /// <summary>Writes a file. A crash leaves the former one or this one.</summary>
     /// <exception cref="CommandFailedException">The folder cannot be written.</exception>

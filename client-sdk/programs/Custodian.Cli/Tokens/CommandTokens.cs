@@ -17,6 +17,8 @@ internal sealed class CommandTokens(string command, CommandEnvironment environme
     /// <summary>The variable that names the node.</summary>
     internal const string NodeVariable = "CUSTODY_NODE";
 
+    private const string OutputName = "the output of the token command";
+
     /// <summary>How long the outcome of <see cref="PeekAsync"/> is kept. The token may be near its end.</summary>
     private static readonly TimeSpan PeekLifetime = TimeSpan.FromSeconds(10);
 
@@ -87,18 +89,31 @@ internal sealed class CommandTokens(string command, CommandEnvironment environme
 
     private async Task<string> ReadAsync(Process process, NodeId node, CancellationToken cancellation)
     {
-        Task<string> errors = process.StandardError.ReadToEndAsync(cancellation);
-        string output = await process.StandardOutput.ReadToEndAsync(cancellation);
-        await process.WaitForExitAsync(cancellation);
+        Task<string> errors = ReadPipeAsync(process.StandardError, "the error output of the token command");
+        Task<string> run = ReadUntilExitAsync();
+
+        // If the errors pass their limit, nobody reads them any more, so the command would hang until the timeout.
+        await await Task.WhenAny(errors, run);
+        string output = await run;
         if (process.ExitCode == 0 && TokenText.Trim(output).Length > 0)
         {
-            return TokenText.Read(output, "the output of the token command");
+            return TokenText.Read(output, OutputName);
         }
 
         PassOn(node, await errors);
         throw new IOException(
             process.ExitCode == 0 ? "the token command printed nothing" : $"the token command exited with status {process.ExitCode}"
         );
+
+        Task<string> ReadPipeAsync(StreamReader pipe, string name) =>
+            LimitedBuffer.ReadTextAsync(pipe.BaseStream, name, ReadLimit.Small, cancellation);
+
+        async Task<string> ReadUntilExitAsync()
+        {
+            string text = await ReadPipeAsync(process.StandardOutput, OutputName);
+            await process.WaitForExitAsync(cancellation);
+            return text;
+        }
     }
 
     private void PassOn(NodeId node, string errors)

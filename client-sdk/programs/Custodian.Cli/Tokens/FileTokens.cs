@@ -17,13 +17,13 @@ internal sealed class FileTokens(NodeFilePattern pattern) : TokenSource
     {
         try
         {
-            return await SharedFile.ReadTextAsync(path, cancellation);
+            return await SharedFile.ReadTextAsync(path, ReadLimit.Small, cancellation);
         }
         catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
         {
             throw new IOException($"{path} does not exist", error);
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (Exception error) when (error is (IOException and not TooLargeException) or UnauthorizedAccessException)
         {
             throw new IOException($"{path}: {Wording.OfFile(error)}", error);
         }

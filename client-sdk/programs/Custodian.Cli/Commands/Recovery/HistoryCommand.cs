@@ -68,7 +68,7 @@ internal static class HistoryCommand
         CommandBody.Attach(command, environment, (parsed, reporter, _) =>
         {
             HistoryEvidence evidence = LogKeyFiles.Read(parsed.GetRequiredValue(file), path =>
-                HistoryEvidence.Parse(SharedFile.ReadText(path))
+                HistoryEvidence.Parse(SharedFile.ReadText(path, ReadLimit.History))
             );
             bool isNamed = parsed.GetValue(subject) is not null;
             if (isNamed && evidence.Account != AccountId.Derive(evidence.Set, parsed.GetValue(issuer)!, parsed.GetValue(subject)!))

@@ -162,7 +162,7 @@ internal sealed class ClientOptions
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw CommandFailedException.Usage($"cannot read {path}: {Wording.OfFile(error)}");
+            throw CommandFailedException.Unreadable(path, error);
         }
     }
 

@@ -31,7 +31,7 @@ internal static class CommandBody
         }
         catch (Exception error)
         {
-            CommandFailedException failure = NetworkOptions.WithProxyHint(Failures.Of(error));
+            CommandFailedException failure = NetworkOptions.WithProxyHint(Failures.OrTokenTooLarge(Failures.Of(error)));
             reporter.Fail(failure);
             return failure.ExitCode;
         }

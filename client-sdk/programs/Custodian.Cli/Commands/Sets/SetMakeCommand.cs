@@ -166,7 +166,7 @@ internal sealed class SetMakeCommand
     private (CustodianSet Set, JsonObject Json) ReadPresent(string path, string folder)
     {
         CustodianSet present = ClientOptions.ReadSet(_from.Name, path).Set;
-        JsonObject set = JsonNode.Parse(SharedFile.ReadText(path))!.AsObject();
+        JsonObject set = JsonNode.Parse(SharedFile.ReadText(path, ReadLimit.Small))!.AsObject();
         string former = Path.GetDirectoryName(Path.GetFullPath(path))!;
         foreach (JsonNode? node in set["nodes"]!.AsArray())
         {
@@ -185,7 +185,8 @@ internal sealed class SetMakeCommand
         try
         {
             var set = CustodianSet.ParseEmbedded(json.ToJsonString(), name =>
-                cards.FirstOrDefault(card => card.AuthoritiesFile == name)?.Authorities ?? SharedFile.ReadText(Path.Combine(folder, name))
+                cards.FirstOrDefault(card => card.AuthoritiesFile == name)?.Authorities
+                ?? SharedFile.ReadText(Path.Combine(folder, name), ReadLimit.Small)
             );
             SetFileBuilder.RequireOneSpelling(set);
             return set;

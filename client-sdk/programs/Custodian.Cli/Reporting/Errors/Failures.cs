@@ -44,6 +44,7 @@ internal static class Failures
             LoginException login => OfLogin(login),
             VaultException vault => VaultFailures.Of(vault),
             TemporaryFileException temporary => VaultFailures.Of(temporary),
+            TooLargeException large => CommandFailedException.Usage(large.Message),
             ArgumentException misuse => CommandFailedException.Usage(Wording.Of(misuse)),
             _ => new(ExitCode.Failed, "failed", Wording.Of(error)),
         };
@@ -54,6 +55,18 @@ internal static class Failures
     /// <summary>Tokens are missing or were rejected.</summary>
     internal static CommandFailedException TokenRefused(ImmutableArray<NodeLine> nodes) =>
         new(ExitCode.TokenRefused, "token_refused", "the access tokens are missing or were rejected", NewTokens) { Nodes = nodes };
+
+    /// <summary>Names a token's input that is too large, because a new login does not help. The client keeps only the error's text.</summary>
+    internal static CommandFailedException OrTokenTooLarge(CommandFailedException failure)
+    {
+        const string NoToken = "no token: ";
+        string[] texts = [.. failure.Nodes.Select(node => node.Explanation).Where(IsTooLarge)];
+        bool isCause = texts.Length > 0 && (failure.ExitCode == ExitCode.TokenRefused || texts.Length == failure.Nodes.Length);
+        return isCause ? CommandFailedException.Usage($"{texts[0][NoToken.Length..]}; {failure.Message}") : failure;
+
+        static bool IsTooLarge(string text) =>
+            text.StartsWith(NoToken, StringComparison.Ordinal) && text.Contains(TooLargeException.Phrase, StringComparison.Ordinal);
+    }
 
     /// <summary>The account has a key, which an enrolment does not replace.</summary>
     internal static CommandFailedException AlreadyEnrolled(ImmutableArray<NodeLine> nodes) =>

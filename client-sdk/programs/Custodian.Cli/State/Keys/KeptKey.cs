@@ -19,7 +19,8 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
     {
         try
         {
-            if (SavedAccount.Find(folder, $"{record}{MacSuffix}") is not { } path || KeyMac.Parse(SharedFile.ReadText(path)) is not { } mac)
+            string? path = SavedAccount.Find(folder, $"{record}{MacSuffix}");
+            if (path is null || KeyMac.Parse(SharedFile.ReadText(path, ReadLimit.Small)) is not { } mac)
             {
                 return Tristate.Unknown;
             }

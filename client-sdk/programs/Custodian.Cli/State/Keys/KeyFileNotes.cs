@@ -41,12 +41,12 @@ internal static class KeyFileNotes
         switch (Path.GetFileName(path), Path.GetExtension(path))
         {
             case (SavedAccount.KeyFileNote, _):
-                string keyFile = SharedFile.ReadText(path);
+                string keyFile = SharedFile.ReadText(path, ReadLimit.Small);
                 return File.Exists(keyFile) ? null : $"it names \"{Wording.Line(keyFile)}\", and there is no such file";
             case (TokenUser.FileName or SavedAccount.RootsNote, _):
-                return JsonNode.Parse(SharedFile.ReadText(path)) is JsonObject ? null : Damaged;
+                return JsonNode.Parse(SharedFile.ReadText(path, ReadLimit.Small)) is JsonObject ? null : Damaged;
             case (_, KeptKey.MacSuffix):
-                return KeyMac.Parse(SharedFile.ReadText(path)) is null ? Damaged : null;
+                return KeyMac.Parse(SharedFile.ReadText(path, ReadLimit.Small)) is null ? Damaged : null;
             case (_, SavedAccount.KeySuffix):
                 using (SecretBytes? ownerKey = SecretFile.Read(path, OwnerKeyFile.Parse))
                 {

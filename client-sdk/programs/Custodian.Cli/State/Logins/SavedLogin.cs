@@ -153,8 +153,7 @@ internal sealed class SavedLogin : TokenSource
     {
         try
         {
-            string path = folder[KeptLogin.FileName];
-            return login is not null && File.Exists(path) && KeptLogin.Parse(SharedFile.ReadText(path)) is { } kept && kept.IsAt(login)
+            return login is not null && folder.Text(KeptLogin.FileName) is { } text && KeptLogin.Parse(text) is { } kept && kept.IsAt(login)
                 ? kept
                 : null;
         }

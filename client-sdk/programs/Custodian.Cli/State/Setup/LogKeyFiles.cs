@@ -36,7 +36,7 @@ internal static class LogKeyFiles
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw CommandFailedException.Usage($"cannot read {path}: {Wording.OfFile(error)}");
+            throw CommandFailedException.Unreadable(path, error);
         }
     }
 }

@@ -70,7 +70,7 @@ internal sealed record SavedSetup(string Source, SetCopy Current, SetCopy Confir
         string path = folder[FileName];
         try
         {
-            return File.Exists(path) ? JsonSerializer.Deserialize(SharedFile.ReadBytes(path), StateJsonContext.Default.SavedSetup) : null;
+            return folder.Text(FileName) is { } json ? JsonSerializer.Deserialize(json, StateJsonContext.Default.SavedSetup) : null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {

@@ -41,9 +41,9 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
     {
         try
         {
-            string text = SharedFile.ReadText(path);
+            string text = SharedFile.ReadText(path, ReadLimit.Small);
             string? certificates = VaultPlace.CertificateFile(text) is { } name
-                ? SharedFile.ReadText(Path.Combine(Path.GetDirectoryName(Path.GetFullPath(path)) ?? "", name))
+                ? SharedFile.ReadText(Path.Combine(Path.GetDirectoryName(Path.GetFullPath(path)) ?? "", name), ReadLimit.Small)
                 : null;
             var vault = new SavedVault(text, certificates, rootPath);
             _ = vault.Place;
@@ -55,10 +55,7 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw CommandFailedException.Usage(
-                $"cannot read {path}: {Wording.OfFile(error)}",
-                "name the vault's file that comes with the app"
-            );
+            throw CommandFailedException.Unreadable(path, error, "name the vault's file that comes with the app");
         }
     }
 
@@ -76,7 +73,10 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
 
         try
         {
-            SavedVault? vault = JsonSerializer.Deserialize(SharedFile.ReadBytes(path), StateJsonContext.Default.SavedVault);
+            SavedVault? vault = JsonSerializer.Deserialize(
+                SharedFile.ReadBytes(path, ReadLimit.Medium),
+                StateJsonContext.Default.SavedVault
+            );
             _ = vault?.Place;
             return vault;
         }

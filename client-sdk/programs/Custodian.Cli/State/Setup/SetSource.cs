@@ -28,7 +28,9 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
     /// <summary>Reads the files of a folder.</summary>
     internal static SetCopy.Neighbour InFolder(string folder) =>
         async (name, cancellation) =>
-            File.Exists(Path.Combine(folder, name)) ? await SharedFile.ReadTextAsync(Path.Combine(folder, name), cancellation) : null;
+            File.Exists(Path.Combine(folder, name))
+                ? await SharedFile.ReadTextAsync(Path.Combine(folder, name), ReadLimit.Small, cancellation)
+                : null;
 
     /// <summary>Reads the files of a folder, or those under an https address.</summary>
     internal SetCopy.Neighbour InFolderOrAt(string source)
@@ -78,14 +80,14 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw CommandFailedException.Usage($"cannot read {source}: {Wording.OfFile(error)}", "check the name of the file");
+            throw CommandFailedException.Unreadable(source, error, "check the name of the file");
         }
     }
 
     private async Task<FoundSet> FromFileAsync(string path, CancellationToken cancellation)
     {
         string folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? "";
-        string text = await SharedFile.ReadTextAsync(path, cancellation);
+        string text = await SharedFile.ReadTextAsync(path, ReadLimit.Medium, cancellation);
 
         // A set file could hide a kit in one of its texts, and so show this command another set than apps read.
         bool isJson = text.AsSpan().TrimStart().StartsWith('{');
@@ -94,6 +96,8 @@ internal sealed class SetSource(CommandEnvironment environment, Reporter reporte
             return new FoundSet(kit.Source ?? path, kit.Copy);
         }
 
+        // Only a kit may be larger than a set file.
+        TooLargeException.ThrowIfPast(path, text.Length, (int)ReadLimit.Small);
         SetCopy copy = await SetCopy.ReadAsync(text, InFolder(folder), cancellation);
         return new FoundSet(path, copy with { Companions = await CompanionFiles.ReadAsync(InFolder(folder), LeaveOut, cancellation) });
     }

@@ -29,7 +29,7 @@ internal sealed partial record ExpectedSite(string Origin, ImmutableArray<Expect
         }
 
         IEnumerable<ExpectedFile> app = Location()
-            .Matches(SharedFile.ReadText(Path.Combine(site, "nginx.conf")))
+            .Matches(SharedFile.ReadText(Path.Combine(site, "nginx.conf"), ReadLimit.Package))
             .Select(block => new ExpectedFile(
                 block.Groups["address"].Value,
                 HashOf(Path.Join(site, "public", block.Groups["file"].Value)),
@@ -47,7 +47,7 @@ internal sealed partial record ExpectedSite(string Origin, ImmutableArray<Expect
         return new ExpectedSite(origin, [.. app, .. published]) { Former = addresses.Former };
     }
 
-    private static string HashOf(string file) => Convert.ToHexStringLower(SHA256.HashData(SharedFile.ReadBytes(file)));
+    private static string HashOf(string file) => Convert.ToHexStringLower(SHA256.HashData(SharedFile.ReadBytes(file, ReadLimit.Package)));
 
     [GeneratedRegex(
         """location = "(?<address>[^"]+)" \{\s+try_files "(?<file>[^"]+)" =404;\s+default_type \S+;(?:\s+add_header (?<name>\S+) "(?<value>[^"]*)";)+"""

@@ -8,8 +8,6 @@ namespace Custodian.Cli.Commands.Deployments.Checks;
 /// <param name="Differences">Empty if the package is that extension.</param>
 internal sealed record ExtensionCheck(string Browser, ImmutableArray<string> Differences)
 {
-    private const int MostBytes = 128 * 1024 * 1024;
-
     /// <summary>The files with the stores' signatures. No page loads them.</summary>
     private static readonly string[] s_signatures =
     [
@@ -48,11 +46,7 @@ internal sealed record ExtensionCheck(string Browser, ImmutableArray<string> Dif
     {
         try
         {
-            byte[] package =
-                new FileInfo(path).Length <= MostBytes
-                    ? SharedFile.ReadBytes(path)
-                    : throw new InvalidDataException($"it is larger than {MostBytes / 1024 / 1024} MiB");
-            return use(ZippedFile.ReadAll(package));
+            return use(ZippedFile.ReadAll(SharedFile.ReadBytes(path, ReadLimit.Package)));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException or InvalidDataException)
         {

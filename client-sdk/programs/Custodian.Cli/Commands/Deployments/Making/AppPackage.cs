@@ -20,7 +20,7 @@ internal sealed partial record AppPackage(Dictionary<string, byte[]> Site, Dicti
     private const string Top = "custodian-app/";
 
     private const string List = Making.Site.ListName;
-    private const int MostBytes = 128 * 1024 * 1024;
+    private const int MostBytes = (int)ReadLimit.Package;
 
     /// <summary>An app before 1.5 does not start with the setting <c>contact</c>. Only its extension names its release.</summary>
     internal bool AcceptsContact => Extension is not null && Extension["chromium.json"].AsSpan().IndexOf("Custodian 1.4."u8) < 0;
@@ -38,7 +38,9 @@ internal sealed partial record AppPackage(Dictionary<string, byte[]> Site, Dicti
         try
         {
             return Directory.Exists(path)
-                ? Of(name => Path.Combine(path, name) is var file && File.Exists(file) ? SharedFile.ReadBytes(file) : null)
+                ? Of(name =>
+                    Path.Combine(path, name) is var file && File.Exists(file) ? SharedFile.ReadBytes(file, ReadLimit.Package) : null
+                )
                 : Of(ReadArchive(path).GetValueOrDefault);
         }
         catch (Exception error)

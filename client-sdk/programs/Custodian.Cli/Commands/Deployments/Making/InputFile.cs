@@ -27,7 +27,7 @@ internal static class InputFile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw CommandFailedException.Usage($"cannot read {path}: {Wording.OfFile(error)}");
+            throw CommandFailedException.Unreadable(path, error);
         }
     }
 

@@ -82,7 +82,7 @@ internal sealed record OutputFolder(string Root, int Last)
         Former is { } version
         && Path.Combine(version, name) is var file
         && File.Exists(file)
-        && SharedFile.ReadBytes(file).SequenceEqual(content);
+        && SharedFile.ReadBytes(file, ReadLimit.Package).SequenceEqual(content);
 
     /// <summary>A folder on the way that other users cannot enter; null if there is none.</summary>
     internal string? ClosedFolder()

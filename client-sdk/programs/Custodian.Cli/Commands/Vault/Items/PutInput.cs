@@ -35,7 +35,7 @@ internal sealed class PutInput : IAsyncDisposable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw CommandFailedException.Usage($"cannot read {path}: {Wording.OfFile(error)}");
+            throw CommandFailedException.Unreadable(path, error);
         }
     }
 

@@ -310,6 +310,10 @@ internal sealed class VaultAccess
         {
             return await tokens.GetAsync(vault, cancellation);
         }
+        catch (TooLargeException large)
+        {
+            throw Failures.Of(large);
+        }
         catch (Exception missing) when (missing is IOException or LoginException { IsEnded: true })
         {
             throw new CommandFailedException(

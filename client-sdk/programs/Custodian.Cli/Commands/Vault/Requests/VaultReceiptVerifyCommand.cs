@@ -61,9 +61,10 @@ internal static class VaultReceiptVerifyCommand
             await using FileStream stream = UserFile.Open(path);
             byte[] bytes = new byte[Receipt.MaxLength + 1];
             int length = await stream.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, cancellation);
+            TooLargeException.ThrowIfPast(path, length, Receipt.MaxLength);
             return InvitationText.Decode(bytes.AsSpan(0, length));
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
+        catch (Exception error) when (error is (IOException and not TooLargeException) or UnauthorizedAccessException or ArgumentException)
         {
             throw CommandFailedException.Usage($"the receipt {path} cannot be read: {Wording.OfFile(error)}");
         }
