@@ -105,8 +105,18 @@ public sealed partial class VaultClient : IDisposable
     /// <summary>Reads the changes of other devices, and the grants and asks of contacts.</summary>
     public Task RefreshAsync(CancellationToken cancellation = default) => _session.SynchroniseAsync(cancellation);
 
-    /// <summary>Everything that happened to the account, from the vault's log.</summary>
-    public Task<VaultHistory> HistoryAsync(CancellationToken cancellation = default) => _history.ReadAsync(cancellation);
+    /// <summary>The newest 20,000 events of the account, from the vault's log. See <see cref="VaultHistory.IsCutOff"/>.</summary>
+    public Task<VaultHistory> HistoryAsync(CancellationToken cancellation = default) =>
+        _history.ReadAsync(HistoryFlow.UsualLimit, cancellation);
+
+    /// <summary>As <see cref="HistoryAsync"/>, with another limit. Time and memory grow with the number of events.</summary>
+    /// <param name="limit">The most events to read, at least 1.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task<VaultHistory> RecentHistoryAsync(int limit, CancellationToken cancellation = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
+        return _history.ReadAsync(limit, cancellation);
+    }
 
     /// <summary>
     /// Deletes the account's data at once. The vault's backups keep the data until the operator deletes them, and the log keeps hashes.

@@ -202,7 +202,8 @@ internal sealed class ExportFlow(
 
     private async Task WriteHistoryAsync(ExportFolder folder, CancellationToken cancellation)
     {
-        VaultHistory events = await history.ReadAsync(cancellation).ConfigureAwait(false);
-        await folder.WriteAsync("history.txt", string.Concat(events.Events.Select(ExportText.Of)), cancellation).ConfigureAwait(false);
+        VaultHistory events = await history.ReadAsync(HistoryFlow.UsualLimit, cancellation).ConfigureAwait(false);
+        string text = string.Concat(events.Events.Select(ExportText.Of)) + (events.IsCutOff ? "Older events are left out.\n" : "");
+        await folder.WriteAsync("history.txt", text, cancellation).ConfigureAwait(false);
     }
 }

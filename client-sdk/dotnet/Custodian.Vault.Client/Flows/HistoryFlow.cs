@@ -9,20 +9,25 @@ namespace Custodian.Vault.Flows;
 /// <summary>Reads the account's entries in the vault's log. Checks that the log contains them, and that none is missing.</summary>
 internal sealed class HistoryFlow(VaultSession session, CustodianLogKeys? keys)
 {
+    /// <summary>Older entries are left out unless the caller asks for them, because each reading by a contact adds one.</summary>
+    internal const int UsualLimit = 20_000;
+
     private NodeId Vault => NodeId.Parse(session.Account.Vault.Value);
 
-    internal async Task<VaultHistory> ReadAsync(CancellationToken cancellation)
+    /// <summary>Follows the chain from the newest entry, so the entries up to the limit are checked as in a whole history.</summary>
+    internal async Task<VaultHistory> ReadAsync(int limit, CancellationToken cancellation)
     {
         HistoryResponse page = await session.Calls.HistoryAsync(before: 0, cancellation).ConfigureAwait(false);
         HistoryResponse answer = page.Clone();
+        answer.Entries.Clear();
         List<VaultLogEntry> entries = [];
         ImmutableArray<NoteKey> known = keys?.Of(Vault) ?? [];
         CheckNewest(page, known);
         ulong expected = page.Entries.Count == 0 ? 0 : page.Entries[0].Index + 1;
         ReadOnlyMemory<byte> leaf = page.Entries.Count == 0 ? default : LogTree.Leaf(page.Entries[0].Entry.Span);
-        while (expected > 0)
+        while (WantsMore())
         {
-            foreach (LogEntry placed in page.Entries)
+            foreach (LogEntry placed in page.Entries.Take(limit - entries.Count))
             {
                 VaultLogEntry entry = Read(placed, expected, leaf);
                 Require(
@@ -30,21 +35,24 @@ internal sealed class HistoryFlow(VaultSession session, CustodianLogKeys? keys)
                     "an entry is another account's"
                 );
                 entries.Add(entry);
+                answer.Entries.Add(placed);
                 (expected, leaf) = (entry.Previous, entry.PreviousLeaf);
             }
 
-            if (expected > 0)
+            if (WantsMore())
             {
                 page = await session.Calls.HistoryAsync(before: expected + 1, cancellation).ConfigureAwait(false);
                 Require(page.Entries.Count > 0, "an entry is missing");
-                answer.Entries.Add(page.Entries);
             }
         }
 
         ImmutableArray<ListedPass> passes = entries.Exists(entry => entry.IsByPass)
             ? await ListPassesAsync(cancellation).ConfigureAwait(false)
             : [];
-        return new VaultHistory(Describe(entries, passes), !known.IsEmpty) { Evidence = JsonFormatter.Default.Format(answer) };
+        string evidence = JsonFormatter.Default.Format(answer);
+        return new VaultHistory(Describe(entries, passes), !known.IsEmpty) { Evidence = evidence, IsCutOff = expected > 0 };
+
+        bool WantsMore() => expected > 0 && entries.Count < limit;
     }
 
     /// <summary>They only give sheets their numbers. A vault that is behind sends none, and must still show its history.</summary>

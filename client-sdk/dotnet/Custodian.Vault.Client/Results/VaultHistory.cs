@@ -24,13 +24,19 @@ public sealed record VaultHistoryEvent(DateTimeOffset Time, VaultEvent Event, At
 }
 
 /// <summary>The history of the user's account, from the vault's log.</summary>
-/// <param name="Events">The events, newest first. Each log entry names the one before, so none is missing.</param>
+/// <param name="Events">The events, newest first. Each log entry names the one before, so none is missing in between.</param>
 /// <param name="IsSigned">Whether the log's signature was checked, with <see cref="VaultOptions.LogKeys"/>.</param>
 public sealed record VaultHistory(ImmutableArray<VaultHistoryEvent> Events, bool IsSigned)
 {
     /// <summary>
-    /// The vault's answer as JSON, with all entries and its signature. Keep it. If the vault ever shows an older entry that this answer
-    /// lacks, both answers together prove to anybody that the vault lied.
+    /// Whether the log has older events than these. If the grant for a reading is among them, the reading has no
+    /// <see cref="VaultHistoryEvent.Other"/>.
+    /// </summary>
+    public bool IsCutOff { get; init; }
+
+    /// <summary>
+    /// The vault's answer as JSON, with these entries and its signature. Keep it. If the vault ever shows an entry of that time that this
+    /// answer lacks, both answers together prove to anybody that the vault lied.
     /// </summary>
     public required string Evidence { get; init; }
 }

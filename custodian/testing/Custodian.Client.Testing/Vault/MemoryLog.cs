@@ -9,11 +9,12 @@ namespace Custodian.Client.Testing.Vault;
 /// <summary>The log of a vault in memory, with the proofs that a client checks.</summary>
 internal sealed class MemoryLog(VaultId vault, TimeProvider time)
 {
-    private const int PageSize = 10;
-
     private readonly ECParameters _key = NewKey();
     private readonly List<(string Account, byte[] Bytes)> _entries = [];
     private readonly Dictionary<(VaultEvent Kind, ObjectHash Signed), int> _indexes = [];
+
+    /// <summary>How many entries one answer to <c>History</c> has at most.</summary>
+    internal int PageSize { get; set; } = 10;
 
     /// <summary>Verifies what the log signs.</summary>
     internal NoteKey Key => NoteKey.OfPoint($"{vault}/log", [4, .. _key.Q.X!, .. _key.Q.Y!])!;

@@ -250,6 +250,8 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
     /// <summary>The public key of the log, as its operator publishes it.</summary>
     internal string LogKey => _log.Key.ToString();
 
+    internal MemoryLog Log => _log;
+
     internal HistoryResponse History(VaultAccount caller, ulong before) => _log.Read(caller, before);
 
     internal long Reset(VaultAccount caller) => Account(caller).ResetMs = time.GetUtcNow().AddDays(ResetDays).ToUnixTimeMilliseconds();

@@ -11,7 +11,7 @@ import { openGrants } from "../vault/sharing/received.js";
 import { itemsDirectoryOf, type PlacedVersion, placeVersions } from "./layout.js";
 import { fileNameOf, keyOf } from "./names.js";
 import { PlainPaths } from "./plain-paths.js";
-import { jsonOf, textOfEvent, textOfGiven, textOfReceived } from "./texts.js";
+import { jsonOf, textOfHistory, textOfGiven, textOfReceived } from "./texts.js";
 
 /** The export waits for a vault that does not answer, for a minute in all. */
 const PAUSES_MS = [1000, 2000, 3000, 4000, 10_000, 10_000, 15_000, 15_000];
@@ -102,7 +102,7 @@ export class VaultExport {
     if (!vault.isOpenedWithSheet) {
       yield* this.#received();
       const history = await this.#read("history", () => vault.history(this.#options));
-      yield* history ? [{ path: "history.txt", content: history.events.map(textOfEvent).join("") }] : [];
+      yield* history ? [{ path: "history.txt", content: textOfHistory(history) }] : [];
     }
     const contacts = vault.isOpenedWithSheet ? [] : (await vault.contacts.list()).map(({ name }) => name);
     const missing = this.#missing.map(({ what, error }) => ({

@@ -1,6 +1,6 @@
 /** The texts of an export, for people. `custody` writes the same ones. */
 import { base64Encode } from "@bufbuild/protobuf/wire";
-import type { VaultHistoryEvent } from "../vault/history/results.js";
+import type { VaultHistory, VaultHistoryEvent } from "../vault/history/results.js";
 import type { VaultContact } from "../vault/results.js";
 import type { SharedItem, VaultConsent, VaultShare } from "../vault/sharing/results.js";
 
@@ -29,7 +29,11 @@ export function textOfReceived(item: SharedItem, signed: Uint8Array | undefined)
   ].join("\n");
 }
 
-export function textOfEvent({ time: when, event, attribute = "", other, sheet, operatorAct }: VaultHistoryEvent): string {
+export function textOfHistory({ events, isCutOff }: Pick<VaultHistory, "events" | "isCutOff">): string {
+  return events.map(textOfEvent).join("") + (isCutOff ? "Older events are left out.\n" : "");
+}
+
+function textOfEvent({ time: when, event, attribute = "", other, sheet, operatorAct }: VaultHistoryEvent): string {
   const bySheet = sheet && (sheet.number === undefined ? "a recovery sheet" : `recovery sheet ${sheet.number}`);
   const [what, who] = operatorAct ? [operatorAct, "the vault's operator"] : [event, bySheet ?? other?.name];
   return `${line([time(when), what.replace(/^./, (first) => first.toUpperCase()), attribute, who].join("  "))}\n`;

@@ -6,6 +6,7 @@ import { readList } from "../../src/export/list.js";
 import { directoryOf, fileNameOf, isSafePath } from "../../src/export/names.js";
 import { PlainPaths } from "../../src/export/plain-paths.js";
 import { planner } from "../../src/export/plan.js";
+import { textOfHistory } from "../../src/export/texts.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 import { exportOf, type Files, filesOf } from "./files.js";
@@ -185,4 +186,11 @@ test.each<[string, Files]>([
   ["badList", { "list.json": JSON.stringify({ items: new Array(20_001).fill({}) }) }],
 ])("Contents_ThatAreNoSoundExport_AreRefused: %s %#", async (refusal, files) => {
   await expect(contentsOf(files)).rejects.toMatchObject({ refusal });
+});
+
+test.each([
+  [false, ""],
+  [true, "Older events are left out.\n"],
+])("History_CutOff_SaysSoInItsLastLine: %s", (isCutOff, text) => {
+  expect(textOfHistory({ events: [], isCutOff })).toBe(text);
 });

@@ -13,7 +13,7 @@ internal static class VaultHistoryCommand
         keys that custody setup took, or with those of --keys. Only that shows whether events are missing.
 
         The last seconds may be missing. With --json, each event has by_sheet, sheet and operator_act: suspended, resumed, shown, destroyed
-        or null.
+        or null. The field cut_off says whether older events are left out.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -23,10 +23,16 @@ internal static class VaultHistoryCommand
             Description = "the public keys of the vault's log; by default those of custody setup",
             HelpName = "FILE",
         };
-        DocumentedCommand command = new("history", "who read what and when, and everything else that happened", Details) { keys };
+        Option<int?> limit = new("--limit")
+        {
+            Description = "show at most this many of the newest events; default 20000",
+            HelpName = "N",
+            CustomParser = OptionRules.Number(1, int.MaxValue, "--limit must be a number from 1 on"),
+        };
+        DocumentedCommand command = new("history", "who read what and when, and everything else that happened", Details) { keys, limit };
         VaultCommandRunner.Attach(command, environment, new VaultAccess { LogKeys = keys }, async (call, cancellation) =>
         {
-            VaultHistory history = await ReadAsync(call.Client, cancellation);
+            VaultHistory history = await ReadAsync(call.Client, call.Parsed.GetValue(limit), cancellation);
             if (!history.IsSigned)
             {
                 call.Reporter.Warn(
@@ -43,19 +49,21 @@ internal static class VaultHistoryCommand
                 {
                     ["events"] = VaultReport.List(history.Events, entry => ToJson(entry, names)),
                     ["signature_checked"] = history.IsSigned,
+                    ["cut_off"] = history.IsCutOff,
                 },
-                string.Concat(history.Events.Select(entry => $"{Wording.Time(entry.Time)}  {Text(entry, names, contacts)}\n"))
+                string.Concat(history.Events.Select(entry => $"{Wording.Time(entry.Time)}  {Text(entry, names, contacts, history)}\n"))
+                    + (history.IsCutOff ? $"older events are left out; to see more, add --limit {2L * history.Events.Length}\n" : "")
             );
         });
         return command;
     }
 
     /// <summary>After a restore, the log may have a new key. The usual advice, <c>--restored</c>, does not help with that.</summary>
-    private static async Task<VaultHistory> ReadAsync(VaultClient client, CancellationToken cancellation)
+    private static async Task<VaultHistory> ReadAsync(VaultClient client, int? limit, CancellationToken cancellation)
     {
         try
         {
-            return await client.HistoryAsync(cancellation);
+            return await (limit is { } most ? client.RecentHistoryAsync(most, cancellation) : client.HistoryAsync(cancellation));
         }
         catch (VaultException error) when (error.Failure == VaultFailure.Untrustworthy)
         {
@@ -96,7 +104,7 @@ internal static class VaultHistoryCommand
             _ => "the vault's operator erased your account",
         };
 
-    private static string Text(VaultHistoryEvent entry, Dictionary<AttributeId, string> names, ContactNames contacts)
+    private static string Text(VaultHistoryEvent entry, Dictionary<AttributeId, string> names, ContactNames contacts, VaultHistory history)
     {
         string? what = entry.Attribute is { } id ? names.GetValueOrDefault(id) : null;
         string who = entry.Other is { Name.Length: > 0 } contact ? contacts.Of(contact) : "somebody";
@@ -111,6 +119,10 @@ internal static class VaultHistoryCommand
             VaultEvent.Removed => $"you removed {itemName}, version {entry.Version}",
             VaultEvent.Granted => $"you let {who} read {itemName}",
             VaultEvent.Withdrawn => $"you withdrew {itemName} from {who}",
+
+            // Only the entry of the grant tells these two apart, and it may be left out.
+            VaultEvent.Read when history.IsCutOff && what is null && entry.Other is null =>
+                "you read something that a contact shares, or somebody read an item that you have removed",
 
             // The reader's own history has the event too, about something that is not in the reader's vault.
             VaultEvent.Read => what is null && entry.Other is null ? "you read something that a contact shares" : $"{who} read {itemName}",
