@@ -2,12 +2,13 @@
 #   kubectl create secret generic custodian-pin --from-file=custodian-pin=PIN_FILE
 #   kubectl create secret tls custodian-tls --cert=tls.crt --key=tls.key
 #   kubectl apply -f deploy/kubernetes.yaml
-#   kubectl debug custodian-0 -it --same-node --copy-to=custodian-init --container=custodian -- \
+#   kubectl debug custodian-0 -it --profile=restricted --same-node --copy-to=custodian-init --container=custodian -- \
 #     /usr/lib/custodian/custodian init --config /etc/custodian/node.json
 #   kubectl delete pod custodian-init
 # The pod restarts until "init" has run. With SoftHSM, give "init" the option --make-token. Run other commands like this:
 #   kubectl exec custodian-0 -- custodian status --config /etc/custodian/node.json
 # The node reads a renewed certificate by itself. A changed node.json needs a restart of the pod.
+# While the pod is not ready, "kubectl apply" and "kubectl set env" do not replace it. Then also run "kubectl delete pod custodian-0".
 # The container "backup" makes a daily backup on the node's own volume. Copy it elsewhere: see docs/operators/backup.md#on-kubernetes.
 # The metrics are private only if the cluster's network enforces a NetworkPolicy.
 apiVersion: v1
