@@ -4,6 +4,8 @@
 #   the secret custodian-vault-credentials   with the keys postgres-password, s3-secret-key and log-key
 #   the secret custodian-vault-tls           of the type kubernetes.io/tls
 #   the ConfigMap custodian-vault-trust      with postgres-ca.pem
+# Back up PostgreSQL and S3 with their own tools. The setting "backup" takes effect only if you move the vault to SQLite, which also needs
+# a persistent volume and a container that makes backups: see docs/operators/appendix/containers.md#back-up-a-vault-on-sqlite.
 apiVersion: v1
 kind: ConfigMap
 metadata: { name: custodian-vault }
@@ -26,6 +28,7 @@ data:
       },
       "tls": { "certificate": "/run/custodian-vault/tls/tls.crt", "key": "/run/custodian-vault/tls/tls.key" },
       "issuers": [ { "issuer": "https://LOGIN.EXAMPLE", "client_ids": [ "CLIENT-ID" ] } ],
+      "backup": { "max_age_days": 2 },
       "metrics": { "listen": "0.0.0.0:9465" }
     }
 ---

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the container images on a clean root file system, because a registry may be out of reach. Then starts servers in them, with the
-# files and variables of the Kubernetes manifests: a single node, and two replicas each of a node and of a vault. Each must speak
+# files and variables of the Kubernetes manifests: a node and a vault on SQLite, and two replicas of each. Each must speak
 # post-quantum TLS. If you name the files of both packages, it uses these instead of building them.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -9,6 +9,8 @@ deploy="$here/../../deploy"
 . "$here/../lib/clean-root.sh"
 # shellcheck source=../lib/tools.sh
 . "$here/../lib/tools.sh"
+# shellcheck source=overdue-backups.sh
+. "$here/overdue-backups.sh"
 need_root
 mapfile -t missing < <(lacking debootstrap:debootstrap buildah:buildah openssl:openssl curl:curl npm:npm \
   /usr/lib/python3/dist-packages/yaml:python3-yaml)
@@ -117,6 +119,20 @@ doctor_sees_hybrid_tls
 # The manifest's second container has the same files, and runs this command.
 read -ra backup < <(grep -o 'backup --config .* --keep 7' "$deploy/kubernetes.yaml" | sed 's#[$]folder#/var/lib/custodian/backups#')
 "${run[@]}" "${backup[@]}"
+
+echo "starting a vault on SQLite"
+make_pod vault-single custodian-vault kubernetes-vault-replicas.yaml
+files="$work/pods/vault-single/files"
+sed -i --follow-symlinks -E '/^  "(database|contents)": [{]/,/^  [}],/d' "$files/configuration/vault.json"
+"${run[@]}" init "${configuration[@]}"
+serve
+age_vault "$files/data/data/vault.db"
+misses_backups "${run[@]}" status "${configuration[@]}"
+# The manual's second container has the same files, and runs this command.
+read -ra backup < <(grep -o 'backup --config .* --keep 2' "$here/../../docs/operators/appendix/containers.md" |
+  sed 's#[$]folder#/var/lib/custodian-vault/backups#')
+"${run[@]}" "${backup[@]}"
+until_true "${run[@]}" status "${configuration[@]}"
 
 echo "starting two replicas of a node"
 # One SoftHSM token stands for an HSM that all replicas reach. This node has no peers that could witness it.

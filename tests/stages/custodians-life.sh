@@ -121,7 +121,8 @@ recover_with_the_custodian
 
 echo "letting the timer make a backup, and testing the copies"
 on birch systemctl is-active --quiet custodian-backup.timer || fail "a new node makes no backups"
-! on vault systemctl is-enabled --quiet custodian-vault-backup.timer || fail "a vault makes backups unasked"
+on vault systemctl is-active --quiet custodian-vault-backup.timer || fail "a new vault makes no backups"
+on vault grep -q max_age_days /etc/custodian-vault/vault.json || fail "a new vault would not miss its backups"
 printf '[Timer]\nOnActiveSec=1\nAccuracySec=1\nRandomizedDelaySec=0\n' |
   install -D -m 0644 /dev/stdin "$work/birch/etc/systemd/system/custodian-backup.timer.d/now.conf"
 on birch sh -c 'systemctl daemon-reload && systemctl restart custodian-backup.timer'

@@ -9,6 +9,8 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 . "$here/../lib/clean-root.sh"
 # shellcheck source=../lib/tools.sh
 . "$here/../lib/tools.sh"
+# shellcheck source=overdue-backups.sh
+. "$here/overdue-backups.sh"
 need_root
 mapfile -t missing < <(lacking debootstrap:debootstrap systemd-nspawn:systemd-container openssl:openssl \
   /usr/lib/python3/dist-packages/aiosmtpd:python3-aiosmtpd)
@@ -156,7 +158,9 @@ until_true is_ready
 
 echo "keeping a document in a vault"
 inside dpkg -i /root/custodian-vault.deb >/dev/null
-inside systemd-analyze verify custodian-vault.service
+inside systemd-analyze verify custodian-vault.service custodian-vault-backup.timer
+vault_makes_backups() { inside systemctl is-active --quiet custodian-vault-backup.timer; }
+vault_makes_backups || fail "a new vault makes no backups"
 inside env RENEWED_LINEAGE=/root/issued /usr/lib/custodian-vault/certbot-hook
 cp "$system/root/issuer/jwks.json" "$system/etc/custodian-vault/"
 sed 's#0\.0\.0\.0:8444#127.0.0.1:8444#; s#"https://login.example"#&, "jwks_file": "jwks.json", "access_tokens": true#' \
@@ -172,6 +176,10 @@ document=(--vault /root/vault.json --root /root/private.key --tokens /root/vault
 inside env HOME=/root custody vault put /root/issued/ca.pem --name certificate "${document[@]}" >/dev/null
 vault backup --to /var/backups/custodian-vault/first >/dev/null
 inside dpkg -i /root/custodian-vault.deb >/dev/null
+vault_makes_backups || fail "the upgrade stopped the vault's backups"
+inside systemctl disable --now custodian-vault-backup.timer 2>/dev/null
+inside dpkg -i /root/custodian-vault.deb >/dev/null
+! vault_makes_backups || fail "the upgrade turned the vault's backups on"
 until_true vault status
 inside env HOME=/root custody vault get certificate --out /root/again.pem "${document[@]}" >/dev/null
 cmp "$system/root/issued/ca.pem" "$system/root/again.pem"
@@ -331,6 +339,14 @@ for name in custodian custodian-vault; do
   inside systemctl enable --now "$name" 2>/dev/null
   until_true as_root "$name" status
 done
+
+echo "missing the backups of a vault that is ten days old"
+vault_makes_backups || fail "a vault that was purged and installed again makes no backups"
+age_vault "$system/var/lib/custodian-vault/vault.db"
+misses_backups as_root custodian-vault status
+inside systemctl start custodian-vault-backup
+inside test -f /var/backups/custodian-vault/scheduled/newest/vault.db
+until_true as_root custodian-vault status
 
 has_tpm_rights() { [[ $(inside id -nG custodian) == *tss* ]] || [ -e "$system/etc/systemd/system/custodian.service.d" ]; }
 lose_machine() {

@@ -148,6 +148,6 @@ internal abstract record ServerSettings
     protected static int ReadDatabaseQueue(SettingsReader settings) => settings.Number("database:queue", 1024, 1, 1_000_000);
 
     /// <setting name="backup:max_age_days">If the last backup is older, <c>status</c> and <c>doctor</c> exit with status 5. With 0, they
-    /// only warn, after 2 days. <c>custodian init</c> writes 2 into a new node's settings. It has no effect on PostgreSQL.</setting>
+    /// only warn, after 2 days. <c>init</c> writes 2 into a new server's settings. It has no effect on PostgreSQL.</setting>
     protected static int ReadBackupMaxAge(SettingsReader settings) => settings.Number(BackupMaxAge, 0, 0, 3650);
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Custodian.Server.Files;
 using Custodian.Server.Host;
+using Custodian.Server.Operating;
 using Custodian.Vault.Service.Contents;
 using Custodian.Vault.Service.Host;
 using Custodian.Vault.Service.Log;
@@ -62,6 +63,8 @@ internal static class InitCommand
             CardOptions.Reach reach = flags.Card.Read(parsed, configuration);
             bool isMade = settings.FindServer(configuration);
             RefuseUnwantedKey(parsed, configuration);
+            string? maxAge = configuration.Database.IsShared ? null : $"{BackupAge.UsualDays}";
+            settings.Add(ServerSettings.BackupMaxAge, ServerSettings.BackupMaxAge, given: null, maxAge);
             if (flags.TryPrint(settings, parsed))
             {
                 return ExitCode.Done;
