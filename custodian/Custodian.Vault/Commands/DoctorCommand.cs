@@ -39,6 +39,7 @@ internal static class DoctorCommand
             notices, and the age of the last backup. Run it before or after init. It writes a small file into the data folder, or into
             the folder above it, and deletes the file again.
             For replicas, it also says what a crash or failover of PostgreSQL could forget, and tries the bucket with a small object.
+            It reads up to 4 MiB of the bucket's lifecycle rules if it may. A rule that expires or archives the vault's objects is unfit.
             Exit status 5: at least one part is unfit.
             """,
             [trials.Mail, trials.Webhook],
@@ -183,11 +184,33 @@ internal static class DoctorCommand
             }
 
             await bucket.ExamineAsync(cancellation);
-            return [new Part(Needed, IsGood: true, $"{bucket.Place} lists, stores, sends ranges and deletes")];
+            var works = new Part(Needed, IsGood: true, $"{bucket.Place} lists, stores, answers HEAD, sends ranges and deletes");
+            return [works, await CheckLifecycleAsync(bucket, cancellation)];
         }
         catch (Exception unusable) when (unusable is BucketException or OperatorException)
         {
             return [new Part(Needed, IsGood: false, unusable.Message)];
+        }
+    }
+
+    private static async Task<Part> CheckLifecycleAsync(BucketContents bucket, CancellationToken cancellation)
+    {
+        const string Needed = "harmless lifecycle rules";
+        const string Page = "see docs/operators/replicas.md#the-bucket";
+        try
+        {
+            var findings = (await bucket.ReadRulesAsync(cancellation)).Select(rule => LifecycleFinding.Of(rule, bucket.Settings.Prefix));
+            return findings.OfType<LifecycleFinding>().MaxBy(finding => finding.IsSure) switch
+            {
+                null => new Part(Needed, IsGood: true, $"no rule expires or archives the objects in {bucket.Place}"),
+                { IsSure: true } harm => new Part(Needed, IsGood: false, $"{harm.Text}, so users would lose documents; {Page}"),
+                var doubt => new Part(Needed, IsGood: true, $"{doubt.Text}; check that it spares the vault; {Page}", IsSure: false),
+            };
+        }
+        catch (BucketException)
+        {
+            string advice = $"grant s3:GetLifecycleConfiguration, or check them yourself; {Page}";
+            return new Part(Needed, IsGood: true, $"the bucket's rules cannot be read; {advice}", IsSure: false);
         }
     }
 

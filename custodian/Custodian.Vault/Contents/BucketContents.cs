@@ -117,7 +117,7 @@ internal sealed class BucketContents : IWholeContents, IDisposable
     internal Task WriteAsync(string name, byte[] bytes, CancellationToken cancellation) =>
         SendAsync(end => PutAsync(name, new MemoryStream(bytes), ObjectHash.Of(bytes), end), cancellation);
 
-    /// <summary>Tries all that a vault needs: it lists, and it writes, reads and deletes a small object. A crash may leave that one.</summary>
+    /// <summary>Tries all that a vault needs: it lists, and writes, finds, reads and deletes an object. A crash may leave it.</summary>
     /// <exception cref="BucketException">The vault cannot use the bucket.</exception>
     internal async Task ExamineAsync(CancellationToken cancellation)
     {
@@ -127,7 +127,11 @@ internal sealed class BucketContents : IWholeContents, IDisposable
 
         // The list comes first, because some stores make a missing bucket with the first PUT.
         await ListAsync(name, cancellation).AnyAsync(cancellation);
+
+        // Each upload begins with a HEAD for an object that is still missing.
+        bool isFoundBefore = await HoldsAsync(name, bytes.Length, cancellation);
         await WriteAsync(name, bytes, cancellation);
+        bool isFoundAfter = await HoldsAsync(name, bytes.Length, cancellation);
         using var read = new MemoryStream();
         await using (Stream rest = await OpenAsync(name, Offset, cancellation) ?? Stream.Null)
         {
@@ -139,7 +143,21 @@ internal sealed class BucketContents : IWholeContents, IDisposable
         {
             throw new BucketException($"{Place} does not give back what it has just stored; check {S3Settings.Section}:endpoint");
         }
+
+        if (isFoundBefore || !isFoundAfter)
+        {
+            throw new BucketException($"{Place} answers HEAD wrongly; check {S3Settings.Section}:endpoint, and bypass any cache");
+        }
     }
+
+    /// <summary>The lifecycle rules of the whole bucket. The vault can serve without the permission to read them.</summary>
+    internal Task<List<LifecycleRule>> ReadRulesAsync(CancellationToken cancellation) =>
+        SendAsync(
+            // If the bucket has no rules, the SDK turns the store's refusal into an empty answer.
+            async end =>
+                (await _client.GetLifecycleConfigurationAsync(Settings.Bucket, end)).Configuration?.Rules ?? [],
+            cancellation
+        );
 
     public void Dispose() => _client.Dispose();
 

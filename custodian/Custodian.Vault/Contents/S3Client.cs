@@ -16,6 +16,9 @@ internal sealed class S3Client : AmazonS3Client
     /// <summary>The header with the SHA-256 of a request's body. Amazon's S3 refuses any other bytes; not every store does.</summary>
     internal const string HashHeader = "x-amz-content-sha256";
 
+    /// <summary>The limit for the XML of a bucket's lifecycle rules, in bytes. Amazon's S3 allows 1,000 rules.</summary>
+    private const int LongestRules = 4 << 20;
+
     private readonly Connections _connections;
 
     private S3Client(AWSCredentials credentials, S3Settings settings, Connections connections)
@@ -109,10 +112,19 @@ internal sealed class S3Client : AmazonS3Client
     /// <summary>Sends requests only to the endpoint. The SDK would follow the store's redirect to any address, with a signature.</summary>
     private sealed class OneAddress(S3Settings settings) : DelegatingHandler
     {
-        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
-            settings.Endpoint.IsBaseOf(request.RequestUri!)
-                ? base.SendAsync(request, cancellationToken)
+        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            HttpResponseMessage answer = settings.Endpoint.IsBaseOf(request.RequestUri!)
+                ? await base.SendAsync(request, cancellationToken)
                 : throw new IOException("it redirects to another address");
+            if (request.RequestUri!.Query.StartsWith("?lifecycle", StringComparison.Ordinal))
+            {
+                // The SDK's XML reader has no limit of its own.
+                await answer.Content.LoadIntoBufferAsync(LongestRules, cancellationToken);
+            }
+
+            return answer;
+        }
 
         internal static SocketsHttpHandler Connect(S3Settings settings) =>
             new()

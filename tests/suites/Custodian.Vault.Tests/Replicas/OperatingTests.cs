@@ -144,7 +144,7 @@ public sealed class OperatingTests : IDisposable
     [Fact]
     public async Task Doctor_BucketMissing_NamesTheSetting()
     {
-        Assert.True((await DoctorCommand.CheckBucketAsync(_folder.Load(Shared), CancellationToken.None)).Single().IsGood);
+        Assert.Equal([true, true], (await DoctorCommand.CheckBucketAsync(_folder.Load(Shared), default)).Select(found => found.IsGood));
 
         var part = (
             await DoctorCommand.CheckBucketAsync(_folder.Load([.. Shared, "contents:s3:bucket=missing"]), CancellationToken.None)
