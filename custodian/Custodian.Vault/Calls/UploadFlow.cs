@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Custodian.Server.Limits;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Contents;
@@ -22,6 +23,7 @@ internal sealed partial class UploadFlow(
     ActiveUploads active,
     AccountRemoval accounts,
     FileRemoval removal,
+    RollbackGate gate,
     CallLimits limits,
     TimeProvider time,
     ILogger<UploadFlow> logger
@@ -30,11 +32,18 @@ internal sealed partial class UploadFlow(
     /// <summary>Every upload counts at least this many bytes for the quota. So the quota also limits the number of uploads.</summary>
     private const long LeastCounted = 64 * 1024;
 
+    private const int RememberedLogins = 10_000;
     private const int CallsAtOnce = 200;
     private const int CallsOfCaller = 16;
 
     private readonly WaitingCalls _calls = new(CallsAtOnce, CallsOfCaller, limits);
     private readonly Throttle _reports = new(time);
+
+    /// <summary>
+    /// How many bytes each login may upload before this replica adds up its waiting uploads again, which reads them all. The credit grows
+    /// with their number, so the average cost of a call does not. In return, they can exceed the quota by a sixteenth.
+    /// </summary>
+    private readonly ConcurrentDictionary<UInt128, long> _credits = [];
 
     /// <summary>Null without a bucket, because a folder frees a deleted content at once.</summary>
     private readonly UploadAllowance? _allowance = (store.Whole as BucketContents)?.Settings is { UploadQuotas: > 0 } bucket
@@ -92,29 +101,50 @@ internal sealed partial class UploadFlow(
 
         await accounts.RunAsync(row, waiting);
         StoredUpload? upload = await store.Database.ReadAsync(sql => UploadTable.Find(sql, row, hash), waiting);
-
-        // An account can have 80,000 uploads, and everybody shares the writer. So the writer does not look through them.
-        List<StoredUpload> surplus = upload is { IsWhole: true }
-            ? []
-            : await reads.ReadAsync(caller, sql => FindSurplus(sql, row, hash), waiting);
-
-        // A whole upload, too, is answered by a write: a read may show a commit that a failover would lose.
-        upload = await store.Database.WriteAsync(sql => Begin(sql, row, hash, (long)size, surplus), WriteTurn.IfRoom, waiting);
-        if (surplus.Count > 0)
+        if (upload is not { IsWhole: true } && Spend(row, LeastCounted) < 0)
         {
-            removal.Start();
+            await MakeRoomAsync(caller, row, hash, waiting);
         }
 
+        // A whole upload, too, is answered by a write: a read may show a commit that a failover would lose.
+        upload = await store.Database.WriteAsync(sql => Begin(sql, row, hash, (long)size), WriteTurn.IfRoom, waiting);
         return upload.Size == (long)size ? upload : throw RefusedException.Invalid("start.size", "the size that this upload began with");
     }
 
-    private Written<StoredUpload> Begin(Sql sql, byte[] row, ObjectHash hash, long size, List<StoredUpload> surplus)
+    /// <summary>An account can have 80,000 uploads, and everybody shares the writer. So the writer does not look through them.</summary>
+    private async Task MakeRoomAsync(Caller caller, byte[] row, ObjectHash hash, CancellationToken waiting)
     {
-        foreach (StoredUpload upload in surplus.Where(upload => !active.Contains(upload.File)))
+        (List<StoredUpload> surplus, int kept) = await reads.ReadAsync(caller, sql => FindSurplus(sql, row, hash), waiting);
+        foreach (StoredUpload[] some in surplus.Chunk(Paging.Size))
+        {
+            // A crash after this leaves the files listed for removal.
+            await store.Database.WriteAsync(sql => Forget(sql, some), WriteTurn.IfRoom, waiting);
+            removal.Start();
+        }
+
+        if (_credits.Count > RememberedLogins)
+        {
+            _credits.Clear();
+        }
+
+        _credits[ReaderSignals.KeyOf(row)] = kept * LeastCounted / 16;
+    }
+
+    /// <returns>The credit that is left.</returns>
+    private long Spend(byte[] row, long bytes) => _credits.AddOrUpdate(ReaderSignals.KeyOf(row), -bytes, (_, left) => left - bytes);
+
+    /// <summary>If the database is behind, the newer one may have these uploads as versions.</summary>
+    private void Forget(Sql sql, StoredUpload[] uploads)
+    {
+        gate.Require();
+        foreach (StoredUpload upload in uploads.Where(upload => !active.Contains(upload.File)))
         {
             UploadTable.Forget(sql, upload);
         }
+    }
 
+    private Written<StoredUpload> Begin(Sql sql, byte[] row, ObjectHash hash, long size)
+    {
         if (_allowance is not null)
         {
             UploadAllowanceRow.Expect(sql, row);
@@ -122,7 +152,7 @@ internal sealed partial class UploadFlow(
 
         if (UploadTable.Find(sql, row, hash) is { } begun)
         {
-            return new(begun, surplus.Count > 0 ? WriteEffect.Changed : WriteEffect.None);
+            return new(begun, WriteEffect.None);
         }
 
         RequireRoom(size);
@@ -141,7 +171,7 @@ internal sealed partial class UploadFlow(
     /// from the oldest on. If the vault refused the new upload instead, the thief of a token could keep the owner from storing anything for
     /// a day.
     /// </summary>
-    private List<StoredUpload> FindSurplus(Sql sql, byte[] row, ObjectHash hash)
+    private (List<StoredUpload> Surplus, int Kept) FindSurplus(Sql sql, byte[] row, ObjectHash hash)
     {
         StoredUpload? begun = UploadTable.Find(sql, row, hash);
         List<StoredUpload> others = [.. UploadTable.Read(sql, row).Where(upload => upload.File != begun?.File)];
@@ -158,7 +188,7 @@ internal sealed partial class UploadFlow(
             surplus.Add(upload);
         }
 
-        return surplus;
+        return (surplus, others.Count - surplus.Count);
     }
 
     /// <summary>Counts the bytes that have arrived, not the announced size: a thief could announce much and send nothing.</summary>
@@ -199,7 +229,7 @@ internal sealed partial class UploadFlow(
         string path = store.Contents.PathOfUpload(upload.File);
         if (!await store.Whole.HoldsAsync(upload.File, upload.Size, end))
         {
-            long received = await AppendAsync(request, upload, hash, offset, end);
+            long received = await AppendAsync(request, row, upload, hash, offset, end);
             if (received < upload.Size)
             {
                 return received;
@@ -234,6 +264,7 @@ internal sealed partial class UploadFlow(
     /// <returns>How many bytes the file has now.</returns>
     private async Task<long> AppendAsync(
         RequestStream<UploadPart> request,
+        byte[] row,
         StoredUpload upload,
         ObjectHash hash,
         long offset,
@@ -251,6 +282,7 @@ internal sealed partial class UploadFlow(
 
             // Others upload at the same time, so there may be less free space than at the beginning.
             RequireRoom(part.Data.Length);
+            Spend(row, part.Data.Length);
             await file.AppendAsync(part.Data);
         }
 

@@ -1,5 +1,6 @@
 using Custodian.Server.Data.Sqlite;
 using Custodian.Vault.Service.Rules;
+using Custodian.Vault.Service.Store;
 using SQLitePCL;
 
 namespace Custodian.Vault.Tests.Service;
@@ -83,6 +84,53 @@ public sealed class BusyWriterTests() : ServedVaultTests("limits:account_writes_
         Assert.InRange(await StepsAsync(() => _anna.UploadAsync(RandomNumberGenerator.GetBytes(100))), 1, Many);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task Uploads_NextToManyOthers_DoNotEachReadThem(int isWhole)
+    {
+        await _anna.UploadAsync(RandomNumberGenerator.GetBytes(100));
+        await EditAsync(
+            $"""
+            WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
+            INSERT INTO uploads (row, hash, size, file, started_ms, is_whole)
+            SELECT row, randomblob(32), size, lower(hex(randomblob(16))), started_ms, {isWhole} FROM uploads, n
+            """,
+            Many / 4
+        );
+        await AbandonAsync();
+        long steps = 0;
+        await WatchReadersAsync(_ =>
+        {
+            Interlocked.Increment(ref steps);
+            return 0;
+        });
+
+        for (int i = 0; i < 5; i++)
+        {
+            await AbandonAsync();
+        }
+
+        await WatchReadersAsync(null);
+        Assert.InRange(steps, 1, Many);
+
+        // An upload that announces much and sends little must not cost more than a small one.
+        Task AbandonAsync() => _anna.UploadAsync(RandomNumberGenerator.GetBytes(4 << 20), until: 10);
+    }
+
+    [Fact]
+    public async Task Ask_NextToManyOfTheSameAsker_DoesNotHaveTheWriterReadThem()
+    {
+        await Device.AskAsync(_anna.Client, _anna.Person, "first");
+        await EditAsync(
+            """
+            WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
+            INSERT INTO asks (ask_id, owner, asker, asked_ms, ask) SELECT randomblob(16), randomblob(32), asker, asked_ms, ask FROM asks, n
+            """
+        );
+        Assert.InRange(await StepsAsync(() => Device.AskAsync(_anna.Client, _anna.Person, "second")), 1, Many);
+    }
+
     [Fact]
     [Trait("Stage", "vault")]
     public async Task DeletedAccount_WithMuchInIt_IsRemovedInShortWrites()
@@ -130,6 +178,30 @@ public sealed class BusyWriterTests() : ServedVaultTests("limits:account_writes_
             },
             CancellationToken.None
         );
+
+    /// <summary>Each read waits for the others, so that they get all connections.</summary>
+    private async Task WatchReadersAsync(delegate_progress? count)
+    {
+        using var all = new Barrier(VaultDatabase.Readers);
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, VaultDatabase.Readers)
+                .Select(_ =>
+                    Task.Factory.StartNew(ReadAsync, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+                        .Unwrap()
+                )
+        );
+
+        Task<bool> ReadAsync() =>
+            _vault.Runtime.Store.Database.ReadAsync(
+                connection =>
+                {
+                    raw.sqlite3_progress_handler(((SqliteFile)connection).Handle, instructions: 1, count, v: null);
+                    return all.SignalAndWait(Patience.Limit);
+                },
+                CancellationToken.None
+            );
+    }
 
     /// <summary>Counts the steps of SQLite's virtual machine that the writer needs for a call. They do not depend on the machine.</summary>
     /// <param name="call">The call.</param>

@@ -131,6 +131,29 @@ public sealed class UploadTests() : ServedVaultTests("quota:version_mib=4", "quo
         await Eventually.HoldsAsync(() => Directory.GetFiles(Path.Combine(_folder.Data, "content")).Length == 3);
     }
 
+    /// <summary>The quota has room for 96 of the smallest uploads, and for three of the large ones.</summary>
+    [Theory]
+    [InlineData(0, 30, 102)]
+    [InlineData(2_000_000, 5, 5)]
+    public async Task Uploads_NextToSoManyThatTheyAreRarelyCounted_StayNearTheQuota(int size, int count, int most)
+    {
+        await _anna.UploadAsync([1], until: 0);
+        _folder.Edit(
+            """
+            WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 95)
+            INSERT INTO uploads (row, hash, size, file, started_ms, is_whole)
+            SELECT row, randomblob(32), size, lower(hex(randomblob(16))), started_ms, 0 FROM uploads, n
+            """
+        );
+
+        for (int i = 0; i < count; i++)
+        {
+            await _anna.UploadAsync(RandomNumberGenerator.GetBytes(size + 10), until: size);
+        }
+
+        Assert.InRange(_folder.Database.Read(sql => sql.Number("SELECT count(*) FROM uploads")), 1, most);
+    }
+
     [Fact]
     public async Task Upload_AnOlderFileCannotBeDeleted_IsTaken()
     {
