@@ -46,10 +46,12 @@ internal sealed partial class BucketHousekeeping(
     {
         while (MayWork && await store.Database.ReadAsync(UnreferencedObjectTable.HasRemovals, stop))
         {
-            await store.Database.WriteAsync(sql => UnreferencedObjectTable.TakeRemovals(sql, NowMs), WriteTurn.Patient, stop);
+            await store.Database.WriteAsync(TakeRemovals, WriteTurn.Patient, stop);
         }
 
-        long sinceMs = NowMs - (long)bucket.Settings.KeepDeleted.TotalMilliseconds;
+        // The stored date is some minutes old.
+        long trustedMs = await store.Database.ReadAsync(sql => TrustedDateRow.Read(sql, store.Identity).Ms, stop) + TrustedDate.ToleranceMs;
+        long sinceMs = Math.Min(NowMs, trustedMs) - (long)bucket.Settings.KeepDeleted.TotalMilliseconds;
         while (MayWork && await store.Database.ReadAsync(sql => UnreferencedObjectTable.ReadDue(sql, sinceMs).Count > 0, stop))
         {
             await BucketClaim.RequireAsync(bucket, store.Identity, stop);
@@ -121,7 +123,7 @@ internal sealed partial class BucketHousekeeping(
     }
 
     /// <summary>The objects are chosen in a write: a read may show a state that a failover would lose.</summary>
-    /// <remarks>That write may be the first on a new connection, to an older database. So it asks again whether it may work.</remarks>
+    /// <remarks>Any write may be the first on a new connection, to an older database. So it asks again whether it may work.</remarks>
     private async Task DeleteSomeAsync(long sinceMs, CancellationToken stop)
     {
         List<DueObject> due = await store.Database.WriteAsync(sql => MayWork ? UnreferencedObjectTable.ReadDue(sql, sinceMs) : [], stop);
@@ -131,10 +133,18 @@ internal sealed partial class BucketHousekeeping(
             async (each, end) => await bucket.DeleteAsync(each.File, end)
         );
         await store.Database.WriteAsync(
-            sql => due.ForEach(each => UnreferencedObjectTable.Forget(sql, each.File, sinceMs)),
+            sql => (MayWork ? due : []).ForEach(each => UnreferencedObjectTable.Forget(sql, each.File, sinceMs)),
             WriteTurn.Patient,
             stop
         );
+    }
+
+    private void TakeRemovals(Sql sql)
+    {
+        if (MayWork)
+        {
+            UnreferencedObjectTable.TakeRemovals(sql, NowMs);
+        }
     }
 
     [LoggerMessage(32, LogLevel.Warning, "the database does not name {Objects} objects in {Place}; the vault never deletes them")]

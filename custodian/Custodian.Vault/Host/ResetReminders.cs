@@ -1,11 +1,12 @@
 using Custodian.Server.Notices;
+using Custodian.Vault.Service.Calls;
 
 namespace Custodian.Vault.Service.Host;
 
 /// <summary>Tells owners once a week of a reset that has not taken effect yet.</summary>
 /// <remarks>One transaction stores the notice and its time in <c>accounts.reminded_ms</c>. So neither a restart nor a second replica
 /// reminds twice.</remarks>
-internal sealed partial class ResetReminders(VaultStore store, TimeProvider time, ILogger logger)
+internal sealed partial class ResetReminders(VaultStore store, RollbackGate gate, TimeProvider time, ILogger logger)
 {
     private const long WeekMs = 7 * TimeSpan.MillisecondsPerDay;
 
@@ -56,6 +57,7 @@ internal sealed partial class ResetReminders(VaultStore store, TimeProvider time
     /// <summary>The reset may have been cancelled since it was listed.</summary>
     private void Remind(Sql sql, long account)
     {
+        gate.Require();
         long nowMs = NowMs();
         if (sql.Finds($"UPDATE accounts SET reminded_ms = ?1 WHERE id = ?2 AND {IsDue} RETURNING id", nowMs, account))
         {

@@ -1,38 +1,38 @@
 namespace Custodian.Vault.Service.Host;
 
-/// <summary>Tells whether the date is sure enough to delete something for good: it has not jumped for some days. Not thread-safe.</summary>
+/// <summary>Adds the time for which this process runs to the stored <see cref="TrustedDate"/>. Not thread-safe.</summary>
 /// <param name="time">The clock of the stored times.</param>
 /// <param name="machine">The clock that checks tokens. Nobody would notice a date that is wrong only at a shared database.</param>
 internal sealed class SteadyClock(TimeProvider time, TimeProvider machine)
 {
-    /// <summary>The operator notices a wrong date sooner, because the vault then rejects every access token.</summary>
-    private static readonly TimeSpan Trial = TimeSpan.FromDays(3);
-
-    /// <summary>Time servers correct less than this all the time.</summary>
-    private static readonly TimeSpan Tolerance = TimeSpan.FromHours(1);
-
-    private DateTimeOffset _date = time.GetUtcNow();
-    private long _since = time.GetTimestamp();
+    /// <summary>The state that this process stored last, and when.</summary>
+    private (TrustedDate? Date, long At) _last = (null, time.GetTimestamp());
 
     internal SteadyClock(TimeProvider time)
         : this(time, time is DatabaseClock ? TimeProvider.System : time) { }
 
     /// <summary>Whether the two clocks disagree on the date. Thread-safe.</summary>
-    internal bool DiffersFromMachine => (time.GetUtcNow() - machine.GetUtcNow()).Duration() > Tolerance;
+    internal bool DiffersFromMachine => (time.GetUtcNow() - machine.GetUtcNow()).Duration().TotalMilliseconds > TrustedDate.ToleranceMs;
 
-    /// <summary>
-    /// Whether the date has moved on with the time for three days. After a start or a jump, they begin again. So call this often.
-    /// </summary>
-    internal bool IsSteady()
+    /// <summary>Stores and returns the trusted date. A crash loses the time since the last call, which only delays deletions.</summary>
+    /// <param name="require">Runs first in the write, and throws to prevent it.</param>
+    internal async Task<DateTimeOffset> AdvanceAsync(VaultStore store, Action require, CancellationToken stop)
     {
-        TimeSpan passed = time.GetElapsedTime(_since);
-        DateTimeOffset now = time.GetUtcNow();
-        if ((now - _date - passed).Duration() > Tolerance || DiffersFromMachine)
-        {
-            (_date, _since) = (now, time.GetTimestamp());
-            return false;
-        }
+        _last = await store.Database.WriteAsync(Advance, stop);
+        return DateTimeOffset.FromUnixTimeMilliseconds(_last.Date!.Ms);
 
-        return passed >= Trial;
+        (TrustedDate, long) Advance(Sql sql)
+        {
+            require();
+            TrustedDate stored = TrustedDateRow.Read(sql, store.Identity);
+            long at = time.GetTimestamp();
+            long nowMs = Math.Min(time.GetUtcNow().ToUnixTimeMilliseconds(), machine.GetUtcNow().ToUnixTimeMilliseconds());
+
+            // If the state is not the one that this process left, another leader has counted that time, or the database was restored.
+            bool isOwn = stored == (_last.Date ?? TrustedDate.At(store.Identity.CreatedMs));
+            TrustedDate next = stored.After(isOwn ? (long)time.GetElapsedTime(_last.At, at).TotalMilliseconds : 0, nowMs);
+            TrustedDateRow.Write(sql, next);
+            return (next, at);
+        }
     }
 }

@@ -1,3 +1,4 @@
+using Custodian.Server.Log;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Contents;
 
@@ -7,7 +8,8 @@ namespace Custodian.Vault.Service.Host;
 /// Deletes this replica's files of uploads that another replica has finished, or whose rows are gone. No other replica can reach them. They
 /// are never the only copy of something that the vault has promised to keep: a whole upload is in the bucket.
 /// </summary>
-internal sealed partial class UploadSweep(VaultStore store, ActiveUploads active, ILogger<UploadSweep> logger) : BackgroundLoop(logger)
+internal sealed partial class UploadSweep(VaultStore store, ActiveUploads active, OwnLog log, ILogger<UploadSweep> logger)
+    : BackgroundLoop(logger)
 {
     private const int AtOnce = 1000;
 
@@ -25,6 +27,12 @@ internal sealed partial class UploadSweep(VaultStore store, ActiveUploads active
         {
             IEnumerable<string> names = files.Select(file => file.Name).Where(ContentFolder.IsName);
             HashSet<string> unfinished = await store.Database.ReadAsync(sql => UploadTable.FindUnfinished(sql, names), stop);
+            if (!log.IsWhole)
+            {
+                // The newer database may have these uploads.
+                return;
+            }
+
             foreach (FileInfo file in files.Where(file => !unfinished.Contains(file.Name) && !active.Contains(file.Name)))
             {
                 if (ContentFolder.IsName(file.Name) || file.LastWriteTimeUtc < old)

@@ -8,12 +8,6 @@ namespace Custodian.Vault.Service.Store;
 /// </summary>
 internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
 {
-    /// <summary>A step ends with the row that makes it longer than this, in bytes.</summary>
-    private const long StepBytes = 1 << 20;
-
-    /// <summary>A row and its entries in indexes change at least one page of the database.</summary>
-    private const long RowBytes = 4096;
-
     private const string Grants = "grants";
 
     private const string Row = "(SELECT row FROM accounts WHERE id = ?1)";
@@ -33,15 +27,16 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     ];
 
     /// <summary>Finishes the removal of the listed accounts, 10,000 at most. If one fails, the others go on.</summary>
+    /// <param name="require">Runs first in each step, and throws to prevent it.</param>
     /// <exception cref="StorageException">The last failure.</exception>
-    internal async Task RunAsync(CancellationToken stop)
+    internal async Task RunAsync(Action require, CancellationToken stop)
     {
         StorageException? failed = null;
         foreach (long account in await store.Database.ReadAsync(ReadListed, stop))
         {
             try
             {
-                await RunAsync(account, stop);
+                while (await store.WriteAsync((sql, events) => DeleteSome(sql, events, account, require), stop)) { }
             }
             catch (StorageException failure)
             {
@@ -95,8 +90,10 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     private static List<long> ReadListed(Sql sql) => sql.ReadAll("SELECT id FROM removed_accounts LIMIT 10000", found => found.Number(0));
 
     /// <summary>One step. Returns false if it was the last one.</summary>
-    private bool DeleteSome(Sql sql, GrantEventWriter events, long account)
+    private bool DeleteSome(Sql sql, GrantEventWriter events, long account, Action? require = null)
     {
+        require?.Invoke();
+
         // Somebody else may have finished it. Then the person may have begun again under the same key.
         if (!IsGoingOn(sql, account))
         {
@@ -119,7 +116,7 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     /// <summary>Deletes the next rows of one table. Returns false if there are none.</summary>
     private bool DeleteSome(Sql sql, GrantEventWriter events, string table, string rows, long account)
     {
-        List<(long Id, string File)> next = ReadSome(sql, rows, account);
+        List<(long Id, string File)> next = DeletionStep.Read(sql, rows, found => (found.Number(0), found.Text(2)), account);
         if (table == Grants)
         {
             EndedGrantTable.Keep(sql, events, next.Select(grant => grant.Id), time.GetUtcNow().ToUnixTimeMilliseconds());
@@ -135,17 +132,5 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
         }
 
         return next.Count > 0;
-    }
-
-    private static List<(long Id, string File)> ReadSome(Sql sql, string rows, long account)
-    {
-        List<(long Id, string File)> next = [];
-        using Rows found = sql.Query($"{rows} LIMIT {StepBytes / RowBytes}", account);
-        for (long bytes = 0; bytes < StepBytes && found.Read(); bytes += RowBytes + found.Number(1))
-        {
-            next.Add((found.Number(0), found.Text(2)));
-        }
-
-        return next;
     }
 }

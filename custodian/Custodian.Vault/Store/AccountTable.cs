@@ -65,9 +65,14 @@ internal static class AccountTable
         Read(sql, "row >= ?1 AND row < ?2", row, EndOfReplaced(row))
             .ConvertAll(head => head with { IsReplaced = head.Row.Length > row.Length });
 
-    /// <summary>Some of the accounts that a reset set aside before a time. Suspended ones are left out.</summary>
-    internal static List<AccountHead> ReadAside(Sql sql, long beforeMs) =>
-        Read(sql, $"reset_ms <> 0 AND reset_ms < ?1 AND {SuspensionColumn.IsClear(sql)} LIMIT 1000", beforeMs);
+    /// <summary>The keys of some accounts that a reset set aside before a time, for one step. Suspended ones are left out.</summary>
+    internal static List<long> ReadAside(Sql sql, long beforeMs) =>
+        DeletionStep.Read(
+            sql,
+            $"SELECT id, length(keys) FROM accounts WHERE reset_ms <> 0 AND reset_ms < ?1 AND {SuspensionColumn.IsClear(sql)}",
+            found => found.Number(0),
+            beforeMs
+        );
 
     internal static IEnumerable<AccountHead> ReadAll(Sql sql) =>
         Paging.Walk(-1, after => Read(sql, $"id > ?1 ORDER BY id LIMIT {Paging.Size}", after), head => head.Id);

@@ -11,12 +11,6 @@ internal static class EndedGrantTable
     /// <summary>How long they are kept.</summary>
     internal static readonly TimeSpan KeepTime = TimeSpan.FromDays(90);
 
-    /// <summary>A step of forgetting ends with the grant that makes it longer than this, in bytes.</summary>
-    private const long StepBytes = 1 << 20;
-
-    /// <summary>A grant and its events change at least one page of the database.</summary>
-    private const long RowBytes = 4096;
-
     private const string FindReader = "SELECT reader, hash FROM grants WHERE id = ?1";
 
     private static readonly string Insert = $"""
@@ -43,7 +37,8 @@ internal static class EndedGrantTable
     /// <returns>False if there are none.</returns>
     internal static bool ForgetSome(Sql sql, long beforeMs)
     {
-        List<byte[]> hashes = ReadSome(sql, beforeMs);
+        const string Ended = "SELECT hash, bytes FROM ended_grants WHERE deleted_ms < ?1 ORDER BY deleted_ms";
+        List<byte[]> hashes = DeletionStep.Read(sql, Ended, found => found.Blob(0), beforeMs);
         foreach (byte[] hash in hashes)
         {
             sql.Run("DELETE FROM grant_events WHERE hash = ?1", hash);
@@ -51,21 +46,5 @@ internal static class EndedGrantTable
         }
 
         return hashes.Count > 0;
-    }
-
-    private static List<byte[]> ReadSome(Sql sql, long beforeMs)
-    {
-        List<byte[]> hashes = [];
-        using Rows found = sql.Query(
-            "SELECT hash, bytes FROM ended_grants WHERE deleted_ms < ?1 ORDER BY deleted_ms LIMIT ?2",
-            beforeMs,
-            StepBytes / RowBytes
-        );
-        for (long bytes = 0; bytes < StepBytes && found.Read(); bytes += RowBytes + found.Number(1))
-        {
-            hashes.Add(found.Blob(0));
-        }
-
-        return hashes;
     }
 }

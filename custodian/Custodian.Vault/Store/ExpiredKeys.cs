@@ -11,7 +11,8 @@ internal static class ExpiredKeys
     private static readonly TimeSpan KeepTime = TimeSpan.FromDays(90);
 
     /// <summary>Reads every grant that has a key, because only the signed text says when a grant ends. It can be repeated.</summary>
-    internal static async Task DeleteAsync(Database database, DateTimeOffset now, CancellationToken stop)
+    /// <param name="write">Runs one step in a transaction.</param>
+    internal static async Task DeleteAsync(Database database, Func<Action<Sql>, Task> write, DateTimeOffset now, CancellationToken stop)
     {
         long beforeMs = (now - KeepTime).ToUnixTimeMilliseconds();
         long after = RowKeys.Lowest;
@@ -19,17 +20,19 @@ internal static class ExpiredKeys
         {
             if (page.FindAll(row => HasEnded(row.Signed, beforeMs)) is [_, ..] expired)
             {
-                await database.WriteAsync(sql => expired.ForEach(row => Delete(sql, row.Signed)), WriteTurn.Patient, stop);
+                await write(sql => expired.ForEach(row => Delete(sql, row.Signed)));
             }
 
             after = last.Id;
         }
     }
 
+    /// <summary>SQLite writes a whole row again to change one column, so a page is one step.</summary>
     private static List<(long Id, byte[] Signed)> ReadPage(Sql sql, long after) =>
-        sql.ReadAll(
-            $"SELECT id, signed FROM grants WHERE id > ?1 AND length(key) > 0 ORDER BY id LIMIT {Paging.Size}",
-            found => (found.Number(0), found.Blob(1)),
+        DeletionStep.Read(
+            sql,
+            "SELECT id, bytes, signed FROM grants WHERE id > ?1 AND length(key) > 0 ORDER BY id",
+            found => (found.Number(0), found.Blob(2)),
             after
         );
 

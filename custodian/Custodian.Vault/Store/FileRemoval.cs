@@ -21,7 +21,8 @@ internal sealed class FileRemoval(VaultStore store) : IDisposable
         _ = Task.Run(async () => await RunAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing), CancellationToken.None);
 
     /// <summary>Deletes the files that are listed now.</summary>
-    internal async Task RunAsync()
+    /// <param name="require">Runs before each step, and throws to prevent it.</param>
+    internal async Task RunAsync(Action? require = null)
     {
         if (store.Whole is not ContentFolder)
         {
@@ -31,7 +32,7 @@ internal sealed class FileRemoval(VaultStore store) : IDisposable
         await _turn.WaitAsync();
         try
         {
-            await DeleteAsync();
+            await DeleteAsync(require);
         }
         finally
         {
@@ -46,13 +47,14 @@ internal sealed class FileRemoval(VaultStore store) : IDisposable
         _turn.Dispose();
     }
 
-    private async Task DeleteAsync()
+    private async Task DeleteAsync(Action? require)
     {
         // A deleted account can have thousands of files, which are listed little by little. So nobody waits for files that are listed later.
         long listed = await store.Database.ReadAsync(sql => sql.Number("SELECT count(*) FROM removals"), CancellationToken.None);
         for (; listed > 0; listed -= AtOnce)
         {
             List<string> files = await store.Database.ReadAsync(Read, CancellationToken.None);
+            require?.Invoke();
             using DataLock? alone = await DataLock.TryTakeAloneAsync(store.Contents.Aside, TimeSpan.Zero, CancellationToken.None);
             if (alone is null)
             {

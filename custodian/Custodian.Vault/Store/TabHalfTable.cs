@@ -55,10 +55,8 @@ internal static class TabHalfTable
 
     internal static void DeleteOf(Sql sql, byte[] row) => DeleteWhere(sql, "row = ?1", row);
 
-    internal static void DeleteEnded(Sql sql, long nowMs) => DeleteWhere(sql, "ends_ms <= ?1", nowMs);
-
     /// <summary>For a copy of the database. It may have halves that their tabs have ended since.</summary>
-    internal static void DeleteAll(Sql sql) => DeleteEnded(sql, long.MaxValue);
+    internal static void DeleteAll(Sql sql) => DeleteWhere(sql, "ends_ms <= ?1", long.MaxValue);
 
     private static void DeleteWhere(Sql sql, string which, object value)
     {

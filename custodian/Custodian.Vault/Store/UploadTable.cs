@@ -75,7 +75,7 @@ internal static class UploadTable
 
     /// <summary>The oldest uploads that began before a time. They are more than the calls that can write at once.</summary>
     internal static List<StoredUpload> ReadOlder(Sql sql, long beforeMs) =>
-        sql.ReadAll($"SELECT {Columns} FROM uploads WHERE started_ms < ?1 ORDER BY started_ms LIMIT 1000", ReadOne, beforeMs);
+        sql.ReadAll($"SELECT {Columns} FROM uploads WHERE started_ms < ?1 ORDER BY started_ms LIMIT 256", ReadOne, beforeMs);
 
     /// <summary>Those of the files whose uploads are not whole yet.</summary>
     internal static HashSet<string> FindUnfinished(Sql sql, IEnumerable<string> files)

@@ -103,6 +103,40 @@ public sealed class BucketHousekeepingTests : SharedBucketTests
     }
 
     [Fact]
+    public async Task Tidy_DatesOfDatabaseAndMachineJumpTogether_DeletesOnlyAfterThreeDays()
+    {
+        await RemoveOneAsync();
+        await Get<Housekeeping>(_first).StopAsync(default);
+        var clock = new ShiftedClock { DateAhead = TimeSpan.FromDays(40) };
+        await using var rounds = ActivatorUtilities.CreateInstance<Housekeeping>(_first.Services, clock);
+        await using var housekeeping = ActivatorUtilities.CreateInstance<BucketHousekeeping>(_first.Services, clock);
+
+        foreach ((int days, int objects) in new[] { (0, 1), (2, 1), (2, 0) })
+        {
+            clock.Advance(TimeSpan.FromDays(days));
+            await rounds.TidyAsync();
+            await housekeeping.TidyAsync();
+            Assert.Equal(objects, (await ListAsync()).Count);
+        }
+    }
+
+    [Fact]
+    public async Task Sweep_WhileBehind_KeepsTheFileOfAnUploadThatTheDatabaseLacks()
+    {
+        await _anna.UploadAsync(_content, until: 1000);
+        _folder.Edit("DELETE FROM uploads");
+        await _first.Runtime.Store.Restore.MarkBehindAsync(_folder.Database.Read(sql => _first.Runtime.Store.Log.ReadEpoch(sql)), default);
+
+        await Get<UploadSweep>(_first).SweepAsync();
+        Assert.Single(LocalFiles(_first));
+
+        await _first.Runtime.Store.Restore.AcceptAsync(default);
+        await Eventually.HoldsAsync(() => Get<OwnLog>(_first).IsWhole);
+        await Get<UploadSweep>(_first).SweepAsync();
+        Assert.Empty(LocalFiles(_first));
+    }
+
+    [Fact]
     public async Task Tidy_TwoLeadersWhileAnnaStoresAndRemoves_DeleteOnlyWhatNoRowNames()
     {
         ServedVault second = await StartSecondAsync("contents:s3:keep_deleted_days=0");

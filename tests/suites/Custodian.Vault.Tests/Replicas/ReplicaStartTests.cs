@@ -86,15 +86,19 @@ public sealed class ReplicaStartTests : IDisposable
     }
 
     [Fact]
-    public void SteadyClock_DateThatIsWrongOnlyAtTheDatabase_IsNeverSteady()
+    public async Task SteadyClock_DateThatIsWrongOnlyAtTheDatabase_IsNeverTrusted()
     {
+        await using ServedVault vault = await ServedVault.StartAsync(_folder);
+        await vault.Services.GetRequiredService<Housekeeping>().StopAsync(default);
         var machine = new ShiftedClock();
-        ShiftedClock[] databases = [new(), new() { DateAhead = TimeSpan.FromDays(400) }];
-        SteadyClock[] clocks = Array.ConvertAll(databases, database => new SteadyClock(database, machine));
+        var database = new ShiftedClock { DateAhead = TimeSpan.FromDays(400) };
+        var clock = new SteadyClock(database, machine);
 
-        Array.ForEach([machine, .. databases], clock => clock.Advance(TimeSpan.FromDays(4)));
-
-        Assert.Equal([true, false], clocks.Select(clock => clock.IsSteady()));
+        for (int round = 0; round < 4; round++)
+        {
+            Array.ForEach([machine, database], each => each.Advance(TimeSpan.FromDays(4)));
+            Assert.True(await clock.AdvanceAsync(vault.Runtime.Store, require: () => { }, default) <= machine.GetUtcNow());
+        }
     }
 
     private async Task OpenAsync(params string[] settings)

@@ -69,7 +69,7 @@ public sealed class SharedAccountTests() : TwoReplicasTests("quota:account_mib=1
         string read = _bank.SignRead(grant, read: 1);
         Assert.Equal(_passport.Ciphertext, (await _bank.ReadAsync(_passport.Attribute, signed: read)).Content);
         Assert.Equal(_passport.Ciphertext, (await At(_first, _bank).ReadAsync(_passport.Attribute, signed: read)).Content);
-        const string Readings = "SELECT count(*) FROM reads WHERE substr(read, 1, 7) <> 'uploads'";
+        const string Readings = "SELECT count(*) FROM reads WHERE substr(read, 1, 7) <> 'uploads' AND reader <> 'date'";
         Assert.Equal(1, _folder.Database.Read(sql => sql.Number(Readings)));
 
         await _anna.WithdrawAsync(grant);
