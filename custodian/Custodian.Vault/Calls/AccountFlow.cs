@@ -8,7 +8,7 @@ using Google.Protobuf;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>The small calls: GetKeys, Ask, Dismiss and Reset.</summary>
-internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRates rates, TimeProvider time)
+internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRates rates, CallLimits limits, TimeProvider time)
 {
     private const int MaxAskBytes = 64 * 1024;
     private const long AsksOfAsker = 10;
@@ -50,7 +50,8 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
 
         store.Contents.RequireReserve(profile.Quotas.ReserveBytes);
         byte[] id = RandomNumberGenerator.GetBytes(Identifier16.Size);
-        await store.Database.WriteAsync(sql => AddAsk(sql, owner.Row, asker, id, wire.Ask), scope.Waiting);
+        long mostBytes = profile.Quotas.AskBytesOf(isNamed: limits.Accounts.Any(named => named.Key == CallRates.KeyOf(caller)));
+        await store.Database.WriteAsync(sql => AddAsk(sql, owner.Row, asker, id, wire.Ask, mostBytes), scope.Waiting);
         return new AskResponse { AskId = UnsafeByteOperations.UnsafeWrap(id) };
     }
 
@@ -94,8 +95,10 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
     /// Keeps an ask. One that is sent again replaces the first. When there are too many, old ones go: everybody's newest ask stays before
     /// anybody's second one, so no asker can push out the others.
     /// </summary>
-    private bool AddAsk(Sql sql, byte[] owner, byte[] asker, byte[] id, string ask)
+    /// <exception cref="RefusedException">The asker would have too much waiting, so the write is undone.</exception>
+    private bool AddAsk(Sql sql, byte[] owner, byte[] asker, byte[] id, string ask, long mostBytes)
     {
+        long before = AskUsage.ReadOfPair(sql, owner, asker);
         byte[] bytes = Encoding.UTF8.GetBytes(ask);
         sql.Run("DELETE FROM asks WHERE owner = ?1 AND asker = ?2 AND ask = ?3", owner, asker, bytes);
         sql.Write(
@@ -119,6 +122,14 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
             AsksOfAsker,
             AsksOfOwner
         );
+        AskUsage.Add(sql, asker, AskUsage.ReadOfPair(sql, owner, asker) - before);
+        if (AskUsage.Read(sql, asker) > mostBytes)
+        {
+            string expected =
+                $"within the {mostBytes >> 20} MiB that one login may have in waiting asks; the vault's operator can allow more";
+            throw new RefusedException(new Refusal(RefusalReason.QuotaExceeded, new FieldFault("ask", expected)));
+        }
+
         return true;
     }
 

@@ -19,8 +19,8 @@ internal static class AccountCommand
             Build(
                 "show",
                 """
-                Prints the quota and its use, a reset, a suspension, and the numbers of grants, slots, passes and addresses.
-                It cannot show names or contents.
+                Prints the quota and its use, a reset, a suspension, and the numbers of grants, slots, passes, addresses and asks.
+                It also shows a login that has no account but has sent asks. It cannot show names or contents.
                 """,
                 ShowAsync
             ),

@@ -9,6 +9,7 @@ namespace Custodian.Vault.Service.Commands;
 /// <param name="Reset">Null if nobody has asked for one.</param>
 /// <param name="ReplacedAccounts">The person's former accounts that a reset has set aside. The other numbers leave them out.</param>
 /// <param name="Addresses">All that the vault stores, also the removed ones that still get mail.</param>
+/// <param name="Asks">Those that the person has sent, and that still wait.</param>
 internal sealed record AccountView(
     AccountLifeStage State,
     string? Suspended,
@@ -25,10 +26,13 @@ internal sealed record AccountView(
     long Passkeys,
     long OwnerSlots,
     long Passes,
-    long Addresses
+    long Addresses,
+    long Asks,
+    long AskBytes,
+    long QuotaAskBytes
 )
 {
-    internal static AccountView Read(Sql sql, byte[] row, Quotas quotas, long nowMs)
+    internal static AccountView Read(Sql sql, byte[] row, Quotas quotas, (long Count, long Bytes) asks, bool isNamed, long nowMs)
     {
         AccountHead head = AccountTable.Find(sql, row);
         long suspendedMs = SuspensionColumn.Read(sql, row);
@@ -36,7 +40,8 @@ internal sealed record AccountView(
         (long bytes, long items, long versions, long grants) = AccountUsage.Read(sql, head);
         ILookup<SlotKind, string> slots = SlotTable.Read(sql, head.LiveId);
         return new AccountView(
-            head.LiveId == 0 ? AccountLifeStage.Deleted
+            head.Id == 0 ? AccountLifeStage.None
+                : head.LiveId == 0 ? AccountLifeStage.Deleted
                 : resumed.IsAside(nowMs) ? AccountLifeStage.SetAside
                 : AccountLifeStage.Active,
             suspendedMs == 0 ? null : Restoration.FormatTime(suspendedMs),
@@ -53,7 +58,10 @@ internal sealed record AccountView(
             slots[SlotKind.Passkey].Count(),
             slots[SlotKind.OwnerKey].Count(),
             slots[SlotKind.Pass].Count(),
-            AddressTable.Count(sql, row)
+            AddressTable.Count(sql, row),
+            asks.Count,
+            asks.Bytes,
+            quotas.AskBytesOf(isNamed)
         );
     }
 
@@ -69,6 +77,7 @@ internal sealed record AccountView(
         Line("slots", $"{Quantity.Of(Passkeys, "passkey")}, {Quantity.Of(OwnerSlots, "owner slot")}");
         Line("passes", $"{Passes} of recovery sheets");
         Line("addresses", $"{Addresses} for notices");
+        Line("asks", $"{Asks} sent and waiting, {Mebibytes(AskBytes)} of {Mebibytes(QuotaAskBytes)} MiB");
 
         void Line(string name, string value) => text.WriteLine($"{name, -11}{value}");
     }
@@ -82,6 +91,7 @@ internal enum AccountLifeStage
     Active,
     SetAside,
     Deleted,
+    None,
 }
 
 /// <summary>The times of a reset. For a suspended account, they are those that it would have if it were resumed now.</summary>

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Custodian.Server.Limits;
 using Custodian.Server.Operating;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Host;
@@ -19,6 +20,7 @@ internal sealed class OperatedAccount : IAsyncDisposable
     private readonly VaultConfiguration _configuration;
     private readonly VaultStore _store;
     private readonly byte[] _row;
+    private readonly bool _isNamed;
 
     /// <exception cref="OperatorException">The database is another vault's, or has an older schema.</exception>
     /// <exception cref="StorageException">The database cannot be opened.</exception>
@@ -37,21 +39,25 @@ internal sealed class OperatedAccount : IAsyncDisposable
             NoticeWays = configuration.Notices.Ways,
         };
         _row = _store.NameOf(person);
+        _isNamed = configuration.Limits.Calls.Accounts.Any(named => named.Key == CallRates.KeyOf(person));
     }
 
     private TimeProvider Clock => _store.Database.Options.Clock;
 
-    /// <summary>Reads the account in the transaction that logs this.</summary>
-    internal Task<AccountView> ShowAsync(CancellationToken cancellation) =>
-        WriteAsync(
+    /// <summary>Reads the account in the transaction that logs this. The asks are counted before it, because that reads all asks.</summary>
+    internal async Task<AccountView> ShowAsync(CancellationToken cancellation)
+    {
+        (long Count, long Bytes) asks = await _store.Database.ScanAsync(sql => AskUsage.Count(sql, _row), cancellation);
+        return await WriteAsync(
             (sql, writer) =>
             {
-                Require(writer.HasRemains);
+                Require(writer.HasRemains || asks.Count > 0);
                 writer.NoteShown();
-                return AccountView.Read(sql, _row, _configuration.Quotas, NowMs());
+                return AccountView.Read(sql, _row, _configuration.Quotas, asks, _isNamed, NowMs());
             },
             cancellation
         );
+    }
 
     /// <inheritdoc cref="OperatorWriter.Suspend"/>
     internal Task<bool> SuspendAsync(CancellationToken cancellation) =>

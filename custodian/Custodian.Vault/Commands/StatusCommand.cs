@@ -27,6 +27,8 @@ internal static class StatusCommand
         long Versions,
         long ContentBytes,
         long Uploads,
+        long Asks,
+        long AskBytes,
         long GrantsInForce,
         long LogEntries,
         long DatabaseBytes,
@@ -117,6 +119,8 @@ internal static class StatusCommand
             sql.Number("SELECT count(*) FROM versions"),
             sql.Number("SELECT coalesce(sum(size), 0) FROM versions"),
             sql.Number("SELECT count(*) FROM uploads"),
+            sql.Number("SELECT count(*) FROM asks"),
+            sql.Number($"SELECT {AskUsage.Bytes} FROM asks"),
             sql.Number("SELECT count(*) FROM grants WHERE withdrawn_counter = 0"),
             sql.Number("SELECT count(*) FROM log"),
             sql.Size,
@@ -149,6 +153,7 @@ internal static class StatusCommand
 
         text.WriteLine($"accounts  {status.Accounts}, with {status.Versions} versions of {status.ContentBytes} bytes");
         text.WriteLine($"uploads   {status.Uploads} that no change has named yet");
+        text.WriteLine($"asks      {status.Asks} waiting, of {status.AskBytes} bytes");
         text.WriteLine($"grants    {status.GrantsInForce} not withdrawn");
         text.WriteLine($"log       {status.LogEntries} entries");
         status.Witnesses.Write(text);

@@ -126,6 +126,12 @@ internal sealed partial class Housekeeping(
             await store.WriteAsync((sql, events) => TellAside(AccountTable.Find(sql, account), events, now), stop);
         }
 
+        // If two leaders correct the same total, the next round corrects it again.
+        foreach (var some in (await store.Database.ScanAsync(AskUsage.FindCorrections, stop)).Chunk(Paging.Size))
+        {
+            await WriteAsync(sql => Array.ForEach(some, each => AskUsage.Add(sql, each.Asker, each.Bytes)), stop);
+        }
+
         // This reads all grants, so it runs only once a day.
         if (_dayOfExpiredKeys != trusted.Date)
         {

@@ -65,7 +65,8 @@ public sealed class ErasureTests : ServedVaultTests
         Assert.Equal(
             """
             {"state":"active","replaced_accounts":0,"quota_bytes":5368709120,"attributes":1,"quota_attributes":10000,"versions":1,
-            "uploads":1,"grants_given":1,"grants_received":0,"passkeys":1,"owner_slots":0,"passes":1,"addresses":1}
+            "uploads":1,"grants_given":1,"grants_received":0,"passkeys":1,"owner_slots":0,"passes":1,"addresses":1,
+            "asks":0,"ask_bytes":0,"quota_ask_bytes":268435456}
             """.ReplaceLineEndings(""),
             shown.ToJsonString()
         );
