@@ -124,7 +124,7 @@ internal static class SettingsPage
 
         @ limits:account_rate limits:account_burst limits:account_
 
-        **Writes** make the audit log longer for good: with 20 a minute, one user can add 25 MB a day. At a node, each attempt and each new
+        **Writes** make the audit log longer for good: with 20 a minute, one user can add 32 MB a day. At a node, each attempt and each new
         record is a write. A recovery is one write, and a change of the secret is two. A vault counts changes, passkeys and readings
         together, and asks separately. Calls with the pass (the token) of a recovery sheet have a count of their own. A change counts once
         more for each MiB that the vault writes to its database.
@@ -141,7 +141,7 @@ internal static class SettingsPage
         ### Accounts of businesses
 
         At a vault, each reading of a shared item is a write. With 20 writes a minute, a business can read three items of only six customers
-        a minute, once its burst is used up. Name its account to give it higher limits:
+        a minute, once its burst is used up. Name its account to give it higher limits, also for its waiting asks:
 
         ```json
         { "limits": { "accounts": [{ "issuer": "https://login.example", "subject": "bank" }] } }
