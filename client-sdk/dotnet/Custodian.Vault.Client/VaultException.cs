@@ -264,7 +264,7 @@ public sealed class VaultException : Exception
             {
                 RefusalReason.TokenRejected or RefusalReason.ScopeMissing => VaultCause.TokenRejected,
                 RefusalReason.QuotaExceeded when outcome.Refusal.RetryAfter is not null => VaultCause.UploadLimit,
-                RefusalReason.QuotaExceeded => VaultCause.AccountFull,
+                RefusalReason.QuotaExceeded when outcome.Refusal.Field != "ask" => VaultCause.AccountFull,
                 RefusalReason.TooLarge => VaultCause.ContentTooLarge,
                 RefusalReason.WrongState => VaultCause.Suspended,
                 _ => VaultCause.Other,

@@ -8,7 +8,14 @@ using Google.Protobuf;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>The small calls: GetKeys, Ask, Dismiss and Reset.</summary>
-internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRates rates, CallLimits limits, TimeProvider time)
+internal sealed class AccountFlow(
+    VaultProfile profile,
+    VaultStore store,
+    RollbackGate gate,
+    CallRates rates,
+    CallLimits limits,
+    TimeProvider time
+)
 {
     private const int MaxAskBytes = 64 * 1024;
     private const long AsksOfAsker = 10;
@@ -98,6 +105,7 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
     /// <exception cref="RefusedException">The asker would have too much waiting, so the write is undone.</exception>
     private bool AddAsk(Sql sql, byte[] owner, byte[] asker, byte[] id, string ask, long mostBytes)
     {
+        gate.Require();
         long before = AskUsage.ReadOfPair(sql, owner, asker);
         byte[] bytes = Encoding.UTF8.GetBytes(ask);
         sql.Run("DELETE FROM asks WHERE owner = ?1 AND asker = ?2 AND ask = ?3", owner, asker, bytes);
@@ -133,8 +141,10 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
         return true;
     }
 
-    private static DismissResponse RemoveAsks(Sql sql, AccountHead owner, Dismissal dismissal)
+    private DismissResponse RemoveAsks(Sql sql, AccountHead owner, Dismissal dismissal)
     {
+        gate.Require();
+
         // The owner may have replaced a stolen key since the signature was checked.
         if (AccountTable.Find(sql, owner.Row).KeysChange != owner.KeysChange)
         {
@@ -152,6 +162,7 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
 
     private long BeginReset(Sql sql, byte[] row, ReadOnlyMemory<byte> login)
     {
+        gate.Require();
         AccountHead head = AccountTable.Find(sql, row);
         if (head.Keys.Length == 0)
         {

@@ -99,6 +99,7 @@ internal sealed partial class UploadFlow(
             throw new RefusedException(RefusalReason.TooLarge);
         }
 
+        gate.Require();
         await accounts.RunAsync(row, waiting);
         StoredUpload? upload = await store.Database.ReadAsync(sql => UploadTable.Find(sql, row, hash), waiting);
         if (upload is not { IsWhole: true } && Spend(row, LeastCounted) < 0)
@@ -145,6 +146,7 @@ internal sealed partial class UploadFlow(
 
     private Written<StoredUpload> Begin(Sql sql, byte[] row, ObjectHash hash, long size)
     {
+        gate.Require();
         if (_allowance is not null)
         {
             UploadAllowanceRow.Expect(sql, row);

@@ -74,6 +74,7 @@ internal sealed class OperatedAccount : IAsyncDisposable
     /// </remarks>
     internal async Task<ErasureRemainder> DestroyAsync(CancellationToken cancellation)
     {
+        await _store.Restore.RequireAcceptedAsync(cancellation);
         _store.Contents.Spare.ReleaseIfNeeded();
         List<long> accounts = await WriteAsync((_, writer) => Require(writer.HasRemains) ? writer.Destroy() : [], cancellation);
         var removal = new AccountRemoval(_store, Clock);

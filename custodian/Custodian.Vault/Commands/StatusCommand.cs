@@ -49,8 +49,8 @@ internal static class StatusCommand
             """
             Shows whether the vault answers and is ready, its version, what it holds, when it was last backed up, when its certificate ends, whether its
             issuers have keys, whether nodes witness its log, and since when a restored database lacks changes.
-            Exit status 4: the vault does not answer or is not ready. 5: its disk takes no writes, PostgreSQL lacks an index or a constraint,
-            or the last backup is older than backup:max_age_days.
+            Exit status 4: the vault does not answer or is not ready. 5: its disk takes no writes, PostgreSQL may forget commits or lacks
+            an index or a constraint, or the last backup is older than backup:max_age_days.
             """,
             [],
             (parsed, configuration, cancellation) =>

@@ -30,7 +30,7 @@ internal static class AskUsage
     {
         sql.Run(
             $"""
-            INSERT INTO reads (id, reader, read, logged_ms) VALUES ({RowKeys.Next("reads")}, ?1, ?2, {Zero} + ?3)
+            INSERT INTO reads (id, reader, read, logged_ms) VALUES ({RowKeys.Rising(sql, "reads")}, ?1, ?2, {Zero} + ?3)
             ON CONFLICT (reader, read) DO UPDATE SET logged_ms = reads.logged_ms + ?3
             """,
             asker,

@@ -15,7 +15,7 @@ internal static class TrustedDateRow
     {
         byte[] stored = MemoryMarshal.AsBytes((ReadOnlySpan<long>)[date.Ms, date.NextMs, date.TriedMs]).ToArray();
         sql.Run("DELETE FROM reads WHERE reader = ?1", Name);
-        sql.Write($"INSERT INTO reads VALUES ({RowKeys.Next("reads")}, ?1, ?2, {long.MaxValue})", Name, stored);
+        sql.Write($"INSERT INTO reads VALUES ({RowKeys.Rising(sql, "reads")}, ?1, ?2, {long.MaxValue})", Name, stored);
     }
 
     private static TrustedDate? Parse(ReadOnlySpan<byte> stored) =>

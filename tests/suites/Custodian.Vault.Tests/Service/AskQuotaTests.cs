@@ -26,6 +26,9 @@ public sealed class AskQuotaTests()
 
         RpcException refused = await Assert.ThrowsAsync<RpcException>(() => AskAsync("shop", ben, 5, 1));
         Assert.Matches("^QUOTA_EXCEEDED.* 1 MiB .*waiting asks", refused.Status.Detail);
+        VaultException explained = VaultException.Of(refused, DateTimeOffset.UnixEpoch, expired: null);
+        Assert.Equal(VaultCause.Other, explained.Cause);
+        Assert.Contains("waiting asks", explained.Message, StringComparison.Ordinal);
         Assert.Equal(5, (await ben.OpenAsync()).Count(part => part.Ask is not null));
         await AskAsync("another shop", ben, 0, 1);
 

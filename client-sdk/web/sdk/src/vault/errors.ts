@@ -105,7 +105,9 @@ export class VaultError extends Error {
 }
 
 export function errorOf(outcome: NodeOutcome): VaultError {
-  const [failure, cause] = FAILURES.get(outcome.refusal?.reason) ?? [isTransient(outcome) ? "unavailable" : "refused"];
+  const [failure, usualCause] = FAILURES.get(outcome.refusal?.reason) ?? [isTransient(outcome) ? "unavailable" : "refused"];
+  // Asks have a limit of their own, so deleting items would not help.
+  const cause = outcome.refusal?.field === "ask" ? undefined : usualCause;
   const isUploadLimit = cause === "accountFull" && outcome.refusal?.retryAfterMs !== undefined;
   return new VaultError(failure, `the vault failed: ${outcome.explanation}`, {
     outcome,

@@ -9,3 +9,9 @@ test.each([
 
   expect(error).toMatchObject({ failure: "tooLarge", cause, isTransient: false });
 });
+
+test("a refusal for the limit on asks does not say that the account is full", () => {
+  const error = errorOf({ condition: "refused", explanation: "", refusal: { reason: "QUOTA_EXCEEDED", field: "ask" } } as any);
+
+  expect(error).toMatchObject({ failure: "tooLarge", cause: "other" });
+});
