@@ -8,8 +8,8 @@ namespace Custodian.Node.Calls;
 
 /// <summary>
 /// The calls that change a record without the HSM (protocol.md section 11). Each is one transaction, so a crash leaves all of it or
-/// nothing. Sending the same call again has no further effect. A node that may be behind refuses them all, because its operator may put
-/// the newer database back, which would undo them.
+/// nothing. Sending the same call again has no further effect. A node that may be behind refuses to change a record's state, because its operator may put
+/// the newer database back, which would undo that.
 /// </summary>
 internal sealed class RecordFlow(NodeProfile profile, NodeStore store, OwnLog log)
 {
@@ -39,6 +39,10 @@ internal sealed class RecordFlow(NodeProfile profile, NodeStore store, OwnLog lo
     internal Task<Outcome<DeleteResponse>> DeleteAsync(DeleteRequest wire, Caller caller, CallScope scope) =>
         DecideAsync(profile.NameOf(caller, wire.SetId), RequestParser.Delete(wire), scope, DeleteRule.Decide, _ => new DeleteResponse());
 
+    /// <summary>The newer database would keep these attempts charged, but so would a refusal.</summary>
+    private static bool OnlyGivesAttemptsBack<TCall>(Account account, TCall call) =>
+        call is ConfirmCall confirm && account.Find(confirm.Record)?.State != RecordState.Pending;
+
     private async Task<Outcome<TResponse>> DecideAsync<TCall, TResponse>(
         AccountName name,
         TCall call,
@@ -51,7 +55,7 @@ internal sealed class RecordFlow(NodeProfile profile, NodeStore store, OwnLog lo
         Decision<StateAnswer> decision = await store.DecideAsync(
             name,
             account =>
-                log.IsWhole
+                log.IsWhole || OnlyGivesAttemptsBack(account, call)
                     ? rule(account, call, name.Id, profile.Node).By(scope.Login)
                     : Decision<StateAnswer>.Refuse(RefusalReason.StorageUnavailable),
             scope.Waiting

@@ -23,6 +23,9 @@ internal sealed record PostgresFacts
     /// <summary>The <c>application_name</c> of each standby or backup that streams the physical log.</summary>
     internal required ImmutableArray<string> Standbys { get; init; }
 
+    /// <summary>The physical replication slots that nobody uses now. Cluster managers keep one for each standby that is down.</summary>
+    internal ImmutableArray<string> IdleSlots { get; init; } = [];
+
     /// <summary>Whether Patroni has a session, and so chooses the standby to promote. Other cluster managers are not recognised.</summary>
     internal bool HasPatroni { get; init; }
 

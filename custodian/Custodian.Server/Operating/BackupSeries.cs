@@ -92,7 +92,7 @@ internal sealed class BackupSeries : IDisposable
         {
             throw new OperatorException(
                 $"{_folder} has {free / 1_000_000} MB free, and a backup needs {needed / 1_000_000} MB with its reserve; "
-                    + "no backup was made or removed; enlarge the disk, or move other files away"
+                    + "no backup was made or removed; enlarge the disk, or move other files away, such as backups named newer-*"
             );
         }
 
@@ -144,7 +144,9 @@ internal sealed class BackupSeries : IDisposable
     /// </summary>
     private void SetNewerAside()
     {
-        foreach (string backup in ListPassed().Skip(1).Append(Unchecked).Where(_source.IsOlderThan).ToArray())
+        // An unchecked backup that cannot be read is usually one that a crash has left half written.
+        string[] backups = [.. ListPassed().Skip(1), Unchecked];
+        foreach (string backup in backups.Where(each => _source.IsOlderThan(each, ifUnreadable: each != Unchecked)))
         {
             string name = backup == Unchecked ? NameOf(File.GetLastWriteTimeUtc(backup)) : Path.GetFileName(backup);
             Directory.Move(backup, Path.Combine(_folder, AsidePrefix + name));

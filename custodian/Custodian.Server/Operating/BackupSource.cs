@@ -16,21 +16,36 @@ internal sealed record BackupSource(
 )
 {
     /// <summary>Whether a backup has changes that the database lacks, which happens if an older backup was restored.</summary>
-    internal bool IsOlderThan(string backup)
+    /// <param name="ifUnreadable">The answer for a backup that is damaged, or that belongs to another user.</param>
+    internal bool IsOlderThan(string backup, bool ifUnreadable)
+    {
+        // If the database cannot be read, no new backup passes, and so none is removed.
+        if (TryRead(Database, ReadLastId) is null)
+        {
+            return false;
+        }
+
+        if (TryRead(CopyIn(backup), ReadLastId) is not { } last || TryRead(CopyIn(backup), ReadLast) is not { } entry)
+        {
+            return ifUnreadable;
+        }
+
+        return TryRead(Database, ReadLast) is { } own && !own.SequenceEqual(entry);
+
+        long? ReadLastId(Sql sql) => sql.Number($"SELECT coalesce(max(id), 0) FROM {Log}");
+
+        byte[] ReadLast(Sql sql) => sql.ReadFirst($"SELECT entry FROM {Log} WHERE id = ?1", found => found.Blob(0), last) ?? [];
+    }
+
+    private static T? TryRead<T>(DatabaseOptions database, Func<Sql, T> read)
     {
         try
         {
-            using Sql copy = CopyIn(backup).OpenReader();
-            using Sql present = Database.OpenReader();
-            long last = copy.Number($"SELECT coalesce(max(id), 0) FROM {Log}");
-            return !ReadEntry(copy, last).SequenceEqual(ReadEntry(present, last));
+            return database.Read(read);
         }
         catch (StorageException)
         {
-            // A backup that cannot be read restores nothing. If the database cannot be read, no backup passes, and so none is removed.
-            return false;
+            return default;
         }
     }
-
-    private byte[] ReadEntry(Sql sql, long id) => sql.ReadFirst($"SELECT entry FROM {Log} WHERE id = ?1", found => found.Blob(0), id) ?? [];
 }

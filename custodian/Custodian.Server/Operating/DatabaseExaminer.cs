@@ -78,9 +78,9 @@ internal static class DatabaseExaminer
     private static DatabaseFinding JudgeSetAside(string backup) =>
         new(
             "no newer backup",
-            $"{backup} has changes that this database lacks",
+            $"{backup} has changes that this database lacks, or cannot be read",
             DatabaseFitness.Weaker,
-            "it was set aside after a restore; restore it, or delete it once you are sure that nobody needs it"
+            "it was set aside; restore it, or delete it once you are sure that nobody needs it"
         );
 
     internal static DatabaseFinding[] JudgeIndexes(IReadOnlyList<IndexShape> missing) =>

@@ -44,8 +44,8 @@ internal static partial class PostgresRules
             return null;
         }
 
-        // A standby that is down is not connected, and is the furthest behind. Only the list of hosts tells of it.
-        bool hasStandby = !facts.Standbys.All(StreamingBackup().IsMatch) || settings.Hosts.Distinct().Count() > 1;
+        // A standby that is down is not connected, and is the furthest behind. Only its slot or the list of hosts tells of it.
+        bool hasStandby = !facts.Standbys.Concat(facts.IdleSlots).All(StreamingBackup().IsMatch) || settings.Hosts.Distinct().Count() > 1;
         if (!hasStandby)
         {
             string meaning =
@@ -178,7 +178,7 @@ internal static partial class PostgresRules
     private static partial Regex Counted();
 
     /// <summary>The default names of backup programs. A role without special rights sees nothing else that tells them from standbys.</summary>
-    [GeneratedRegex(@"\A(pg_basebackup|pg_receivewal|barman_receive_wal|barman_streaming_backup)\z", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"\A(pg_basebackup|pg_receivewal|barman)", RegexOptions.IgnoreCase)]
     private static partial Regex StreamingBackup();
 
     [GeneratedRegex(@"\A\s*(ANY|FIRST)\s", RegexOptions.IgnoreCase)]

@@ -110,6 +110,13 @@ internal sealed partial class Housekeeping(
         await removal.RunAsync(gate.Require);
         DateTimeOffset trusted = await _clock.AdvanceAsync(store, gate.Require, stop);
         await ForgetAsync("asks", "length(ask)", "asked_ms", trusted - AskTime, stop);
+
+        // If two leaders correct the same total, the next round corrects it again.
+        foreach (var some in (await store.Database.ScanAsync(AskUsage.FindCorrections, stop)).Chunk(Paging.Size))
+        {
+            await WriteAsync(sql => Array.ForEach(some, each => AskUsage.Add(sql, each.Asker, each.Bytes)), stop);
+        }
+
         await RepeatAsync(sql => ForgetSomeAccounts(sql, trusted, now), stop);
         if (store.Whole is ContentFolder)
         {
@@ -124,12 +131,6 @@ internal sealed partial class Housekeeping(
         foreach (long account in await store.Database.ReadAsync(sql => GrantEventWriter.ReadUntoldAside(sql, Ms(now)), stop))
         {
             await store.WriteAsync((sql, events) => TellAside(AccountTable.Find(sql, account), events, now), stop);
-        }
-
-        // If two leaders correct the same total, the next round corrects it again.
-        foreach (var some in (await store.Database.ScanAsync(AskUsage.FindCorrections, stop)).Chunk(Paging.Size))
-        {
-            await WriteAsync(sql => Array.ForEach(some, each => AskUsage.Add(sql, each.Asker, each.Bytes)), stop);
         }
 
         // This reads all grants, so it runs only once a day.

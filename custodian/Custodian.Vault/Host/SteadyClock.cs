@@ -19,20 +19,21 @@ internal sealed class SteadyClock(TimeProvider time, TimeProvider machine)
     internal async Task<DateTimeOffset> AdvanceAsync(VaultStore store, Action require, CancellationToken stop)
     {
         _last = await store.Database.WriteAsync(Advance, stop);
-        return DateTimeOffset.FromUnixTimeMilliseconds(_last.Date!.Ms);
+        return DateTimeOffset.FromUnixTimeMilliseconds(Math.Min(_last.Date!.Ms, NowMs()));
 
         (TrustedDate, long) Advance(Sql sql)
         {
             require();
             TrustedDate stored = TrustedDateRow.Read(sql, store.Identity);
             long at = time.GetTimestamp();
-            long nowMs = Math.Min(time.GetUtcNow().ToUnixTimeMilliseconds(), machine.GetUtcNow().ToUnixTimeMilliseconds());
 
             // If the state is not the one that this process left, another leader has counted that time, or the database was restored.
             bool isOwn = stored == (_last.Date ?? TrustedDate.At(store.Identity.CreatedMs));
-            TrustedDate next = stored.After(isOwn ? (long)time.GetElapsedTime(_last.At, at).TotalMilliseconds : 0, nowMs);
+            TrustedDate next = stored.After(isOwn ? (long)time.GetElapsedTime(_last.At, at).TotalMilliseconds : 0, NowMs());
             TrustedDateRow.Write(sql, next);
             return (next, at);
         }
     }
+
+    private long NowMs() => Math.Min(time.GetUtcNow().ToUnixTimeMilliseconds(), machine.GetUtcNow().ToUnixTimeMilliseconds());
 }

@@ -21,6 +21,12 @@ internal sealed record TrustedDate(long Ms, long NextMs, long TriedMs)
     /// <summary>The state after the vault has run for some more time. A clock that was set back takes both dates back with it.</summary>
     internal TrustedDate After(long ranMs, long nowMs)
     {
+        if (ranMs == 0 && nowMs < Ms)
+        {
+            // A machine without a battery starts with an old date, until a time server corrects it.
+            return this;
+        }
+
         long trustedMs = Math.Min(Ms + ranMs, nowMs);
         long nextMs = Math.Min(NextMs + ranMs, nowMs);
         if (TriedMs + ranMs >= TrialMs)

@@ -10,6 +10,8 @@ internal static class PrimaryExaminer
         SELECT coalesce(r.application_name, '') FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid) WHERE a.datid IS NULL
         """;
 
+    private const string FindIdleSlots = "SELECT slot_name::text FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active";
+
     /// <exception cref="StorageException">The database cannot be reached.</exception>
     internal static PostgresFacts Read(PostgresSettings settings, TimeSpan lockWait)
     {
@@ -23,6 +25,7 @@ internal static class PrimaryExaminer
             OwnCommit = Read("synchronous_commit")!,
             StandbyNames = Read("synchronous_standby_names")!,
             Standbys = [.. sql.ReadAll(FindStandbys, found => found.Text(0))],
+            IdleSlots = [.. sql.ReadAll(FindIdleSlots, found => found.Text(0))],
             HasPatroni = sql.Finds("SELECT 1 FROM pg_stat_activity WHERE application_name LIKE 'Patroni%'"),
             IdleWriteMs = ReadMs("idle_in_transaction_session_timeout"),
             IdleSessionMs = ReadMs("idle_session_timeout"),

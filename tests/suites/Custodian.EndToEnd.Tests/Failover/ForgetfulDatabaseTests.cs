@@ -43,6 +43,10 @@ public sealed class ForgetfulDatabaseTests(ITestOutputHelper output)
 
         await AssertRefusedAsync(region.Node, AtFailover);
         Expect.Success(await StatusAsync(region.Node, onlyThePrimary));
+
+        // Behind one address, only the standby's slot shows it.
+        await primary.ReadAsync<string>("SELECT slot_name::text FROM pg_create_physical_replication_slot('standby')");
+        await AssertRefusedAsync(region.Node, AtFailover, onlyThePrimary);
     }
 
     private static Task<ProcessOutcome> StatusAsync(ReplicatedServer server, params string[] options) =>

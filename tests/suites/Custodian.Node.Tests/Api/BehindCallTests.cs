@@ -21,13 +21,16 @@ public sealed class BehindCallTests
         TestSheet sheet = await Of(own.Node, owner).DepositAsync();
         (TestUser halfway, TestUser newcomer) = (own.Node.NewUser(), own.Node.NewUser());
         (ClientRecord pending, ClientRecord fresh) = (await halfway.DepositAsync(), newcomer.NewRecord());
+        TestUser confirming = own.Node.NewUser();
+        ClientRecord tried = await confirming.DepositAsync();
+        ulong trial = (await confirming.EvaluateAsync(tried, attempt)).Sequence;
         PrepareResponse prepared = await newcomer.Node.PrepareAsync(fresh.Prepare(), newcomer.Token);
         Dictionary<string, Func<Task<Refused?>>> calls = new()
         {
             ["Prepare"] = () => Refused.IfAsync(newcomer.Node.PrepareAsync(fresh.Prepare(), newcomer.Token)),
             ["Deposit"] = () => Refused.IfAsync(newcomer.Node.DepositAsync(fresh.DepositMessage(prepared.SealedKey), newcomer.Token)),
             ["Activate"] = () => Refused.IfAsync(halfway.Node.ActivateAsync(pending.ActivateMessage(), halfway.Token)),
-            ["Confirm"] = () => Refused.IfAsync(owner.Node.ConfirmAsync(active.ConfirmMessage(attempt, sequence), owner.Token)),
+            ["Confirm"] = () => Refused.IfAsync(confirming.Node.ConfirmAsync(tried.ConfirmMessage(attempt, trial), confirming.Token)),
             ["Retire"] = () => Refused.IfAsync(owner.Node.RetireAsync(former.RetireMessage(active), owner.Token)),
             ["Resume"] = () => Refused.IfAsync(sheet.Resume()),
             ["SetAddresses"] = () => Refused.IfAsync(owner.Node.SetAddressesAsync(ClientRequests.SetAddresses("a@b.example"), owner.Token)),
@@ -36,6 +39,7 @@ public sealed class BehindCallTests
 
         await own.Node.Store.Restore.MarkBehindAsync(own.Node.Store.NowMs(), CancellationToken.None);
 
+        await owner.Node.ConfirmAsync(active.ConfirmMessage(attempt, sequence), owner.Token);
         Assert.Equal(SheetState.Stopped, (await sheet.Stop()).State);
         await own.Node.NewUser().EndLoginsAsync(own.Node.Clock.GetUtcNow().ToUnixTimeSeconds());
         Assert.Equal(calls.Keys.Select(name => $"{name} STORAGE_UNAVAILABLE"), await CallAllAsync());

@@ -58,6 +58,17 @@ public sealed class OlderDatabaseTests : IDisposable
         Assert.Equal(tuesday, await File.ReadAllBytesAsync(Assert.Single(Directory.GetFiles(Folder, "newer-*"))));
     }
 
+    [Fact]
+    public async Task BackupWithKeep_OneOfTheSeriesCannotBeRead_SetsItAside()
+    {
+        await _node.RunAsync("init");
+        await File.WriteAllTextAsync(await BackUpAsync(), "damaged");
+
+        await BackUpAsync();
+
+        Assert.Equal("damaged", await File.ReadAllTextAsync(Assert.Single(Directory.GetFiles(Folder, "newer-*"))));
+    }
+
     [Theory]
     [Trait("Stage", "node")]
     [InlineData("keys retire --purpose audit --version 1 --yes")]

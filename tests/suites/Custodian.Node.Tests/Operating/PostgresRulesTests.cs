@@ -103,6 +103,15 @@ public sealed class PostgresRulesTests
         Assert.Equal(isUnfit ? ["UNFIT"] : [], PostgresRules.FindLosses(facts, settings, Loss).Select(finding => finding.Word));
     }
 
+    [Theory]
+    [InlineData("pg_2", 1)]
+    [InlineData("barman", 0)]
+    public void FindLosses_OnlyAnIdleSlot_CountsItAsAStandbyUnlessItIsABackups(string slot, int losses) =>
+        Assert.Equal(
+            losses,
+            PostgresRules.FindLosses(Sound with { StandbyNames = "", Standbys = [], IdleSlots = [slot] }, OneHost, Loss).Count()
+        );
+
     [Fact]
     public void FindLosses_OneOfTwoIsAccepted_NamesTheSettingOfTheOther()
     {

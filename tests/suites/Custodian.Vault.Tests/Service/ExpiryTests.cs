@@ -54,6 +54,23 @@ public sealed class ExpiryTests : ServedVaultTests
     }
 
     [Fact]
+    public async Task Tidy_EachStartHasAnOldDateAtFirst_StillDeletes()
+    {
+        for (int day = 0; day < 4; day++)
+        {
+            _clock.DateAhead = -400 * Day;
+            await using Housekeeping started = await StartHousekeepingAsync();
+            _clock.DateAhead = 400 * Day;
+            _clock.Advance(TimeSpan.FromMinutes(5));
+            await started.TidyAsync();
+            _clock.Advance(Day);
+            await started.TidyAsync();
+        }
+
+        Assert.Equal(0, Count("asks"));
+    }
+
+    [Fact]
     [Trait("Database", "Both")]
     public async Task Tidy_LeadersThatTakeTurns_CountEachDayOnce()
     {
