@@ -2,16 +2,26 @@ using Custodian.Core.Requests;
 using Custodian.Core.Rules;
 using Custodian.Protocol.Wire;
 using Custodian.Server.Calls;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Calls;
 
 /// <summary>Describe (protocol.md section 11) and Sheets (sheets.md section 5): they return records and tombstones.</summary>
-internal sealed class DescribeFlow(NodeProfile profile, NodeStore store, Outage outage)
+internal sealed class DescribeFlow(NodeProfile profile, NodeStore store, OwnLog log, Outage outage)
 {
-    internal async Task<Outcome<DescribeResponse>> ExecuteAsync(DescribeRequest wire, Caller caller, CallScope scope) =>
-        scope.Holder is ClaimKeyHolder holder
-            ? await DescribeOwnAsync(holder, profile.SetOf(wire.SetId), scope)
-            : await DescribeAsync(profile.NameOf(caller, wire.SetId), scope);
+    internal async Task<Outcome<DescribeResponse>> ExecuteAsync(DescribeRequest wire, Caller caller, CallScope scope)
+    {
+        if (scope.Holder is ClaimKeyHolder holder)
+        {
+            return await DescribeOwnAsync(holder, profile.SetOf(wire.SetId), scope);
+        }
+
+        DescribeResponse response = await DescribeAsync(profile.NameOf(caller, wire.SetId), scope);
+
+        // An older database lacks records. A client would take the key for lost, and advise deleting it at the other nodes.
+        log.RequireWhole();
+        return response;
+    }
 
     internal async Task<Outcome<SheetsResponse>> SheetsAsync(SheetsRequest wire, Caller caller, CallScope scope)
     {

@@ -147,6 +147,7 @@ internal static class AccountCommand
     )
     {
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
+        await runtime.Store.Restore.RequireAcceptedAsync(cancellation);
         LoginInventory held = await LoginInventory.ReadAsync(
             runtime.Store,
             mains,
@@ -159,7 +160,6 @@ internal static class AccountCommand
             throw DestructionConsent.Missing("all of these");
         }
 
-        await runtime.Store.Restore.RequireAcceptedAsync(cancellation);
         if (!order.EvenIfTampered && held.Accounts.FirstOrDefault(account => account.Records is null) is { } edited)
         {
             throw new OperatorException($"somebody edited the user's rows in {edited.Set}; {AddTampered}");

@@ -33,10 +33,11 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
     internal static RestorationWords Words { get; } =
         new(
             "attempts made",
-            "anybody who tried to guess a secret since then gets those attempts again at this node, one a day, or all at once if its clock is false",
+            "this node lacks the key shares that were stored since then, and "
+                + "anybody who tried to guess a secret since then gets those attempts again at this node, one a day, or all at once if its clock is false",
             "every record has at most one attempt a day until its next Confirm",
             "node",
-            "Evaluate",
+            "recoveries",
             "custodian restore"
         );
 

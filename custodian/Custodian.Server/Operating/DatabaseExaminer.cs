@@ -78,9 +78,9 @@ internal static class DatabaseExaminer
     private static DatabaseFinding JudgeSetAside(string backup) =>
         new(
             "no newer backup",
-            $"{backup} has changes that this database lacks, or cannot be read",
+            $"{backup} was set aside, because it had changes that the database lacked, or could not be read",
             DatabaseFitness.Weaker,
-            "it was set aside; restore it, or delete it once you are sure that nobody needs it"
+            "delete it once you are sure that you have restored the right backup; see docs/operators/backup.md#daily-backups"
         );
 
     internal static DatabaseFinding[] JudgeIndexes(IReadOnlyList<IndexShape> missing) =>

@@ -20,7 +20,9 @@ internal sealed record Restoration(long CopiedMs, long BehindMs, long AcceptedMs
     /// <summary>The message for the operator while the server waits for the acceptance.</summary>
     internal string Advice =>
         $"this database is a copy{(CopiedMs == 0 ? "" : $" made at {FormatTime(CopiedMs)}")}, and has forgotten what happened after {FormatTime(BehindMs)}; "
-        + $"{Texts.Limit}; to let the {Texts.Server} answer {Texts.Calls} again, accept that: {Texts.Command} --accept \"{Words}\"";
+        + $"{Texts.Limit}; "
+        + "if the newer database still exists, put it back instead, as docs/operators/backup.md#if-a-server-is-behind says; "
+        + $"otherwise, to let the {Texts.Server} answer {Texts.Calls} again, accept that: {Texts.Command} --accept \"{Words}\"";
 
     /// <summary>Formats a time for operators: UTC, to the second.</summary>
     internal static string FormatTime(long ms) => UnixTime.FromMs(ms).ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);

@@ -28,8 +28,7 @@ public sealed class BackupTests(SingleNode one)
             );
             SoloRecord there = record.Through(restored);
             SoloRecord.Attempt attempt = there.NewAttempt();
-            Assert.Equal(1U, (await there.StatusAsync()).AttemptsRemaining);
-            Assert.True((await there.StatusAsync()).Unavailable);
+            Assert.Equal("STORAGE_UNAVAILABLE", WireRefusal.Of(await Assert.ThrowsAsync<RpcException>(there.StatusAsync)).Reason);
             Assert.Equal("STORAGE_UNAVAILABLE", (await WireRefusal.OfAsync(there.EvaluateAsync(attempt))).Reason);
 
             string words = await AwaitedWordsAsync(twin);
@@ -37,7 +36,8 @@ public sealed class BackupTests(SingleNode one)
             Assert.Equal("STORAGE_UNAVAILABLE", (await WireRefusal.OfAsync(there.EvaluateAsync(attempt))).Reason);
             ProcessOutcome accepted = Expect.Success(await twin.RunAsync("restore", "--accept", words, "--json"));
             Assert.Contains((string?)JsonNode.Parse(accepted.Output)!["behind_since"] ?? "nothing", words, StringComparison.Ordinal);
-            await twin.LoggedAsync("the node answers Evaluate again");
+            await twin.LoggedAsync("the node answers recoveries again");
+            Assert.Equal(1U, (await there.StatusAsync()).AttemptsRemaining);
 
             EvaluateResponse answer = await there.EvaluateAsync(attempt);
             WireRefusal second = await WireRefusal.OfAsync(there.EvaluateAsync(there.NewAttempt()));

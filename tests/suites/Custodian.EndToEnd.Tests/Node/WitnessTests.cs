@@ -106,8 +106,8 @@ public sealed class WitnessTests(WitnessedNodes nodes, ITestOutputHelper output)
             seconds.Add(TimeProvider.System.GetElapsedTime(begun).TotalSeconds);
 
             Assert.Equal("STORAGE_UNAVAILABLE", (await WireRefusal.OfAsync(user.Record.EvaluateAsync(user.Record.NewAttempt()))).Reason);
-            Assert.Equal(9U, (await user.Record.StatusAsync()).AttemptsUsed);
             await WitnessedNodes.AcceptAsync(node);
+            Assert.Equal(9U, (await user.Record.StatusAsync()).AttemptsUsed);
             await user.AssertRecoversAsync();
         }
 

@@ -27,6 +27,7 @@ public sealed class BehindCallTests
         PrepareResponse prepared = await newcomer.Node.PrepareAsync(fresh.Prepare(), newcomer.Token);
         Dictionary<string, Func<Task<Refused?>>> calls = new()
         {
+            ["Describe"] = () => Refused.IfAsync(newcomer.Node.DescribeAsync(ClientRequests.Describe(), newcomer.Token)),
             ["Prepare"] = () => Refused.IfAsync(newcomer.Node.PrepareAsync(fresh.Prepare(), newcomer.Token)),
             ["Deposit"] = () => Refused.IfAsync(newcomer.Node.DepositAsync(fresh.DepositMessage(prepared.SealedKey), newcomer.Token)),
             ["Activate"] = () => Refused.IfAsync(halfway.Node.ActivateAsync(pending.ActivateMessage(), halfway.Token)),

@@ -172,6 +172,7 @@ public sealed class LeaderTests : IAsyncLifetime
         if (_started.Count == 1)
         {
             await _witness.LearnKeysOfAsync(node);
+            await UntilAsync(node, () => LogOf(node).TakesEntries);
         }
 
         return node;

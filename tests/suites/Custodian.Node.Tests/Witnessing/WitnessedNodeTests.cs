@@ -65,7 +65,6 @@ public sealed class WitnessedNodeTests : IDisposable
         Refused prepare = await Refused.ByAsync(user.Node.PrepareAsync(record.Prepare(), user.Token));
 
         Assert.Equal(("STORAGE_UNAVAILABLE", "STORAGE_UNAVAILABLE"), (evaluate.Reason, prepare.Reason));
-        Assert.Empty((await user.DescribeAsync()).Records);
         Assert.Contains(_log.Node.Value, limited.Node.Readiness.Current.Faults[ReadinessPart.Log], StringComparison.Ordinal);
     }
 
