@@ -38,8 +38,9 @@ back_up() {
 }
 
 # The service makes the deployment again, and restarts its own servers.
+waiver=
 publish() {
-  run_block 5
+  run_block 5 "s/deployment make/& $waiver/"
   fingerprint=$(grep -oE '\b([0-9A-Z]{4}[- ]){4}[0-9A-Z]{4}\b' "$work/said" | head -n 1)
   follow admin install '5. Start' 1 's/enable --now/restart/'
 }
@@ -198,6 +199,8 @@ recover_with_the_custodian
 [ "$(device "$phone" vault get born --root "$phone.pem")" = 1990-04-17 ] || fail "the restored vault lacks the document"
 
 echo "leaving"
+# No other custodian joins, so a recovery will need all three nodes that remain.
+waiver='--allow no_spare_node'
 sed -i 's#"set": {#& "retired": ["keys.birch.example"],#' "$desk/deployment.json"
 send_card_and_start
 recover_with_the_custodian

@@ -31,7 +31,7 @@ on() { nsenter -t "${init[$1]}" -m -p -n -i -u -C -w env -i -C /root HOME=/root 
 host_of() { case $1 in birch | fir) echo "keys.$1.example" ;; *) echo "$1.acme.example" ;; esac; }
 
 run_block() {
-  on admin bash -euc "$(block install '' "$1")" </dev/null >"$work/said" 2>&1 || { tail -n 30 "$work/said" >&2; return 1; }
+  on admin bash -euc "$(block install '' "$1" | sed "${2:-}")" </dev/null >"$work/said" 2>&1 || { tail -n 30 "$work/said" >&2; return 1; }
 }
 
 # type_on MACHINE COMMANDS: runs commands at a terminal, where the operator answers their questions.
