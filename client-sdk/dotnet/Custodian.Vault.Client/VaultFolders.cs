@@ -54,14 +54,14 @@ public sealed class VaultFolders
     /// the index is stored, so they may have ended although the call fails.
     /// </summary>
     /// <exception cref="ArgumentException">A folder would move into itself, or a path would become too long. Nothing was done.</exception>
-    public async Task EditAsync(IEnumerable<FolderEdit> edits, CancellationToken cancellation = default)
+    public async Task<FolderReport> EditAsync(IEnumerable<FolderEdit> edits, CancellationToken cancellation = default)
     {
         FolderEdit[] steps = [.. edits];
         for (int round = 0; round < MaxRounds; round++)
         {
-            if (await TryEditAsync(steps, cancellation).ConfigureAwait(false))
+            if (await TryEditAsync(steps, cancellation).ConfigureAwait(false) is { } report)
             {
-                return;
+                return report;
             }
         }
 
@@ -122,39 +122,31 @@ public sealed class VaultFolders
         VaultItem[] newest = [.. state.List()];
         var layout = new FolderLayout(known.Index, newest);
         return newest
-            .Select(item => Describe(item, layout.Places[item.Id]))
+            .Select(item => layout.Places[item.Id].Describe(item))
             .OrderBy(item => item.Folder, StringComparer.CurrentCulture)
             .ThenBy(item => item.Card.Name, StringComparer.CurrentCulture);
     }
 
-    private static VaultItem Describe(VaultItem item, ItemLocation place) =>
-        item with
-        {
-            Card = item.Card with { Name = place.Name },
-            Folder = place.Folder,
-            Trashed = place.Trashed is { } ms ? VaultTime.Of(ms) : null,
-        };
-
-    /// <returns>False if another device was faster.</returns>
-    private async Task<bool> TryEditAsync(FolderEdit[] edits, CancellationToken cancellation)
+    /// <returns>Null if another device was faster.</returns>
+    private async Task<FolderReport?> TryEditAsync(FolderEdit[] edits, CancellationToken cancellation)
     {
         KnownIndex known = await CatchUpAsync(cancellation).ConfigureAwait(false);
         (DeviceState state, long nowMs) = (_session.State, _session.NowMs);
         var layout = new FolderLayout(known.Index, state.List());
         HashSet<AttributeId> kept = [.. layout.Places.Values.Where(place => place.IsKept).Select(place => place.Id)];
-        Array.ForEach(edits, edit => edit.Apply(layout, nowMs));
+        FolderReport report = layout.Apply(edits, state.List(), nowMs);
         FolderIndex index = layout.ToIndex(state.Index.Counter);
         if (
             known.State == FoldersState.Ready
             && index.ToJson().AsSpan().SequenceEqual((known.Index with { Counter = index.Counter }).ToJson())
         )
         {
-            return true;
+            return report;
         }
 
         // A crash after this leaves an item without grants in its folder. The other order would leave a readable one in the trash.
         await EndGrantsAsync([.. index.Trash.Select(thrown => thrown.Id).Where(kept.Contains)], cancellation).ConfigureAwait(false);
-        return await TryWriteAsync(index, known.Hash, cancellation).ConfigureAwait(false);
+        return await TryWriteAsync(index, known.Hash, cancellation).ConfigureAwait(false) ? report : null;
     }
 
     /// <summary>An entry names the newest card or version, so an edit needs the newest Changes too.</summary>

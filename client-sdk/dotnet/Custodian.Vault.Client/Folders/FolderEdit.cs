@@ -3,7 +3,7 @@ using Custodian.Vault.Folders;
 namespace Custodian.Vault;
 
 /// <summary>
-/// One step for <see cref="VaultFolders.EditAsync"/>. It skips an item or a folder that is gone. A path such as
+/// One step for <see cref="VaultFolders.EditAsync"/>. It skips an item or a folder that is gone, and the report says so. A path such as
 /// <c>Taxes/2026</c> has 1 to 20 names and at most 1000 characters; a wrong one causes an <see cref="ArgumentException"/>.
 /// </summary>
 public sealed class FolderEdit
@@ -64,5 +64,15 @@ public sealed class FolderEdit
     {
         AttributeId[] ids = [.. items];
         return new((layout, _) => layout.Restore(ids));
+    }
+
+    /// <summary>
+    /// Gives an item a number if its name is taken in its folder. It applies to these items, and to those that the edits before it have
+    /// changed.
+    /// </summary>
+    public static FolderEdit MakeUnique(IEnumerable<AttributeId> items)
+    {
+        AttributeId[] ids = [.. items];
+        return new((layout, _) => layout.MakeUnique(ids));
     }
 }

@@ -25,19 +25,20 @@ internal sealed class ImportFlow(VaultSession session)
         DeviceState state = session.State;
         Step[] steps = Plan(source, state);
         NewVersion[] versions = [.. steps.SelectMany(step => step.Versions)];
-        FolderEdit[] edits = [.. source.Folders.Select(FolderEdit.MakeFolder), .. steps.Select(step => step.Edit)];
+        HashSet<AttributeId> atTop = [.. _folders.List().Where(item => item.Folder is "").Select(item => item.Id)];
+        FolderEdit numbering = FolderEdit.MakeUnique(
+            steps.Where(step => step.Versions.Length > 0 || atTop.Contains(step.Id)).Select(step => step.Id)
+        );
+        FolderEdit[] edits = [.. source.Folders.Select(FolderEdit.MakeFolder), .. steps.Select(step => step.Edit), numbering];
         await CheckAsync(versions, edits, cancellation).ConfigureAwait(false);
 
         // A crash between the two steps leaves items at the top. The next import files them, but puts none into the trash.
         await new ImportUpload(session, state).StoreAsync(versions, progress, cancellation).ConfigureAwait(false);
-        bool isFiled = _folders.State is FoldersState.Ready or FoldersState.Damaged;
-        if (isFiled)
-        {
-            await _folders.EditAsync(edits, cancellation).ConfigureAwait(false);
-        }
+        bool canFile = _folders.State is FoldersState.Ready or FoldersState.Damaged;
+        FolderReport? filing = canFile ? await _folders.EditAsync(edits, cancellation).ConfigureAwait(false) : null;
 
         int stored = steps.Count(step => step.Versions.Length > 0);
-        return new VaultImport(stored, steps.Length - stored, source.Skipped, isFiled);
+        return new VaultImport(stored, steps.Length - stored, source.Skipped, filing);
     }
 
     private static Step StepOf(FoundItem item, ImportRule rule, DeviceState state)
@@ -46,6 +47,7 @@ internal sealed class ImportFlow(VaultSession session)
         (AttributeId id, uint newest) = into is null ? (AttributeId.Draw(), 0) : (into.Id, state.NewestVersion(into.Id));
         ListedItem listed = item.Newest;
         return new Step(
+            id,
             [.. item.Versions[known..].Select((version, at) => new NewVersion(id, newest + 1 + (uint)at, version.Card, version.File))],
             new FolderEdit((layout, _) => layout.Adopt(id, listed.Folder, listed.Renamed, into is null ? listed.Trashed : null)),
             listed.Trashed is not null
@@ -98,8 +100,9 @@ internal sealed class ImportFlow(VaultSession session)
     }
 
     /// <summary>What the import does for one item of the list.</summary>
+    /// <param name="Id">The item of the account.</param>
     /// <param name="Versions">Those that the account lacks, the oldest first.</param>
     /// <param name="Edit">Gives it its place.</param>
     /// <param name="IsTrashed">Whether the export has it in the trash.</param>
-    private sealed record Step(NewVersion[] Versions, FolderEdit Edit, bool IsTrashed);
+    private sealed record Step(AttributeId Id, NewVersion[] Versions, FolderEdit Edit, bool IsTrashed);
 }

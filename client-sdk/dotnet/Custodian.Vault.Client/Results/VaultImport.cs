@@ -3,8 +3,8 @@ namespace Custodian.Vault;
 /// <summary>The result of <see cref="VaultClient.ImportAsync"/>.</summary>
 public sealed class VaultImport
 {
-    internal VaultImport(int stored, int known, IReadOnlyList<SkippedImport> skipped, bool isFiled) =>
-        (Stored, Known, Skipped, IsFiled) = (stored, known, skipped, isFiled);
+    internal VaultImport(int stored, int known, IReadOnlyList<SkippedImport> skipped, FolderReport? filing) =>
+        (Stored, Known, Skipped, IsFiled, Numbered) = (stored, known, skipped, filing is not null, filing?.Numbered ?? []);
 
     /// <summary>How many items are new, or have got new versions.</summary>
     public int Stored { get; }
@@ -17,6 +17,9 @@ public sealed class VaultImport
 
     /// <summary>False if the index cannot be edited. Then everything lies at the top, also what was in the trash.</summary>
     public bool IsFiled { get; }
+
+    /// <summary>The new names of the items that got a number, because their names were taken in their folders.</summary>
+    public IReadOnlyList<string> Numbered { get; }
 }
 
 /// <summary>Something that an import has left out.</summary>

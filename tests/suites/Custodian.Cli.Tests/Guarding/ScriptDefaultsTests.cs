@@ -279,6 +279,21 @@ public sealed class ScriptDefaultsTests : DeviceWithVaultTests
         AssertSays(ExitCode.Partial, "imported 1 item", await Device.ScriptAsync("", "vault", "import", Device.Folder["export"]));
     }
 
+    [Fact]
+    public async Task Import_OfAnItemWhoseNameIsTaken_GivesItANumberAndSaysSo()
+    {
+        await Device.BeginVaultAsync();
+        await Device.DoAsync("", "vault", "put", "--name", "Born", "--text", "1990-04-17");
+        await Device.DoAsync("", "vault", "export", Device.Folder["export"]);
+        await Device.DoAsync("", "vault", "remove", "Born", "--yes");
+        await Device.DoAsync("", "vault", "put", "--name", "born", "--text", "in York");
+
+        AssertSays(ExitCode.Done, "is now Born (2)", await Device.ScriptAsync("", "vault", "import", Device.Folder["export"]));
+
+        AssertSays(ExitCode.Done, "in York", await Device.ScriptAsync("", "vault", "get", "born"));
+        AssertSays(ExitCode.Done, "1990-04-17", await Device.ScriptAsync("", "vault", "get", "Born (2)"));
+    }
+
     [Theory]
     [InlineData("my new key.pem")]
     [InlineData("Anna's $HOME `id` \"key\" *;.pem")]

@@ -61,14 +61,20 @@ public sealed class FolderScenarioTests
     public void Edits_EachScenario_GiveTheirIndex() => Assert.All(Rows("edits"), row =>
         {
             FolderLayout layout = LayoutOf(row);
+            FolderReport? report = null;
             Exception? refusal = Record.Exception(() =>
-                row["edits"]!.AsArray().ToList().ForEach(edit => EditOf(edit!).Apply(layout, (long)Scenarios["now"]!))
+                report = layout.Apply([.. row["edits"]!.AsArray().Select(edit => EditOf(edit!))], ItemsOf(row), (long)Scenarios["now"]!)
             );
 
             Assert.Equal((string?)row["refused"], refusal is null ? null : Assert.IsType<ArgumentException>(refusal).ParamName);
             if (refusal is null)
             {
                 AssertSame(row["expect"], JsonOf(layout.ToIndex(Counter)));
+            }
+
+            if (row["report"] is { } expected)
+            {
+                AssertSame(expected, JsonOf(report!));
             }
         });
 
@@ -111,6 +117,35 @@ public sealed class FolderScenarioTests
 
     private static JsonNode? JsonOf(FolderIndex index) => JsonNode.Parse(index.ToJson());
 
+    private static JsonNode? JsonOf(FolderReport report)
+    {
+        return System.Text.Json.JsonSerializer.SerializeToNode(
+            new
+            {
+                changes = report.Changes.Select(change => new
+                {
+                    id = $"{change.After.Id}",
+                    version = change.After.Version,
+                    before = PlaceOf(change.Before),
+                    after = PlaceOf(change.After),
+                }),
+                numbered = report.Numbered,
+                madeFolders = report.MadeFolders,
+                removedFolders = report.RemovedFolders,
+                skippedItems = report.SkippedItems.Select(id => $"{id}"),
+                skippedFolders = report.SkippedFolders,
+            }
+        );
+
+        static object PlaceOf(VaultItem item) =>
+            new
+            {
+                name = item.Card.Name,
+                folder = item.Folder,
+                isTrashed = item.Trashed is not null,
+            };
+    }
+
     private static AttributeId IdOf(JsonNode? text) =>
         AttributeId.TryParse((string?)text, out AttributeId id) ? id : throw new FormatException();
 
@@ -141,6 +176,7 @@ public sealed class FolderScenarioTests
             "trash" => FolderEdit.Trash(items),
             "trashFolder" => FolderEdit.TrashFolder(path),
             "restore" => FolderEdit.Restore(items),
+            "makeUnique" => FolderEdit.MakeUnique(items),
             var kind => throw new NotSupportedException(kind),
         };
     }

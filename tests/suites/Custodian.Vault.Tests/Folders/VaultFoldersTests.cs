@@ -22,6 +22,23 @@ public sealed class VaultFoldersTests : VaultUserTests
     }
 
     [Fact]
+    public async Task Edit_OfWhatAnotherDeviceHasChanged_ReportsWhatItDidAndSkipped()
+    {
+        VaultItem[] items = [await People.PutAsync(_anna, "Lease", "1"), await People.PutAsync(_anna, "Letter", "2")];
+        VaultFolders here = await VaultFolders.OpenAsync(_anna);
+        await here.EditAsync([FolderEdit.Move(items.Select(item => item.Id), "Doctor"), FolderEdit.MakeFolder("Old")]);
+        VaultFolders other = await VaultFolders.OpenAsync(_anna);
+        await other.EditAsync([FolderEdit.Move([items[0].Id], ""), FolderEdit.MoveFolder("Old", "New")]);
+
+        FolderReport report = await here.EditAsync([FolderEdit.TrashFolder("Doctor"), FolderEdit.MoveFolder("Old", "Older")]);
+
+        ItemChange change = Assert.Single(report.Changes);
+        Assert.Equal(("Letter", false, true), (change.After.Card.Name, change.Before.Trashed.HasValue, change.After.Trashed.HasValue));
+        Assert.Equal(["Doctor"], report.RemovedFolders);
+        Assert.Equal(["Old"], report.SkippedFolders);
+    }
+
+    [Fact]
     public async Task Example_InThePage_MovesAndRenames()
     {
         string example = Excerpt.Of("tests/suites/Custodian.Vault.Tests/Folders/VaultFoldersTests.cs", "folders");

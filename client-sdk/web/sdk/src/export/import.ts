@@ -37,6 +37,8 @@ export interface ImportSummary {
   readonly bytes: number;
   /** The export's folders that the account lacks. */
   readonly folders: number;
+  /** After `store`: the new names of the items that got a number, because their names were taken in their folders. */
+  readonly numbered: readonly string[];
   /** Whether the export has folders, names or a trash, and the vault cannot keep them. Everything then lies at the top. */
   readonly losesFolders: boolean;
   readonly skipped: readonly SkippedFile[];
@@ -64,6 +66,7 @@ export class VaultImport {
   readonly #folders: VaultFolders;
   readonly #contents: Contents;
   readonly #checked = new Set<ImportFile>();
+  readonly #numbered: string[] = [];
   #tasks: readonly Task[] = [];
   #newFolders: readonly string[] = [];
   #toFile: readonly Task[] = [];
@@ -99,6 +102,7 @@ export class VaultImport {
       versions: versions.length,
       bytes: versions.reduce((sum, { card }) => sum + card.size, 0),
       folders: this.#newFolders.length,
+      numbered: [...this.#numbered],
       losesFolders: isFiled && !this.#keepsFolders,
       skipped,
     };
@@ -114,7 +118,10 @@ export class VaultImport {
     const total = versions.reduce((sum, { card }) => sum + ciphertextSize(card.size), 0);
     const byLastVersion = new Map(this.#tasks.map((task) => [task.versions.at(-1), task]));
     let done = 0;
-    await this.#file(this.#toFile, this.#newFolders);
+    await this.#file(
+      this.#tasks.filter((task) => task.versions.length === 0),
+      this.#newFolders,
+    );
     for (const batch of batchesOf(versions)) {
       await storeBatch(this.#vault.session, batch, known, (bytes) => progress?.((done += bytes) / total), signal);
       // A crash here leaves the batch at the top. The next import files it.
@@ -139,7 +146,7 @@ export class VaultImport {
     this.#tasks = this.#plan();
     const held = new Set(this.#folders.listFolders().map(foldOf));
     this.#newFolders = this.#contents.folders.filter((path) => this.#keepsFolders && !held.has(foldOf(path)));
-    this.#toFile = this.#unfiled(this.#tasks.filter((task) => task.versions.length === 0));
+    this.#toFile = this.#unfiled(this.#tasks).filter((task) => task.versions.length === 0 && editsOf(task).length > 0);
     const versions = this.#tasks.flatMap((task) => task.versions);
     this.#requireRoom(versions);
     const unchecked = versions.map(({ file }) => file).filter((file) => !this.#checked.has(file));
@@ -185,16 +192,19 @@ export class VaultImport {
   }
 
   async #file(tasks: readonly Task[], folders: readonly string[] = []): Promise<void> {
-    const edits = [...folders.map((path): FolderEdit => ({ kind: "makeFolder", path })), ...this.#unfiled(tasks).flatMap(editsOf)];
-    if (edits.length > 0) {
-      await this.#folders.edit(edits);
+    const unfiled = this.#unfiled(tasks);
+    const edits = [...folders.map((path): FolderEdit => ({ kind: "makeFolder", path })), ...unfiled.flatMap(editsOf)];
+    // A new version can give an item another name, wherever it lies.
+    const items = [...unfiled, ...tasks.filter(({ versions }) => versions.length > 0)].map(({ id }) => id);
+    if (this.#keepsFolders && edits.length + items.length > 0) {
+      this.#numbered.push(...(await this.#folders.edit([...edits, { kind: "makeUnique", items }])).numbered);
     }
   }
 
-  /** The tasks that need an edit of the folders. An item that the owner has filed, renamed or trashed stays as it is. */
+  /** The tasks whose items may be filed. An item that the owner has filed, renamed or trashed stays as it is. */
   #unfiled(tasks: readonly Task[]): Task[] {
     const atTop = new Set(this.#folders.list().flatMap(({ id, folder, name, card }) => (folder === "" && name === card.name ? id : [])));
-    return tasks.filter((task) => this.#keepsFolders && atTop.has(task.id) && editsOf(task).length > 0);
+    return tasks.filter((task) => this.#keepsFolders && atTop.has(task.id));
   }
 }
 

@@ -1,11 +1,17 @@
 /** The edits of an index (folders.md, section 3). */
 import { FieldError, read } from "../base/json.js";
 import { CardText } from "../vault/formats/item.js";
+import { Id } from "../vault/formats/forms.js";
 import type { AttributeId } from "../vault/results.js";
-import { isKept, type FolderLayout, type ItemLocation } from "./layout.js";
+import { type Expectation, isKept, type FolderLayout, type ItemLocation } from "./layout.js";
+import { FreeNames } from "./names.js";
 import { foldOf, isWithin, join, requirePath } from "./paths.js";
+import type { FolderReport, ItemPlace } from "./results.js";
 
-/** One step of the owner. It passes over an item or a folder that is gone, because another device may have been faster. */
+/** How long an upload can wait on a device, and still find its folder. */
+const EXPECTED_MS = 30 * 24 * 3600 * 1000;
+
+/** One step of the owner. It skips an item or a folder that is gone, because another device may have been faster. The report says so. */
 export type FolderEdit =
   /** Also makes the folders above it. */
   | { readonly kind: "makeFolder"; readonly path: string }
@@ -19,31 +25,60 @@ export type FolderEdit =
   /** Deletes a folder and those below it. Their items go into the trash, and their grants end. */
   | { readonly kind: "trashFolder"; readonly path: string }
   /** Takes items out of the trash, into the folders where they lay. */
-  | { readonly kind: "restore"; readonly items: readonly AttributeId[] };
+  | { readonly kind: "restore"; readonly items: readonly AttributeId[] }
+  /** Gives an item a number if its name is taken in its folder. It applies to `items`, and to those that the edits before it have changed. */
+  | { readonly kind: "makeUnique"; readonly items?: readonly AttributeId[] }
+  /**
+   * Files items that are not stored yet, by their ids from `newId`. If they are stored within 30 days, they arrive in that folder, also
+   * after it has moved. An item that is expected already keeps its folder. An empty `to` ends the expectation.
+   */
+  | { readonly kind: "expect"; readonly items: readonly AttributeId[]; readonly to: string };
 
 /**
  * @param now The vault's time, in Unix ms.
  * @throws {FieldError}
  */
-export function applyEdits(layout: FolderLayout, edits: readonly FolderEdit[], now: number): FolderLayout {
+export function applyEdits(
+  layout: FolderLayout,
+  edits: readonly FolderEdit[],
+  now: number,
+): { layout: FolderLayout; report: FolderReport } {
   const draft = new Draft(layout, now);
   edits.forEach((edit) => draft.apply(edit));
-  return { folders: draft.folders, places: draft.places };
+  const { folders, places, expected, numbered, skippedItems, skippedFolders } = draft;
+  const changes = draft
+    .changed()
+    .map(([before, after]) => ({ id: after.id, version: after.version, before: placeOf(before), after: placeOf(after) }));
+  const madeFolders = [...folders].filter((path) => !layout.folders.has(path)).sort();
+  const removedFolders = [...layout.folders].filter((path) => !folders.has(path)).sort();
+  return {
+    layout: { folders, places, expected },
+    report: { changes, numbered, madeFolders, removedFolders, skippedItems, skippedFolders },
+  };
+}
+
+function placeOf(location: ItemLocation): ItemPlace {
+  return { name: location.name, folder: location.folder, isTrashed: !isKept(location) };
 }
 
 /** A copy of a layout that the edits change in place. */
 class Draft {
   readonly folders: Set<string>;
   readonly places: Map<string, ItemLocation>;
+  readonly expected: Map<string, Expectation>;
+  readonly numbered: string[] = [];
+  readonly skippedItems: AttributeId[] = [];
+  readonly skippedFolders: string[] = [];
   /** The folders by their folded paths. */
   readonly #spellings: Map<string, string>;
 
   constructor(
-    layout: FolderLayout,
+    private readonly layout: FolderLayout,
     private readonly now: number,
   ) {
     this.folders = new Set(layout.folders);
     this.places = new Map(layout.places);
+    this.expected = new Map([...layout.expected].filter(([, { until }]) => until > now));
     this.#spellings = new Map([...layout.folders].map((path) => [foldOf(path), path]));
   }
 
@@ -54,34 +89,86 @@ class Draft {
         break;
       case "move": {
         const folder = edit.to === "" ? "" : this.#make(requirePath(edit.to, "to"), "to");
-        this.#change(this.#placesOf(edit.items).filter(isKept), () => ({ folder }));
+        this.#change(this.#placesOf(edit.items, isKept), () => ({ folder }));
         break;
       }
       case "rename": {
         const name = read(CardText, edit.name, "name");
-        this.#change(this.#placesOf([edit.item]), () => ({ name }));
+        this.#change(
+          this.#placesOf([edit.item], () => true),
+          () => ({ name }),
+        );
         break;
       }
       case "moveFolder":
         this.#moveFolder(this.#spell(requirePath(edit.path, "path")), requirePath(edit.to, "to"));
         break;
       case "trash":
-        this.#trash(this.#placesOf(edit.items), edit.from && this.#spell(requirePath(edit.from, "from")));
+        this.#trash(this.#placesOf(edit.items, isKept), edit.from && this.#spell(requirePath(edit.from, "from")));
         break;
-      case "trashFolder": {
-        const path = this.#spell(requirePath(edit.path, "path"));
-        this.#takeOut(path);
-        this.#trash(this.#placesWithin(path));
+      case "trashFolder":
+        this.#trashFolder(this.#spell(requirePath(edit.path, "path")));
         break;
-      }
       case "restore": {
-        const trashed = this.#placesOf(edit.items).filter((place) => !isKept(place));
+        const trashed = this.#placesOf(edit.items, (place) => !isKept(place));
         this.#change(trashed, ({ folder }) => ({ folder: folder && this.#make(folder, "items"), trashed: undefined }));
         break;
       }
+      case "makeUnique":
+        this.#makeUnique(new Set([...(edit.items ?? []), ...this.changed().map(([{ id }]) => id)]));
+        break;
+      case "expect":
+        this.#expect(
+          edit.items.map((id) => read(Id, id, "items")),
+          edit.to,
+        );
+        break;
       default:
         throw new FieldError("kind", "one of the edits of folders");
     }
+  }
+
+  /** The items that the edits so far have changed, as they were and as they are. */
+  changed(): [before: ItemLocation, after: ItemLocation][] {
+    return [...this.layout.places.values()].flatMap((before) => {
+      const after = this.places.get(before.id) ?? before;
+      const isSame = after.name === before.name && after.folder === before.folder && isKept(after) === isKept(before);
+      return isSame ? [] : [[before, after]];
+    });
+  }
+
+  /** The other items keep their names, and so does the first newcomer with a name that none of them has. */
+  #makeUnique(newcomers: ReadonlySet<string>): void {
+    const named = [...this.places.values()].filter((place) => isKept(place) && place.name !== "");
+    const free = new FreeNames(named);
+    const used = new Set(named.filter(({ id }) => !newcomers.has(id)).map(FreeNames.keyOf));
+    for (const place of named.filter(({ id }) => newcomers.has(id))) {
+      if (used.has(FreeNames.keyOf(place))) {
+        const name = free.take(place.name, place.folder);
+        this.#change([place], () => ({ name }));
+        this.numbered.push(name);
+      }
+      used.add(FreeNames.keyOf(place));
+    }
+  }
+
+  #expect(ids: readonly AttributeId[], to: string): void {
+    const fresh = ids.filter((id) => !this.places.has(id) && !this.expected.has(id));
+    if (to === "") {
+      ids.forEach((id) => this.expected.delete(id));
+    } else if (fresh.length > 0) {
+      const folder = this.#make(requirePath(to, "to"), "to");
+      fresh.forEach((id) => this.expected.set(id, { folder, until: this.now + EXPECTED_MS }));
+    }
+  }
+
+  #trashFolder(path: string): void {
+    if (!this.folders.has(path)) {
+      this.skippedFolders.push(path);
+    }
+    this.#takeOut(path);
+    this.#trash(this.#placesWithin(path));
+    this.expected.forEach(({ folder }, id) => isWithin(folder, path) && this.expected.delete(id));
   }
 
   #trash(places: readonly ItemLocation[], from?: string): void {
@@ -94,11 +181,13 @@ class Draft {
       throw new FieldError("to", "a path outside the folder that moves");
     }
     if (!this.folders.has(path)) {
+      this.skippedFolders.push(path);
       return;
     }
     const moved = (below: string): string => requirePath(to + below.slice(path.length), "to");
     const paths = new Map(this.#takeOut(path).map((below) => [below, this.#make(moved(below), "to")]));
     this.#change(this.#placesWithin(path), ({ folder }) => ({ folder: paths.get(folder) ?? moved(folder) }));
+    this.expected.forEach(({ folder, until }, id) => this.expected.set(id, { folder: paths.get(folder) ?? folder, until }));
   }
 
   /** Removes a folder and those below it, and gives their paths. */
@@ -129,8 +218,16 @@ class Draft {
     return this.folders.has(path) ? path : (this.#spellings.get(foldOf(path)) ?? path);
   }
 
-  #placesOf(ids: readonly AttributeId[]): ItemLocation[] {
-    return ids.flatMap((id) => this.places.get(id) ?? []);
+  /** Notes the other ids as skipped. */
+  #placesOf(ids: readonly AttributeId[], isFit: (place: ItemLocation) => boolean): ItemLocation[] {
+    return ids.flatMap((id) => {
+      const place = this.places.get(id);
+      if (place && isFit(place)) {
+        return place;
+      }
+      this.skippedItems.push(id);
+      return [];
+    });
   }
 
   #placesWithin(path: string): ItemLocation[] {

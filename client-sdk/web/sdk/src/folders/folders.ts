@@ -9,11 +9,11 @@ import { newestItems } from "../vault/flows/listing.js";
 import { remove } from "../vault/flows/storing.js";
 import { type Hash, hashOf, moment } from "../vault/formats/forms.js";
 import { withOwn } from "../vault/formats/keyring.js";
-import type { VaultItem } from "../vault/results.js";
+import type { AttributeId, VaultItem } from "../vault/results.js";
 import { applyEdits, type FolderEdit } from "./edits.js";
 import { type Index, indexes, LONGEST_INDEX, NO_INDEX, openIndex, updates } from "./format.js";
 import { indexOf, type FolderLayout, layoutOf } from "./layout.js";
-import type { FiledItem, FoldersState, TrashedItem } from "./results.js";
+import type { FiledItem, FolderReport, FoldersState, TrashedItem } from "./results.js";
 
 const MOST_ROUNDS = 20;
 
@@ -85,13 +85,20 @@ export class VaultFolders {
     return this.#filed().flatMap(([item, trashed]) => (trashed === undefined ? [] : [{ ...item, trashed: moment(trashed) }]));
   }
 
+  /** The folder into which an item that is not stored yet will arrive, after the edit `expect`. */
+  expectedIn(id: AttributeId): string | undefined {
+    return this.#view().layout.expected.get(id)?.folder;
+  }
+
   /**
    * Applies edits in their order, and stores all or none. Each call sends the whole index, so pass many edits at once. Grants end before
    * the index is stored, so they may have ended although the call fails.
+   * @param check Gets the report before anything is stored, and throws to stop the call. The lists then show the newest state, without the
+   * edits. It runs again if another device was faster.
    * @throws {FieldError} A path or a name is not allowed. Nothing was done.
    */
-  async edit(edits: readonly FolderEdit[]): Promise<void> {
-    return this.#inTurn(() => this.#edit(edits));
+  async edit(edits: readonly FolderEdit[], check?: (report: FolderReport) => void): Promise<FolderReport> {
+    return this.#inTurn(() => this.#edit(edits, check));
   }
 
   /**
@@ -113,19 +120,20 @@ export class VaultFolders {
     });
   }
 
-  async #edit(edits: readonly FolderEdit[]): Promise<void> {
+  async #edit(edits: readonly FolderEdit[], check?: (report: FolderReport) => void): Promise<FolderReport> {
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const session = await this.#catchUp();
       const [before, { counter }] = [this.#view().layout, session.state];
-      const after = applyEdits(before, edits, session.calls.now);
+      const { layout: after, report } = applyEdits(before, edits, session.calls.now);
+      check?.(report);
       const index = indexOf(after, counter);
       if (this.state === "ready" && JSON.stringify(index) === JSON.stringify({ ...this.#known.index, counter })) {
-        return;
+        return report;
       }
       // A crash after this leaves an item without grants in its folder. The other order would leave a readable one in the trash.
       await endGrants(session, new Set(index.trash.map(({ id }) => id).filter((id) => before.places.get(id)?.trashed === undefined)));
       if (await this.#write(session, index)) {
-        return;
+        return report;
       }
     }
     throw new VaultError("contended", `other devices changed the folders ${MOST_ROUNDS} times in a row; try again`);

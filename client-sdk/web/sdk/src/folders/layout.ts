@@ -19,11 +19,19 @@ export interface ItemLocation extends NewestVersion {
   readonly trashed?: number;
 }
 
+export interface Expectation {
+  readonly folder: string;
+  /** When an edit may drop it, in Unix ms. */
+  readonly until: number;
+}
+
 export interface FolderLayout {
   /** With the folders above each. */
   readonly folders: ReadonlySet<string>;
   /** One for each item, by its id. */
   readonly places: ReadonlyMap<string, ItemLocation>;
+  /** The items that are on their way into a folder, by their ids. */
+  readonly expected: ReadonlyMap<string, Expectation>;
 }
 
 export function layoutOf(index: Index, newest: readonly NewestVersion[]): FolderLayout {
@@ -44,12 +52,19 @@ export function layoutOf(index: Index, newest: readonly NewestVersion[]): Folder
     return { id, version, card, name, folder, trashed: isStillInTrash ? trashEntry.time : undefined };
   });
   const paths = new Set([...listed.map(({ path }) => path), ...places.filter(isKept).map(({ folder }) => folder)]);
-  return { folders: new Set([...paths].flatMap(withParents)), places: new Map(places.map((place) => [place.id, place])) };
+  const held = new Map(places.map((place) => [place.id, place]));
+  const expected = [...names.values()].flatMap(({ id, name, card }) => {
+    const folder = filed.get(id)?.path;
+    return folder && !held.has(id) && card === "" && /^\d{1,15}$/.test(name) ? [[id, { folder, until: Number(name) }] as const] : [];
+  });
+  return { folders: new Set([...paths].flatMap(withParents)), places: held, expected: new Map(expected) };
 }
 
 /** The index of a layout. It has no entry that means nothing, and its lists are sorted, so equal layouts give equal texts. */
-export function indexOf({ folders, places }: FolderLayout, counter: number): Index {
-  const all = [...places.values()].sort((one, other) => (one.id < other.id ? -1 : 1));
+export function indexOf({ folders, places, expected }: FolderLayout, counter: number): Index {
+  // Released clients refuse a new field. So the time of an expectation is written as a name, which is valid for no card that can be read.
+  const coming = [...expected].map(([id, { folder, until }]): ItemLocation => ({ id, version: 0, card: "", name: String(until), folder }));
+  const all = [...places.values(), ...coming].sort((one, other) => (one.id < other.id ? -1 : 1));
   const items = new Map([...folders].sort().map((path) => [path, new Array<string>()]));
   all.filter(isKept).forEach(({ id, folder }) => items.get(folder)?.push(id));
   return {

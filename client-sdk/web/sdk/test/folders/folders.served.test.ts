@@ -132,3 +132,37 @@ async function storeIndex({ session }: VaultClient, json: string): Promise<void>
   const update = await updates.sign({ v: 1, ...session.account, index: hashOf(index) }, keyring.signing);
   await session.calls.unary(Vault.method.putIndex, { update, index });
 }
+
+test("Edit_WhoseCheckThrowsAfterAnotherDeviceWasFaster_StoresNothing", async () => {
+  const { vault, line, otherDevice } = await opened();
+  const [mine, theirs] = [await VaultFolders.open(vault), await VaultFolders.open(await otherDevice())];
+  await mine.edit([{ kind: "makeFolder", path: "Medical" }]);
+  line.on([VAULT], "PutIndex", async (_, send) => {
+    line.repair();
+    await theirs.edit([{ kind: "moveFolder", path: "Medical", to: "Doctor" }]);
+    return send();
+  });
+  const made: (readonly string[])[] = [];
+
+  const edit = mine.edit([{ kind: "makeFolder", path: "Medical/2026" }], ({ madeFolders }) => {
+    made.push(madeFolders);
+    expect(madeFolders).not.toContain("Medical");
+  });
+
+  await expect(edit).rejects.toThrow("Medical");
+  await theirs.refresh();
+  expect([made, theirs.listFolders()]).toEqual([[["Medical/2026"], ["Medical", "Medical/2026"]], ["Doctor"]]);
+});
+
+test("PutBatch_OfExpectedItems_StoresThemInTheirFolderAndNeverTwice", async () => {
+  const { vault } = await opened();
+  const folders = await VaultFolders.open(vault);
+  const items = ["a", "b"].map((name) => ({ id: vault.newId(), data: name, card: { name } }));
+  await folders.edit([{ kind: "expect", items: items.map(({ id }) => id), to: "Scans" }]);
+
+  await vault.putBatch(items);
+  const again = [...(await vault.putBatch(items)), ...(await vault.putBatch(items.slice(1)))];
+
+  expect(again).toMatchObject(Array(3).fill({ error: { failure: "outdated" } }));
+  expect([pathsIn(folders).sort(), vault.listOldVersions()]).toEqual([["Scans/a", "Scans/b"], []]);
+});

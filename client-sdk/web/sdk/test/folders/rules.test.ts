@@ -3,6 +3,7 @@ import { bytesOf } from "../../src/base/bytes.js";
 import { applyEdits, type FolderEdit } from "../../src/folders/edits.js";
 import { NO_INDEX, parseIndex } from "../../src/folders/format.js";
 import { indexOf, layoutOf } from "../../src/folders/layout.js";
+import { FreeNames } from "../../src/folders/names.js";
 import { folderPathFrom, foldOf, isFolderPath } from "../../src/folders/paths.js";
 import { FieldError } from "../../src/entries/vault.js";
 import { Draws } from "../harness/draws.js";
@@ -45,13 +46,37 @@ test.each<any>(views)("Layout_SharedScenario_GivesItsView: $name", (scenario) =>
 });
 
 test.each<any>(edits)("Edits_SharedScenario_GiveTheirIndex: $name", (scenario) => {
-  const edit = () => indexOf(applyEdits(layoutOf(scenario.index, attributes), scenario.edits, now), 7);
+  const edit = () => applyEdits(layoutOf(scenario.index, scenario.attributes ?? attributes), scenario.edits, now);
 
   if (scenario.refused) {
     expect(edit).toThrow(expect.objectContaining({ name: "FieldError", field: scenario.refused }));
   } else {
-    expect(edit()).toEqual(scenario.expect);
+    expect(indexOf(edit().layout, 7)).toEqual(scenario.expect);
+    expect(edit().report).toEqual(scenario.report ?? expect.anything());
   }
+});
+
+test("Name_TakenInAnyCase_GetsTheNextNumber", () => {
+  const long = `${"x".repeat(979)}😀${"x".repeat(19)}`;
+  const names = new FreeNames(["Scan.PDF", ".env", "Bu\u0308ro", long].map((name) => ({ name, folder: "" })));
+
+  const taken = ["scan.pdf", "scan.pdf", ".env", "Büro", long].map((name) => names.take(name));
+
+  expect(taken).toEqual(["scan (2).pdf", "scan (3).pdf", ".env (2)", "Büro (2)", `${"x".repeat(979)} (2)`]);
+});
+
+test("Expect_AnItemThatIsStoredAfterItsFolderHasMoved_ArrivesThereUnderItsOwnName", () => {
+  const id = "XXXXXXXXXXXXXXXXXXXXXA";
+  const edited = (index: typeof NO_INDEX, ...edits: FolderEdit[]) => indexOf(applyEdits(layoutOf(index, []), edits, now).layout, 7);
+  const expecting = edited(NO_INDEX, { kind: "expect", items: [id], to: "x/y" });
+
+  // Expecting it again does not bring the former folder back.
+  const moved = edited(expecting, { kind: "moveFolder", path: "x", to: "z" }, { kind: "expect", items: [id], to: "x/y" });
+
+  const { folders, places } = layoutOf(moved, [{ id, version: 1, card: "scan" }]);
+  expect([[...folders], places.get(id)]).toMatchObject([["z", "z/y"], { name: "scan", folder: "z/y" }]);
+  expect(parseIndex(bytesOf(JSON.stringify(moved)))).toEqual(moved);
+  expect(edited(moved, { kind: "expect", items: [id], to: "" }).names).toEqual([]);
 });
 
 test("Edits_InRandomOrder_LeaveAnIndexThatReadsBackTheSame", () => {
@@ -62,7 +87,7 @@ test("Edits_InRandomOrder_LeaveAnIndexThatReadsBackTheSame", () => {
     const item = draws.pick<any>(attributes).id;
     const kind = draws.pick(["makeFolder", "move", "rename", "moveFolder", "trash", "trashFolder", "restore"]);
     try {
-      layout = applyEdits(layout, [{ kind, item, items: [item], name: path(), path: path(), to: path() } as FolderEdit], round);
+      layout = applyEdits(layout, [{ kind, item, items: [item], name: path(), path: path(), to: path() } as FolderEdit], round).layout;
     } catch (thrown) {
       expect(thrown).toEqual(new FieldError("to", "a path outside the folder that moves"));
     }

@@ -12,8 +12,8 @@ internal static class VaultImportCommand
         and leaves out what your vault has already. So if it is interrupted, run it again. Contacts and permissions are not imported.
 
         It skips a file that was added to the export, or whose size has changed, and then exits with 11. With --json, the result has the
-        numbers stored and known, and skipped, with name and why for each. A damaged or unsafe export fails with export_refused, and nothing
-        is stored.
+        numbers stored and known; skipped, with name and why for each; and numbered, the new names of items whose names were taken. A damaged
+        or unsafe export fails with export_refused, and nothing is stored.
         """;
 
     private const int MostWarnings = 20;
@@ -31,6 +31,7 @@ internal static class VaultImportCommand
                 {
                     ["stored"] = done.Stored,
                     ["known"] = done.Known,
+                    ["numbered"] = new JsonArray([.. done.Numbered.Select(name => JsonValue.Create(name))]),
                     ["skipped"] = VaultReport.List(done.Skipped, left =>
                         new() { ["name"] = left.Name, ["why"] = NodeReport.Name(left.Reason) }
                     ),
@@ -74,6 +75,14 @@ internal static class VaultImportCommand
         if (done.Skipped.Count > MostWarnings)
         {
             reporter.Warn($"{done.Skipped.Count - MostWarnings} more were not imported", "with --json, the same command names all");
+        }
+
+        foreach (string name in done.Numbered.Take(MostWarnings))
+        {
+            reporter.Warn(
+                $"a name was taken in its folder, so the imported item is now {Wording.Line(name)}",
+                "custody vault rename gives it another"
+            );
         }
 
         if (!done.IsFiled)

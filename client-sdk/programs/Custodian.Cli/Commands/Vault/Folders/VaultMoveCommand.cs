@@ -25,7 +25,11 @@ internal static class VaultMoveCommand
         VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             AttributeId[] ids = [.. call.Parsed.GetRequiredValue(names).Select(name => call.Find(name).Id)];
-            await call.Folders.EditAsync([FolderEdit.Move(ids, ItemNames.Folder(call.Parsed.GetRequiredValue(to)))], cancellation);
+            await FolderEditReport.EditAsync(
+                call,
+                [FolderEdit.Move(ids, ItemNames.Folder(call.Parsed.GetRequiredValue(to)))],
+                cancellation
+            );
             FolderEditReport.Write(call, ids, item => $"is {ItemNames.Where(item)}");
         });
         return command;

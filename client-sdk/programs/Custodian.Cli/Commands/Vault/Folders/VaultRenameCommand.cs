@@ -43,14 +43,14 @@ internal static class VaultRenameCommand
             );
         }
 
-        await call.Folders.EditAsync([FolderEdit.Rename(item.Id, name)], cancellation);
+        await FolderEditReport.EditAsync(call, [FolderEdit.Rename(item.Id, name)], cancellation);
         FolderEditReport.Write(call, [item.Id], _ => $"is the new name of {Wording.Line(item.Card.Name)}");
     }
 
     private static async Task RenameFolderAsync(VaultCommandContext call, string former, string typed, CancellationToken cancellation)
     {
         (string path, string to) = (call.FindFolder(former), ItemNames.Folder(typed));
-        await call.Folders.EditAsync([FolderEdit.MoveFolder(path, to)], cancellation);
+        await FolderEditReport.EditAsync(call, [FolderEdit.MoveFolder(path, to)], cancellation);
         call.Reporter.Result(new JsonObject { ["folder"] = to }, $"the folder {Wording.Line(path)} is now {Wording.Line(to)}\n");
     }
 }

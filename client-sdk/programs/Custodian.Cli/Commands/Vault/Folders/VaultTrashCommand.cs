@@ -51,21 +51,21 @@ internal static class VaultTrashCommand
     private static Task TrashFoldersAsync(VaultCommandContext call, string[] paths, CancellationToken cancellation) =>
         TrashAsync(
             call,
-            [.. paths.Select(FolderEdit.TrashFolder)],
+            // A folder goes before the one above it, which would take it along.
+            [.. paths.Distinct().OrderByDescending(path => path.Length).Select(FolderEdit.TrashFolder)],
             string.Concat(paths.Select(path => $"the folder {Wording.Line(path)} is deleted\n")),
             cancellation
         );
 
     private static async Task TrashAsync(VaultCommandContext call, FolderEdit[] edits, string end, CancellationToken cancellation)
     {
-        AttributeId[] before = [.. call.Folders.ListTrash().Select(item => item.Id)];
         ILookup<AttributeId, string> readers = VaultWithdrawCommand
             .Open(call)
             .ToLookup(share => share.Attribute, share => Wording.Line(share.Reader.Name));
-        await call.Folders.EditAsync(edits, cancellation);
+        FolderReport report = await FolderEditReport.EditAsync(call, edits, cancellation);
         FolderEditReport.Write(
             call,
-            call.Folders.ListTrash().Select(item => item.Id).Except(before),
+            report.Changes.Select(change => change.After.Id),
             item =>
                 "is in the trash"
                 + (readers[item.Id].Any() ? $"; {string.Join(", ", readers[item.Id].Distinct())} can no longer read it" : ""),
@@ -75,7 +75,7 @@ internal static class VaultTrashCommand
 
     private static async Task RestoreAsync(VaultCommandContext call, AttributeId[] ids, CancellationToken cancellation)
     {
-        await call.Folders.EditAsync([FolderEdit.Restore(ids)], cancellation);
+        await FolderEditReport.EditAsync(call, [FolderEdit.Restore(ids)], cancellation);
         FolderEditReport.Write(call, ids, item => $"is {ItemNames.Where(item)} again");
     }
 

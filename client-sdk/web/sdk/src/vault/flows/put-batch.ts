@@ -1,11 +1,12 @@
 /** Stores several new items by one Change. Each of them can fail, or be cancelled, on its own. */
+import { read } from "../../base/json.js";
 import type { Session } from "../account/session.js";
 import { isFailure, VaultError } from "../errors.js";
 import { ItemKey } from "../formats/item.js";
 import { ciphertextSize } from "../formats/content.js";
-import { drawId } from "../formats/forms.js";
+import { drawId, Id } from "../formats/forms.js";
 import type { TransferOptions } from "../options.js";
-import type { PutOutcome, VaultCard } from "../results.js";
+import type { AttributeId, PutOutcome, VaultCard } from "../results.js";
 import { AT_ONCE, BATCH_VERSIONS, inParallel, putAll, sendContent, type SentVersion } from "./batches.js";
 import { describedBy } from "./listing.js";
 import { blobOf, cardOf, put, type VaultData } from "./storing.js";
@@ -28,6 +29,8 @@ const OPEN_MS = 3000;
 export interface NewItem extends TransferOptions {
   readonly data: VaultData;
   readonly card: VaultCard;
+  /** From `newId`. Default: a new one. If the vault has an item with this id, the batch fails as `outdated`. */
+  readonly id?: AttributeId;
 }
 
 interface Task extends NewItem {
@@ -40,13 +43,15 @@ interface Task extends NewItem {
 }
 
 export async function putBatch(session: Session, items: readonly NewItem[]): Promise<PutOutcome[]> {
-  const candidates = items.slice(0, BATCH_VERSIONS).map((item) => ({ ...item, data: blobOf(item.data) }));
+  const candidates = items
+    .slice(0, BATCH_VERSIONS)
+    .map((item) => ({ ...item, data: blobOf(item.data), id: read(Id, item.id ?? drawId(), "id") }));
   const sizes = candidates.map(({ data }) => ciphertextSize(data.size));
   const count = countFitting(sizes, roomOf(session));
   if (count < 2) {
     return Promise.all(candidates.slice(0, 1).map((item) => putAlone(session, item)));
   }
-  const tasks = candidates.slice(0, count).map((item): Task => ({ ...item, attribute: drawId(), key: new ItemKey() }));
+  const tasks = candidates.slice(0, count).map((item): Task => ({ ...item, attribute: item.id, key: new ItemKey() }));
   try {
     const atOnce = Math.min(AT_ONCE, Math.max(1, Math.floor(MOST_UNDER_WAY / Math.max(...sizes.slice(0, count)))));
     const closes = performance.now() + OPEN_MS;
@@ -69,9 +74,8 @@ function roomOf({ told: { state }, isReadOnly }: Session): number {
   return isReadOnly ? 0 : state.quota ? Number(state.quota.accountBytes - state.quota.usedBytes) : Infinity;
 }
 
-async function putAlone(session: Session, { data, card, progress, signal }: NewItem): Promise<PutOutcome> {
-  const id = drawId();
-  return put(session, id, data, card, { progress, signal }).then(
+async function putAlone(session: Session, { id, data, card, progress, signal }: NewItem & { id: AttributeId }): Promise<PutOutcome> {
+  return put(session, id, data, card, { progress, signal, seen: 0 }).then(
     (item) => ({ id, item }),
     (error: unknown) => ({ id, error }),
   );
@@ -100,7 +104,13 @@ async function store(session: Session, tasks: readonly Task[]): Promise<void> {
     return;
   }
   try {
-    await session.change((draft) => putAll(draft, versions));
+    await session.change(async (draft) => {
+      const held = new Set(draft.state.versions.map(({ attribute }) => attribute));
+      if (versions.some(({ attribute }) => held.has(attribute))) {
+        throw new VaultError("outdated", "nothing was stored: the vault has an item with one of these ids");
+      }
+      await putAll(draft, versions);
+    });
     for (const task of ready) {
       task.outcome = { id: task.attribute, item: { id: task.attribute, version: 1, ...describedBy(task.sent?.card) } };
     }
