@@ -1,6 +1,6 @@
 import { VaultError, type VaultFailure } from "@custodian/client/vault";
 import { expect, test } from "vitest";
-import { FreeNames, renamingsOf, tidy } from "../src/engine/items/names.js";
+import { tidy } from "../src/engine/items/names.js";
 import { isAmong } from "../src/engine/items/repeats.js";
 import { dayOf, displayOf, formatOf, MIB } from "../src/parts/items/content.js";
 import { readText } from "../src/parts/items/encodings.js";
@@ -127,17 +127,6 @@ test("Name_TooLongBrokenOrBlank_BecomesOneThatTheVaultTakes", () => {
   expect([" a\r\nb ", "\ud800", `a${"😀".repeat(600)}`].map(tidy)).toEqual(["a b", "?", `a${"😀".repeat(449)}`]);
 });
 
-test("Name_TakenInAnyCase_GetsTheNextNumber", () => {
-  const names = new FreeNames(["Scan.PDF", ".env", "Bu\u0308ro"].map((name) => ({ name, folder: "" })));
-
-  expect(["scan.pdf", "scan.pdf", ".env", "Büro"].map((name) => names.take(name))).toEqual([
-    "scan (2).pdf",
-    "scan (3).pdf",
-    ".env (2)",
-    "Büro (2)",
-  ]);
-});
-
 function item(name: string, file?: string, folder = "", size = 1) {
   return { id: name, name, folder, version: 1, size, changed: new Date(100 - size), card: { name: "former", file, type: "text/plain" } };
 }
@@ -168,19 +157,6 @@ test.each([
   ["Anna’s will", "anna's"],
 ])("Search_TheName_%s_IsFoundBy_%s", (name, typed) => {
   expect(searchIn([item(name), item("other")])(typed).map(({ id }) => id)).toEqual([name]);
-});
-
-test("Arrivals_WhoseNamesLookTaken_GetNumbersAndNoOtherItemDoes", () => {
-  const stayed = [item("a.txt"), item("my will"), item("twin"), item("TWIN"), item("b.txt", "f", "other")];
-  const arrived = ["A.txt", "a (2).txt", "my  wi\u200bll", "b.txt", "B.txt"].map((name) => ({ ...item(name), id: `new ${name}` }));
-
-  const renamings = renamingsOf([...arrived, ...stayed], new Set(arrived.map(({ id }) => id)));
-
-  expect(renamings.map(({ item, name }) => [item, name])).toEqual([
-    ["new A.txt", "A (3).txt"],
-    ["new my  wi\u200bll", "my  wi\u200bll (2)"],
-    ["new B.txt", "B (2).txt"],
-  ]);
 });
 
 test("Order_EachOne_HasFoldersFirstAndCountsNumbersInNames", () => {

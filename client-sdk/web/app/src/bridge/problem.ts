@@ -19,6 +19,7 @@ export type ProblemKind =
   | "cannotUndo"
   | "abandonedKeyFile"
   | "fileUnreadable"
+  | "folderGone"
   | "newVersion"
   | "notLoaded"
   | "portal"

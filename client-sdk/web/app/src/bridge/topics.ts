@@ -65,6 +65,8 @@ export interface TransferList {
   readonly stored: number;
   /** How many files the vault had already, in the same time. */
   readonly skipped: number;
+  /** The names that got a number in the same time, because they were taken. */
+  readonly numbered: readonly string[];
   /** Why all uploads wait. */
   readonly hold: Problem | undefined;
 }

@@ -17,21 +17,22 @@ export async function compareAll(session: OpenVault, jobs: Jobs, fail: (job: Job
   await session.vault.refresh();
   await session.afterRefresh?.();
   const stored = new StoredFiles((await filingOf(session).list()).items);
+  await jobs.followFolders();
   const fresh: number[] = [];
 
   async function compare(job: Job): Promise<void> {
-    const { repeat } = job.goal;
+    const { repeat, folder = "" } = job.goal;
     if (!repeat || job.cancelling.signal.aborted) {
       return;
     }
-    if (await isAmong(repeat.file, stored.candidatesFor(repeat), session.vault, jobs.optionsOf(job, "comparing"))) {
+    if (await isAmong(repeat.file, stored.candidatesFor({ ...repeat, folder }), session.vault, jobs.optionsOf(job, "comparing"))) {
       jobs.skipped++;
       jobs.remove(job);
       return;
     }
-    repeat.namesake = repeat.hasTwin ? undefined : stored.namesakeOf(repeat);
+    repeat.namesake = repeat.hasTwin ? undefined : stored.namesakeOf({ ...repeat, folder });
     if (repeat.namesake) {
-      jobs.show(job, { state: "changed", name: [repeat.folder, repeat.name].filter(Boolean).join("/") });
+      jobs.show(job, { state: "changed", name: [folder, repeat.name].filter(Boolean).join("/") });
     } else {
       fresh.push(job.shown.id);
     }

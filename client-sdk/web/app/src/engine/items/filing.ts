@@ -1,7 +1,9 @@
-import { type FiledItem, type FolderEdit, type FoldersState, type TrashedItem, VaultFolders } from "@custodian/client/folders";
+import { type FiledItem, type FolderReport, type FoldersState, type TrashedItem, VaultFolders } from "@custodian/client/folders";
 import type { AttributeId, VaultClient, VaultHistoryEvent } from "@custodian/client/vault";
+import { ProblemError, problemOf } from "../../bridge/problem.js";
 import type { OpenVault } from "../account/session.js";
-import { keyOf, renamingsOf } from "./names.js";
+import { type Arrival, correctionsOf, expectationsOf } from "./arrivals.js";
+import { hasHappened, isAsMeant, type Wish } from "./seen.js";
 
 export interface Folder {
   /** It stands for the folder in the address, which the browser keeps in its history. It is random, and ends with the worker. */
@@ -31,8 +33,8 @@ export function filingOf(session: OpenVault): Filing {
 export class Filing {
   #opened: { readonly vault: VaultClient; readonly folders: Promise<VaultFolders> } | undefined;
   readonly #ids = new Map<string, string>();
-  /** The folders of new items that the index does not have yet. If the worker ends first, those items lie at the top. */
-  readonly #unsaved = new Map<AttributeId, string>();
+  /** The last edit, if its answer was lost. */
+  #doubted: { readonly edits: string; readonly report: FolderReport } | undefined;
 
   constructor(private readonly session: OpenVault) {
     session.afterRefresh = async () => (await this.folders()).refresh();
@@ -50,24 +52,12 @@ export class Filing {
 
   async list(): Promise<Listing> {
     const folders = await this.folders();
-    const paths = new Set(folders.listFolders());
-    const spellings = new Map([...paths].map((path) => [keyOf(path), path]));
-    const spell = (path: string): string => {
-      const at = path.lastIndexOf("/");
-      const spelled = spellings.get(keyOf(path)) ?? (at < 0 ? path : spell(path.slice(0, at)) + path.slice(at));
-      paths.add(spelled);
-      return spelled;
-    };
-    const items = folders.list().map((item) => {
-      const unsaved = this.#unsaved.get(item.id);
-      return unsaved === undefined ? item : { ...item, folder: spell(unsaved) };
-    });
     const { state } = folders;
     return {
       state,
-      canFile: state === "ready" || state === "damaged",
-      folders: [...paths].map((path) => ({ id: this.#idOf(path), path })),
-      items,
+      canFile: canFile(state),
+      folders: folders.listFolders().map((path) => ({ id: this.#idOf(path), path })),
+      items: folders.list(),
       trash: folders.listTrash(),
     };
   }
@@ -82,31 +72,67 @@ export class Filing {
     }));
   }
 
-  /** The list shows the item in its folder at once. The next {@link edit} stores that, so many uploads need few writes. */
-  fileLater(id: AttributeId, folder: string): void {
-    this.#unsaved.set(id, folder);
+  /** Reads the index again, and returns the item as other devices have left it. Undefined if it is deleted for good. */
+  async find(id: AttributeId): Promise<FiledItem | TrashedItem | undefined> {
+    const folders = await this.folders();
+    await folders.refresh();
+    return [...folders.list(), ...folders.listTrash()].find((item) => item.id === id);
   }
 
-  /** An item that comes into a folder where its name is taken gets a number. This returns those new names. */
-  async edit(edits: readonly FolderEdit[]): Promise<string[]> {
-    const unsaved = [...this.#unsaved];
-    const all = [...unsaved.map(([id, to]): FolderEdit => ({ kind: "move", items: [id], to })), ...edits];
-    if (all.length === 0) {
-      return [];
-    }
+  /**
+   * Applies the person's edits. If they would no longer do what the person meant, it does nothing and fails. An item that comes into a
+   * folder where its name is taken gets a number.
+   */
+  async edit(wish: Wish): Promise<FolderReport> {
+    const edits = JSON.stringify(wish.edits);
+    const earlier = this.#doubted?.edits === edits ? this.#doubted.report : undefined;
+    let meant = earlier;
     return this.session.change(async () => {
       const folders = await this.folders();
-      const arrived = new Set(all.flatMap((edit) => placedBy(edit, folders)));
-      await folders.edit(all);
-      unsaved.forEach(([id]) => this.#unsaved.delete(id));
-      edits.forEach((edit) => edit.kind === "moveFolder" && this.#moveIds(edit.path, edit.to));
-      // Only the edit has read what other devices did, so the numbers need a second write.
-      const renamings = renamingsOf((await this.list()).items, arrived);
-      if (renamings.length > 0) {
-        await folders.edit(renamings);
+      function check(report: FolderReport): void {
+        meant = earlier && hasHappened(earlier, folders.list(), folders.listFolders()) ? earlier : report;
+        if (meant !== earlier && !isAsMeant(report, wish, folders.listFolders())) {
+          throw ProblemError.of("vault.outdated");
+        }
       }
-      return renamings.map(({ name }) => name);
+      const report = await folders.edit([...wish.edits, { kind: "makeUnique" }], check).catch((thrown: unknown) => {
+        this.#doubted = meant && problemOf(thrown).mayHaveChanged ? { edits, report: meant } : this.#doubted;
+        throw thrown;
+      });
+      this.#doubted = undefined;
+      wish.edits.forEach((edit) => edit.kind === "moveFolder" && this.#moveIds(edit.path, edit.to));
+      return meant ?? report;
     });
+  }
+
+  /**
+   * Files new items before they are stored, so that neither a reload nor a renaming separates them from their folders.
+   * @param target The folder that the person has added them to. It must still exist.
+   */
+  async expect(arrivals: readonly Arrival[], target: string): Promise<void> {
+    await this.session.change(async () => {
+      const folders = await this.folders();
+      await folders.edit(expectationsOf(arrivals), ({ madeFolders }) => {
+        if (target !== "" && madeFolders.length > 0 && !folders.listFolders().includes(target)) {
+          throw ProblemError.of("folderGone");
+        }
+      });
+    });
+  }
+
+  /**
+   * Checks the places of items that are stored now, by the index as it was last read.
+   * @param abandoned Items that were expected, and will not come.
+   * @returns The new names of those that got a number.
+   */
+  async settle(arrivals: readonly Arrival[], abandoned: readonly AttributeId[] = []): Promise<readonly string[]> {
+    const folders = await this.folders();
+    const items = abandoned.filter((id) => folders.expectedIn(id) !== undefined);
+    const edits = correctionsOf(arrivals, folders.list());
+    if (edits.length + items.length === 0 || !canFile(folders.state)) {
+      return [];
+    }
+    return (await this.session.change(() => folders.edit([...edits, { kind: "expect", items, to: "" }]))).numbered;
   }
 
   /** So the person stays in a folder that they rename. */
@@ -123,12 +149,6 @@ export class Filing {
   }
 }
 
-/** The items to which an edit gives a folder or a name. */
-function placedBy(edit: FolderEdit, folders: VaultFolders): readonly AttributeId[] {
-  if (edit.kind === "moveFolder") {
-    // An earlier try may have moved the folder already, without giving the numbers.
-    const path = folders.listFolders().includes(edit.path) ? edit.path : edit.to;
-    return folders.list().flatMap(({ id, folder }) => (`${folder}/`.startsWith(`${path}/`) ? id : []));
-  }
-  return edit.kind === "rename" ? [edit.item] : edit.kind === "move" || edit.kind === "restore" ? edit.items : [];
+function canFile(state: FoldersState): boolean {
+  return state === "ready" || state === "damaged";
 }

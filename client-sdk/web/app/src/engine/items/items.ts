@@ -1,10 +1,11 @@
-import type { FiledItem, FolderEdit } from "@custodian/client/folders";
+import { type FiledItem, type FolderReport, FreeNames } from "@custodian/client/folders";
 import type { AttributeId, VaultCard, VaultItem, VaultQuota, VaultShare } from "@custodian/client/vault";
 import { ProblemError } from "../../bridge/problem.js";
 import type { OpenVault } from "../account/session.js";
 import { filingOf, type Listing } from "./filing.js";
-import { FreeNames } from "./names.js";
+import { tidy } from "./names.js";
 import { isAmong } from "./repeats.js";
+import type { Wish } from "./seen.js";
 import type { Transfers } from "./transfers.js";
 
 /** As the command `custody` stores a text. */
@@ -22,7 +23,7 @@ export interface Item {
   readonly isPaused: boolean;
 }
 
-/** The person's facts and files. */
+/** The person's facts and files. A change that gives an item a name returns the names that got a number, because they were taken. */
 export class Items {
   /** The id of the fact that each form adds. */
   readonly #newIds = new Map<string, AttributeId>();
@@ -69,63 +70,75 @@ export class Items {
     return (await this.session.vault.getVersion(id, version)).data;
   }
 
-  /** @param form All tries of one form store one item, also if the person corrects it in between. */
-  async addFact(wish: string, text: string, folder: string, form: string): Promise<void> {
+  /**
+   * @param form All tries of one form store one item, also if the person corrects it in between.
+   * @param mayMakeFolder The person has heard that the folder is gone.
+   */
+  async addFact(wish: string, text: string, folder: string, form: string, mayMakeFolder = false): Promise<readonly string[]> {
+    const filing = filingOf(this.session);
     const id = this.#newIds.get(form) ?? this.session.vault.newId();
     this.#newIds.set(form, id);
+    if (folder !== "") {
+      await filing.expect([{ id, folder }], mayMakeFolder ? "" : folder);
+    }
     const name = await this.#free(wish, { id, folder });
-    await this.session.change(async (vault) => {
-      await vault.put(text, { name, type: FACT }, { id });
-      if (folder !== "") {
-        filingOf(this.session).fileLater(id, folder);
-      }
-    });
-    // The fact is stored, so the form must not be sent again. The next edit files it.
-    await this.edit([]).catch(() => undefined);
+    // The index comes meanwhile. It shows whether another device has taken the name.
+    const reading = filing.find(id).catch(() => undefined);
+    await this.session.change((vault) => vault.put(text, { name, type: FACT }, { id }));
+    await reading;
+    // The fact is stored, so the form must not be sent again.
+    return numbersOf(wish, name, await filing.settle([{ id, folder }]).catch(() => []));
   }
 
-  /** Like each new version, it takes the one that the person saw. If there is a newer one by now, it does nothing. */
-  async editFact(item: FiledItem, wish: string, text: string): Promise<void> {
-    const name = wish === item.name ? wish : await this.#free(wish, item);
-    await this.session.change(() => this.#putVersion(item, new Blob([text]), { name, type: FACT }, item.version));
-    // If the card has got the name that it had before a renaming, the index would still replace that name.
-    if (name !== item.name && name === item.card.name) {
-      await this.edit([{ kind: "rename", item: item.id, name }]);
+  /** Like each new version, it takes the item that the person saw. If there is a newer version by now, it does nothing. */
+  async editFact(seen: FiledItem, wish: string, text: string): Promise<readonly string[]> {
+    const present = await this.#present(seen);
+    const isRenamed = wish !== seen.name;
+    if (isRenamed && present.version === seen.version && present.name !== seen.name) {
+      throw ProblemError.of("vault.outdated");
     }
+    const name = isRenamed ? await this.#free(wish, present) : present.name;
+    await this.session.change(() => this.#putVersion(seen, new Blob([text]), { name, type: FACT }, seen.version));
+    // If the card has got the name that it had before a renaming, the index would still replace that name.
+    const numbered = await filingOf(this.session).settle([{ id: seen.id, name: isRenamed ? name : undefined }]);
+    return isRenamed ? numbersOf(wish, name, numbered) : numbered;
   }
 
   /** Without an index, this stores the content once more. */
-  async rename(item: FiledItem, wish: string): Promise<void> {
-    const name = await this.#free(wish, item);
+  async rename(seen: FiledItem, wish: string): Promise<readonly string[]> {
     if (!(await this.list()).canFile) {
-      return this.bringBack({ ...item, name }, item);
+      const name = await this.#free(wish, seen);
+      await this.#storeAgain(seen, seen, name);
+      return numbersOf(wish, name, []);
     }
-    await this.edit([{ kind: "rename", item: item.id, name }]);
-    this.transfers?.noteName(item.id, name);
+    const { numbered } = await this.edit({ edits: [{ kind: "rename", item: seen.id, name: tidy(wish) }], items: [seen] });
+    this.transfers?.noteName(seen.id, numbered[0] ?? tidy(wish));
+    return numbered;
   }
 
-  /** Stores the content of a version as the newest one, through memory. */
-  async bringBack(item: FiledItem, { version, card }: VaultItem): Promise<void> {
-    await this.session.change(async (vault) => {
-      await vault.refresh();
-      const { data } = await vault.getVersion(item.id, version);
-      await this.#putVersion(item, data, { ...card, name: item.name || "?" }, version);
-    });
+  /** Stores the content of a version as the newest one. */
+  async bringBack(seen: FiledItem, former: VaultItem): Promise<void> {
+    await this.#storeAgain(seen, former, (await this.#present(seen)).name || "?");
   }
 
-  /** @returns The new names of the items that got a number. */
-  async edit(edits: readonly FolderEdit[]): Promise<string[]> {
-    return filingOf(this.session).edit(edits);
+  /** Does nothing and fails, if another device has changed what the edits are about. */
+  async edit(wish: Wish): Promise<FolderReport> {
+    return filingOf(this.session).edit(wish);
   }
 
-  /** Deletes items of the trash for good. It fails if another device has taken one out; the others are deleted then. */
-  async emptyTrash(seen: readonly Pick<VaultItem, "id" | "version">[]): Promise<void> {
-    await this.session.change(async (vault) => {
+  /**
+   * Deletes items of the trash for good. It fails if it can delete none.
+   * @returns How many stay, because another device has restored or changed them.
+   */
+  async emptyTrash(seen: readonly Pick<VaultItem, "id" | "version">[]): Promise<number> {
+    return this.session.change(async (vault) => {
       await (await filingOf(this.session).folders()).emptyTrash(seen);
-      const left = new Set(vault.list().map(({ id }) => id));
-      if (seen.some(({ id }) => left.has(id))) {
+      const held = new Set(vault.list().map(({ id }) => id));
+      const staying = seen.filter(({ id }) => held.has(id)).length;
+      if (staying === seen.length) {
         throw ProblemError.of("vault.outdated");
       }
+      return staying;
     });
   }
 
@@ -142,6 +155,24 @@ export class Items {
     const held = this.session.vault.listOldVersions().filter((item) => item.id === id);
     const left = versions.filter((version) => held.some((item) => item.version === version));
     await this.session.change(async (vault) => left.length > 0 && vault.removeOldVersions(id, left));
+  }
+
+  /** A new version must neither bring back the name that the person saw, nor take the item out of the trash without their knowledge. */
+  async #present(seen: FiledItem): Promise<FiledItem> {
+    const present = await filingOf(this.session).find(seen.id);
+    if (!present || ("trashed" in present && !("trashed" in seen))) {
+      throw ProblemError.of("vault.outdated");
+    }
+    return present;
+  }
+
+  /** The content goes through memory. */
+  async #storeAgain(seen: FiledItem, { version, card }: VaultItem, name: string): Promise<void> {
+    await this.session.change(async (vault) => {
+      await vault.refresh();
+      const { data } = await vault.getVersion(seen.id, version);
+      await this.#putVersion(seen, data, { ...card, name }, version);
+    });
   }
 
   /**
@@ -164,6 +195,11 @@ export class Items {
 
   async #free(wish: string, own: { id?: AttributeId; folder: string }): Promise<string> {
     const { items } = await this.list();
-    return new FreeNames(items.filter(({ id }) => id !== own.id)).take(wish, own.folder);
+    return new FreeNames(items.filter(({ id }) => id !== own.id)).take(tidy(wish), own.folder);
   }
+}
+
+/** An item can get a number before it is stored, and another one afterwards. Only the last counts. */
+function numbersOf(wish: string, stored: string, later: readonly string[]): readonly string[] {
+  return later.length > 0 || stored === tidy(wish) ? later : [stored];
 }

@@ -1,18 +1,18 @@
-import type { AttributeId, TransferOptions } from "@custodian/client/vault";
+import type { TransferOptions } from "@custodian/client/vault";
 import type { Problem } from "../../bridge/problem.js";
 import type { Transfer } from "../../bridge/topics.js";
 import type { OpenVault } from "../account/session.js";
+import type { Arrival } from "./arrivals.js";
+import { filingOf } from "./filing.js";
 import type { Repeat } from "./repeats.js";
 import type { Upload } from "./upload.js";
 
 /** What the index must say once an upload is stored. */
-export interface FilingGoal {
-  /** For a new item. */
-  readonly folder?: string;
-  /** For a new version. */
-  readonly item?: AttributeId;
-  /** The name that the item has got while its new version was on the way. */
-  name?: string;
+export interface FilingGoal extends Arrival {
+  /** Until the index expects the item: the folder that the person has added it to. */
+  target?: string;
+  /** The name on its card has a number, because the file's name was taken. */
+  readonly isNumbered?: boolean;
   /** The vault may have this file already. Such a job is never sent: it is skipped, or another job replaces it. */
   readonly repeat?: Repeat;
 }
@@ -32,6 +32,7 @@ const SHOWING_MS = 100;
 export class Jobs {
   stored = 0;
   skipped = 0;
+  numbered: string[] = [];
   hold: Problem | undefined;
   readonly #open = new Map<number, Job>();
   #lastId = 0;
@@ -47,9 +48,10 @@ export class Jobs {
     return ids.flatMap((id) => this.#open.get(id) ?? []);
   }
 
-  add(name: string, size: number, state: Transfer["state"], upload?: Upload, goal: FilingGoal = {}): Job {
+  add(name: string, size: number, state: Transfer["state"], goal: FilingGoal, upload?: Upload): Job {
     if (this.#open.size === 0) {
       this.stored = this.skipped = 0;
+      this.numbered = [];
     }
     const job = { shown: { id: ++this.#lastId, name, size, state, percent: 0 }, upload, goal, cancelling: new AbortController() };
     this.#open.set(job.shown.id, job);
@@ -58,6 +60,12 @@ export class Jobs {
 
   remove({ shown }: Job): void {
     this.#open.delete(shown.id);
+  }
+
+  /** The index knows where the folder of a waiting file has moved. */
+  async followFolders(): Promise<void> {
+    const folders = await filingOf(this.session).folders();
+    this.all().forEach(({ goal }) => (goal.folder = folders.expectedIn(goal.id) ?? goal.folder));
   }
 
   /** @param state The job keeps it through all stages. */
@@ -82,7 +90,8 @@ export class Jobs {
     clearTimeout(this.#showing);
     this.#showing = undefined;
     const open = this.all().map(({ shown, upload }) => ({ ...shown, isUpload: !!upload, isKept: !!upload?.waiting }));
-    this.session.account.publish("transfers", { open, stored: this.stored, skipped: this.skipped, hold: this.hold });
+    const { stored, skipped, numbered, hold } = this;
+    this.session.account.publish("transfers", { open, stored, skipped, numbered, hold });
   }
 }
 

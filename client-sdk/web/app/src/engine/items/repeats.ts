@@ -1,12 +1,11 @@
 /** Tells whether a folder has a file already. A mistake here would drop a file, so only equal bytes count. */
-import type { FiledItem } from "@custodian/client/folders";
+import { type FiledItem, FreeNames, type NameInFolder } from "@custodian/client/folders";
 import { type TransferOptions, type VaultClient, VaultError, type VaultItem } from "@custodian/client/vault";
-import { type Placed, placeOf } from "./names.js";
 
 /** A file, with the folder and the name that it should get. */
-export type IncomingFile = Placed & { readonly file: File };
+export type IncomingFile = NameInFolder & { readonly file: File };
 
-export interface Repeat extends IncomingFile {
+export interface Repeat extends Omit<IncomingFile, "folder"> {
   /** Another file of the same drop wants the same name. Then nobody can tell which of them is the next version of a stored item. */
   readonly hasTwin: boolean;
   /** The item that has this name, and another content. */
@@ -19,20 +18,20 @@ export class StoredFiles {
 
   constructor(items: readonly FiledItem[]) {
     for (const item of items) {
-      for (const place of new Set([placeOf(item), placeOf({ folder: item.folder, name: item.card.file ?? item.name })])) {
+      for (const place of new Set([FreeNames.keyOf(item), FreeNames.keyOf({ folder: item.folder, name: item.card.file ?? item.name })])) {
         this.#items.set(place, this.#items.get(place) ?? []);
         this.#items.get(place)?.push(item);
       }
     }
   }
 
-  namesakeOf(wish: Placed): FiledItem | undefined {
-    return this.#items.get(placeOf(wish))?.find((item) => placeOf(item) === placeOf(wish));
+  namesakeOf(wish: NameInFolder): FiledItem | undefined {
+    return this.#items.get(FreeNames.keyOf(wish))?.find((item) => FreeNames.keyOf(item) === FreeNames.keyOf(wish));
   }
 
   /** The items that may have the file's content. */
   candidatesFor(wish: IncomingFile): FiledItem[] {
-    return this.#items.get(placeOf(wish))?.filter(({ size }) => size === wish.file.size) ?? [];
+    return this.#items.get(FreeNames.keyOf(wish))?.filter(({ size }) => size === wish.file.size) ?? [];
   }
 }
 

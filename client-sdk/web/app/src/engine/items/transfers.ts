@@ -1,12 +1,13 @@
-import { type FiledItem, folderPathFrom } from "@custodian/client/folders";
+import { type FiledItem, folderPathFrom, FreeNames } from "@custodian/client/folders";
 import type { AttributeId, VaultItem } from "@custodian/client/vault";
 import { type ProblemKind, problemOf } from "../../bridge/problem.js";
 import type { Transfer } from "../../bridge/topics.js";
 import type { OpenVault } from "../account/session.js";
+import type { Arrival } from "./arrivals.js";
 import { compareAll, settleAll } from "./comparing.js";
 import { filingOf, type Listing } from "./filing.js";
 import { type FilingGoal, isRunning, type Job, Jobs } from "./jobs.js";
-import { FreeNames, placeOf, tidy } from "./names.js";
+import { tidy } from "./names.js";
 import { type IncomingFile, StoredFiles } from "./repeats.js";
 import { Upload } from "./upload.js";
 
@@ -29,9 +30,6 @@ const HOLDING: readonly ProblemKind[] = [
 /** The app locks itself only during a pause. So the longest one lasts a minute, which is how often a hidden tab's timer runs. */
 const LONGEST_PAUSE_MS = 60_000;
 
-/** Each write sends the whole index. So new items are filed this often, and after the last one. */
-const FILING_MS = 10_000;
-
 /** Uploads, one batch after the other, and downloads. They run in the worker, whatever screen the person is on. */
 export class Transfers {
   readonly #jobs: Jobs;
@@ -39,7 +37,10 @@ export class Transfers {
   #pause: ReturnType<typeof setTimeout> | undefined;
   #isSending = false;
   #shouldLook = false;
-  #filed = 0;
+  /** The items that were stored since the last check of their places. */
+  #arrived: Arrival[] = [];
+  /** The items that this tab has told the index to expect. */
+  readonly #expected = new Set<AttributeId>();
 
   constructor(private readonly session: OpenVault) {
     this.#jobs = new Jobs(session);
@@ -48,39 +49,42 @@ export class Transfers {
   /** A file that its folder may have already is compared first. In a vault without folders, a file keeps its path as its name. */
   async add(files: readonly NewFile[], into: string): Promise<void> {
     // Without a network, the files must still wait in the list.
-    const { items, canFile = true } = await filingOf(this.session)
-      .list()
-      .catch((): Partial<Listing> => ({}));
+    const { items, canFile = true } = await this.#list().catch((): Partial<Listing> => ({}));
     const [stored, names] = [new StoredFiles(items ?? []), this.#freeNames(items ?? [])];
     const wishes = files.map(({ file, folders }) => {
       const folder = canFile ? folderPathFrom([...into.split("/"), ...folders]) : "";
       const wish = { file, folder, name: tidy(canFile ? file.name : [...folders, file.name].join("/")) };
       return { wish, isNew: items !== undefined && !names.has(wish) && stored.candidatesFor(wish).length === 0 };
     });
-    const places = wishes.map(({ wish }) => placeOf(wish));
+    const places = wishes.map(({ wish }) => FreeNames.keyOf(wish));
     for (const { wish, isNew } of wishes) {
+      const goal = { id: this.session.vault.newId(), folder: wish.folder, target: wish.folder === "" ? undefined : into };
       if (isNew) {
-        this.#queueNew(wish, names);
+        this.#queueNew(wish, goal, names);
       } else {
-        const hasTwin = places.indexOf(placeOf(wish)) !== places.lastIndexOf(placeOf(wish));
-        this.#queue(new Upload({ file: wish.file, card: { name: wish.name } }), { repeat: { ...wish, hasTwin } });
+        const hasTwin = places.indexOf(FreeNames.keyOf(wish)) !== places.lastIndexOf(FreeNames.keyOf(wish));
+        this.#queue(new Upload({ file: wish.file, card: { name: wish.name } }), { ...goal, repeat: { ...wish, hasTwin } });
       }
+    }
+    if (this.#isSending) {
+      // The running upload may take long, and the person may rename the folder meanwhile. After a failure, the next upload tries again.
+      void this.#expect().catch(() => undefined);
     }
     this.#goOn();
   }
 
   /** Stores files that the comparison has not found in the vault. A version of an item that is gone by now becomes a new item. */
   async storeChanged(ids: readonly number[], as: "version" | "copy"): Promise<void> {
-    const { items } = await filingOf(this.session).list();
+    const { items } = await this.#list();
     const names = this.#freeNames(items);
     for (const job of this.#jobs.find(ids)) {
-      const { repeat } = job.goal;
+      const { repeat, ...goal } = job.goal;
       const seen = as === "version" ? repeat?.namesake : undefined;
       const item = seen && items.find(({ id }) => id === seen.id);
       if (repeat && item) {
         this.#queueVersion({ ...item, version: seen.version }, repeat.file);
       } else if (repeat) {
-        this.#queueNew(repeat, names);
+        this.#queueNew(repeat, goal, names);
       }
       this.#jobs.remove(job);
     }
@@ -94,7 +98,7 @@ export class Transfers {
 
   /** A version that is on its way has the former name on its card, and would bring that back. */
   noteName(item: AttributeId, name: string): void {
-    const versions = this.#jobs.all().filter(({ goal }) => goal.item === item);
+    const versions = this.#jobs.all().filter(({ goal }) => goal.id === item);
     versions.forEach(({ goal }) => (goal.name = name));
   }
 
@@ -108,8 +112,9 @@ export class Transfers {
   retry(id: number): void {
     const [job] = this.#jobs.find([id]);
     if (job?.upload && !isRunning(job)) {
-      if (job.shown.state === "superseded") {
-        job.upload.insist();
+      job.upload.isInsisted ||= job.shown.state === "superseded" || job.shown.state === "removed";
+      if (job.shown.problem?.kind === "folderGone") {
+        job.goal.target = "";
       }
       this.#jobs.show(job, { state: "queued", problem: undefined });
       this.#goOn();
@@ -136,7 +141,7 @@ export class Transfers {
    * @returns The content, which is empty with a target. Undefined if the download was cancelled, or the list shows its failure.
    */
   async download({ id, version, card, size }: VaultItem, target?: FileSystemFileHandle): Promise<Blob | undefined> {
-    const job = this.#jobs.add(card.name, size, "downloading");
+    const job = this.#jobs.add(card.name, size, "downloading", { id });
     this.#jobs.publish();
     let into: FileSystemWritableFileStream | undefined;
     try {
@@ -154,22 +159,30 @@ export class Transfers {
     }
   }
 
-  #queue(upload: Upload, goal?: FilingGoal): void {
-    this.#jobs.add(upload.name, upload.size, stateOf(upload), upload, goal);
+  async #list(): Promise<Listing> {
+    await this.#jobs.followFolders();
+    return filingOf(this.session).list();
   }
 
-  #queueNew({ file, folder, name }: IncomingFile, names: FreeNames): void {
-    this.#queue(new Upload({ file, card: { name: names.take(name, folder), file: tidy(file.name) } }), { folder });
+  #queue(upload: Upload, goal: FilingGoal): void {
+    this.#jobs.add(upload.name, upload.size, stateOf(upload), goal, upload);
+  }
+
+  #queueNew({ file, name: wish }: Omit<IncomingFile, "folder">, goal: FilingGoal, names: FreeNames): void {
+    const name = names.take(wish, goal.folder);
+    this.#queue(new Upload({ file, id: goal.id, card: { name, file: tidy(file.name) } }), { ...goal, isNumbered: name !== wish });
   }
 
   #queueVersion({ id, version, name }: FiledItem, file: File): void {
     const card = { name: name || tidy(file.name), file: tidy(file.name) };
-    this.#queue(new Upload({ file, card, attribute: id, seen: version }), { item: id });
+    this.#queue(new Upload({ file, card, attribute: id, seen: version }), { id });
   }
 
   /** The files that are on their way have their names already. */
   #freeNames(items: readonly FiledItem[]): FreeNames {
-    const coming = this.#jobs.all().flatMap(({ shown: { name }, goal: { folder } }) => (folder === undefined ? [] : { name, folder }));
+    const coming = this.#jobs
+      .all()
+      .flatMap(({ shown: { name }, goal: { folder, repeat } }) => (folder === undefined || repeat ? [] : { name, folder }));
     return new FreeNames([...items, ...coming]);
   }
 
@@ -203,33 +216,71 @@ export class Transfers {
       this.#shouldLook = false;
       const known = new Set(this.#jobs.all().map(({ upload }) => upload?.waiting?.id));
       const found = await this.session.vault.listWaitingUploads();
-      found.filter(({ id }) => !known.has(id)).forEach((waiting) => this.#queue(new Upload(waiting)));
+      for (const waiting of found.filter(({ id }) => !known.has(id))) {
+        this.#queue(new Upload(waiting), { id: waiting.attribute, folder: waiting.state === "newAttribute" ? "" : undefined });
+      }
     }
+    await this.#expect();
     if (this.#queued().length === 0) {
-      // The last upload may have been cancelled, or its filing may have failed.
-      await filingOf(this.session).edit([]);
+      // The last upload may have been cancelled or skipped, or the check may have failed.
+      await this.#settle();
+      await this.#expect();
     }
     // The comparison comes last, so that it also sees the files that were on their way.
     return this.#queued()[0] ?? this.#jobs.all().find(({ shown }) => shown.state === "queued");
   }
 
   #queued(): Job[] {
-    return this.#jobs.all().filter(({ shown, goal }) => shown.state === "queued" && !goal.repeat);
+    return this.#jobs.all().filter(({ shown, goal }) => shown.state === "queued" && !goal.repeat && goal.target === undefined);
   }
 
-  /** The upload is stored, so a failure must not send it again. The next write files the item. */
-  async #file({ item, name }: FilingGoal): Promise<void> {
-    const edits = item && name ? [{ kind: "rename" as const, item, name }] : [];
-    if (edits.length > 0 || this.#queued().length === 0 || Date.now() - this.#filed > FILING_MS) {
-      await filingOf(this.session)
-        .edit(edits)
-        .catch(() => undefined);
-      this.#filed = Date.now();
+  /** Files the waiting new items before any of them is sent. Throws if all uploads should wait. */
+  async #expect(): Promise<void> {
+    const unfiled = (): Job[] => this.#jobs.all().filter(({ shown, goal }) => shown.state === "queued" && goal.target !== undefined);
+    for (let target = unfiled()[0]?.goal.target; target !== undefined; target = unfiled()[0]?.goal.target) {
+      const jobs = unfiled().filter(({ goal }) => goal.target === target);
+      const goals = jobs.map(({ goal }) => goal);
+      goals.forEach(({ id }) => this.#expected.add(id));
+      try {
+        await filingOf(this.session).expect(goals, target);
+        goals.forEach((goal) => (goal.target = undefined));
+      } catch (thrown) {
+        await settleAll(jobs.map(async (job) => job.upload && this.#fail(job, job.upload, thrown)));
+      }
     }
   }
 
+  /** Checks the places and names of the stored items, and tells the index which items will not come. */
+  async #settle(): Promise<void> {
+    const open = new Set(this.#jobs.all().map(({ goal }) => goal.id));
+    const ended = [...this.#expected].filter((id) => !open.has(id));
+    if (this.#arrived.length + ended.length > 0) {
+      const filing = filingOf(this.session);
+      if (this.#arrived.length > 0) {
+        await (await filing.folders()).refresh();
+      }
+      this.#jobs.numbered.push(...(await filing.settle(this.#arrived, ended)));
+      this.#arrived = [];
+      ended.forEach((id) => this.#expected.delete(id));
+    }
+  }
+
+  /** A new version carries the name that the item has by now. False if the person must first hear that the item is in the trash. */
+  async #aim({ goal }: Job, upload: Upload): Promise<boolean> {
+    const item = await filingOf(this.session).find(goal.id);
+    goal.name = undefined;
+    if (item?.name) {
+      upload.rename(item.name);
+    }
+    return !item || !("trashed" in item) || upload.isInsisted;
+  }
+
   /** Sends this upload, and with a small file also other small ones. Throws if the other uploads should wait too. */
-  async #send(first: Job, { waiting, isSmallAndNew }: Upload): Promise<void> {
+  async #send(first: Job, firstUpload: Upload): Promise<void> {
+    const { waiting, isSmallAndNew } = firstUpload;
+    if (first.goal.folder === undefined && !(await this.#aim(first, firstUpload))) {
+      return this.#jobs.show(first, { state: "removed" });
+    }
     const jobs = isSmallAndNew ? this.#queued().filter(({ upload }) => upload?.isSmallAndNew) : [first];
     const sendings = jobs.flatMap((job) => (job.upload ? { job, upload: job.upload, options: this.#jobs.optionsOf(job) } : []));
     this.#jobs.show(first, { state: waiting ? "uploading" : "encrypting", percent: 0 });
@@ -243,14 +294,16 @@ export class Transfers {
           failed.push([job, upload, outcome.reason]);
         } else if (outcome) {
           stored.push(job);
-          if (job.goal.folder) {
-            filingOf(this.session).fileLater(outcome.value.id, job.goal.folder);
-          }
         }
       }
     });
     if (stored.length > 0) {
-      await this.#file(first.goal);
+      this.#arrived.push(...stored.map(({ goal }) => goal));
+      this.#jobs.numbered.push(...stored.flatMap(({ goal, shown }) => (goal.isNumbered ? shown.name : [])));
+      if (first.goal.name !== undefined || this.#queued().every((job) => stored.includes(job))) {
+        // The uploads are stored, so a failure must not send them again.
+        await this.#settle().catch(() => undefined);
+      }
       stored.forEach((job) => this.#jobs.remove(job));
       this.#jobs.stored += stored.length;
       this.#pauses = 0;

@@ -4,6 +4,8 @@ import { ProblemError, problemOf } from "../../bridge/problem.js";
 interface Chosen {
   readonly file: Blob;
   readonly card: VaultCard;
+  /** For a new item. */
+  readonly id?: AttributeId;
   /** The item of which this is the next version. */
   readonly attribute?: AttributeId;
   /** Its newest version when the person chose the file. */
@@ -20,7 +22,9 @@ export interface Sending {
 
 /** One file on its way into the vault. It can be sent again after any failure, and is stored once. */
 export class Upload {
-  /** If the vault's answer to the last try was lost, this knows the item that the try may have stored. */
+  /** The person wants it stored, although the item has a newer version by now, or is in the trash. */
+  isInsisted = false;
+  /** This knows the item that a failed try may have stored. */
   #doubt: ((item: VaultItem) => boolean) | undefined;
 
   constructor(private source: Chosen | WaitingUpload) {}
@@ -34,7 +38,7 @@ export class Upload {
       return Promise.allSettled(sendings.map(({ upload, options }) => upload.send(vault, options)));
     }
     const items = sendings.flatMap(({ upload: { source }, options }) =>
-      "file" in source ? { data: source.file, card: source.card, ...options } : [],
+      "file" in source ? { id: source.id, data: source.file, card: source.card, ...options } : [],
     );
     return (await vault.putBatch(items)).map(({ id, item, error }, at) => {
       const upload = sendings[at]?.upload;
@@ -68,9 +72,8 @@ export class Upload {
     return "file" in source ? ((await this.#findArrived(vault)) ?? this.#put(vault, source, options)) : vault.resume(source, options);
   }
 
-  /** The person wants it stored, although the item has a newer version by now. */
-  insist(): void {
-    this.source = "file" in this.source ? { ...this.source, seen: undefined } : this.source;
+  rename(name: string): void {
+    this.source = { ...this.source, card: { ...this.source.card, name } } as typeof this.source;
   }
 
   async discard(vault: VaultClient): Promise<void> {
@@ -79,17 +82,20 @@ export class Upload {
     }
   }
 
-  async #put(vault: VaultClient, { file, card, attribute, seen }: Chosen, options: TransferOptions): Promise<VaultItem> {
+  async #put(vault: VaultClient, { file, card, id, attribute, seen }: Chosen, options: TransferOptions): Promise<VaultItem> {
     const began = vault.now;
+    const isLike = (other: Pick<VaultItem, "card" | "size">): boolean => other.card.name === card.name && other.size === file.size;
     const before = new Set((await vault.listWaitingUploads()).map(({ id }) => id));
     try {
-      return await (attribute ? vault.putVersion(attribute, file, card, { ...options, seen }) : vault.put(file, card, options));
+      return await (attribute
+        ? vault.putVersion(attribute, file, card, { ...options, seen: this.isInsisted ? undefined : seen })
+        : vault.put(file, card, { ...options, id }));
     } catch (thrown) {
       const ended = vault.now;
-      const isOfThisTry = (item: VaultItem): boolean => this.#isLike(item) && item.changed >= began && item.changed <= ended;
-      this.#doubt = problemOf(thrown).mayHaveChanged ? isOfThisTry : undefined;
+      const isOfThisTry = (item: VaultItem): boolean => isLike(item) && item.changed >= began && item.changed <= ended;
+      this.#doubt = id ? (item) => item.id === id : problemOf(thrown).mayHaveChanged ? isOfThisTry : undefined;
       // The next try goes on from the encrypted copy, if this one has left one.
-      this.source = (await vault.listWaitingUploads()).find((left) => !before.has(left.id) && this.#isLike(left)) ?? this.source;
+      this.source = (await vault.listWaitingUploads()).find((left) => !before.has(left.id) && isLike(left)) ?? this.source;
       throw explained(thrown);
     }
   }
@@ -100,10 +106,6 @@ export class Upload {
     }
     await vault.refresh();
     return vault.list().find(this.#doubt);
-  }
-
-  #isLike({ card, size }: Pick<VaultItem, "card" | "size">): boolean {
-    return card.name === this.name && size === this.size;
   }
 }
 

@@ -42,7 +42,7 @@ export class Import {
     const whole = this.#whole;
     this.#whole ??= found.summary;
     const result = await this.#run((signal) => this.session.change(() => found.store({ progress, signal }).finally(readFolders)));
-    return "refusal" in result ? result : (whole ?? result);
+    return "refusal" in result ? result : { ...(whole ?? result), numbered: result.numbered };
   }
 
   cancel(): void {

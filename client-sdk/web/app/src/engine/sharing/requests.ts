@@ -1,8 +1,9 @@
+import { FreeNames } from "@custodian/client/folders";
 import type { ChosenItem, GivenAnswer, GrantId, OpenedRequest, RequestWarning, VaultItem } from "@custodian/client/vault";
 import { problemOf } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
 import { filingOf } from "../items/filing.js";
-import { FreeNames, tidy } from "../items/names.js";
+import { tidy } from "../items/names.js";
 import { FACT } from "../items/items.js";
 import { Upload } from "../items/upload.js";
 import { replacedBy } from "./replaced.js";
@@ -40,7 +41,12 @@ export class Requests {
     const upload = this.#unfinished.get(key) ?? (await this.#newUpload(given, name));
     this.#unfinished.delete(key);
     try {
-      return await this.session.change((vault) => upload.send(vault));
+      const stored = await this.session.change((vault) => upload.send(vault));
+      // Another device may have taken the name. The item is stored, so a failure must not send it again.
+      await filingOf(this.session)
+        .settle([{ id: stored.id }])
+        .catch(() => undefined);
+      return stored;
     } catch (thrown) {
       // The person may have cancelled the waiting upload among the transfers. Then the next try begins from the start.
       if (problemOf(thrown).kind !== "vault.notFound") {
@@ -70,7 +76,7 @@ export class Requests {
 
   async #newUpload(given: string | File, wish: string): Promise<Upload> {
     const { items } = await filingOf(this.session).list();
-    const name = new FreeNames(items).take(wish);
+    const name = new FreeNames(items).take(tidy(wish));
     return typeof given === "string"
       ? new Upload({ file: new Blob([given]), card: { name, type: FACT } })
       : new Upload({ file: given, card: { name, file: tidy(given.name) } });

@@ -1,9 +1,11 @@
 import type { FiledItem } from "@custodian/client/folders";
 import { type ReactNode, useRef, useState } from "react";
+import { ProblemError, problemOf } from "../../bridge/problem.js";
 import { engine } from "../../page/engine.js";
 import { useLanguage, useTexts } from "../../page/language.js";
+import { go } from "../../page/route.js";
 import { useOnce } from "../../page/work.js";
-import { dayOf } from "../../parts/items/content.js";
+import { dayOf, displayOf } from "../../parts/items/content.js";
 import { type DecodedText, readText } from "../../parts/items/encodings.js";
 import { inLanguage } from "../../texts/languages.js";
 import { Button } from "../../ui/button.js";
@@ -12,6 +14,8 @@ import { Field } from "../../ui/fields.js";
 import { Notice } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { toast } from "../../ui/toast.js";
+import type { FilingDialogProps } from "./folder-dialogs.js";
+import { useItemLabels } from "./labels.js";
 import { isFact } from "./search.js";
 import { USUAL_FACTS, usualFact } from "./usual-facts.js";
 
@@ -24,6 +28,8 @@ interface Closable {
 /** @param items The dialog offers only the usual facts that are not among them. */
 export function AddFactDialog({ items, into, onClose }: Closable & { items: readonly FiledItem[]; into: string }): ReactNode {
   const t = useTexts().editDialogs;
+  const { doneWith } = useItemLabels();
+  const addFact = useAddFact(into);
   const language = useLanguage();
   const [name, setName] = useState("");
   const [text, setText] = useState("");
@@ -31,7 +37,6 @@ export function AddFactDialog({ items, into, onClose }: Closable & { items: read
     const held = new Set(items.filter(isFact).map(({ name }) => usualFact(name)));
     return USUAL_FACTS.filter((fact) => !held.has(fact));
   });
-  const [form] = useState(() => crypto.randomUUID());
   const value = useRef<HTMLDivElement>(null);
   function choose(chosen: string): void {
     setName(chosen);
@@ -39,8 +44,7 @@ export function AddFactDialog({ items, into, onClose }: Closable & { items: read
     requestAnimationFrame(() => value.current?.querySelector<HTMLElement>("input, textarea")?.focus());
   }
   async function save(): Promise<void> {
-    await engine().items.addFact(name, text.trim(), into, form);
-    toast(t.saved);
+    toast(doneWith(t.saved, await addFact(name, text.trim())));
   }
   return (
     <FormDialog title={t.add} action={t.save} isDisabled={!name.trim() || !text.trim()} onSubmit={save} onClose={onClose}>
@@ -66,10 +70,22 @@ export function AddFactDialog({ items, into, onClose }: Closable & { items: read
   );
 }
 
+/** All tries of a form store one item, in the folder where the form was opened. If that is gone, the next try makes it again. */
+function useAddFact(into: string): (name: string, text: string) => Promise<readonly string[]> {
+  const [{ form, folder }] = useState(() => ({ form: crypto.randomUUID(), folder: into }));
+  const [mayMakeFolder, setMayMakeFolder] = useState(false);
+  return (name, text) =>
+    engine()
+      .items.addFact(name, text, folder, form, mayMakeFolder)
+      .catch((thrown: unknown) => {
+        setMayMakeFolder(mayMakeFolder || problemOf(thrown).kind === "folderGone");
+        throw thrown;
+      });
+}
+
 export function EditFactDialog(props: Closable & { item: FiledItem }): ReactNode {
   const t = useTexts().editDialogs;
-  const { id, version } = props.item;
-  const query = useOnce(async () => readText(new Uint8Array(await (await engine().items.read(id, version)).arrayBuffer())));
+  const query = useOnce(() => textOf(props.item));
   return query.data === undefined ? (
     <Dialog title={t.edit} onClose={props.onClose}>
       <Loaded query={query}>{() => null}</Loaded>
@@ -80,22 +96,68 @@ export function EditFactDialog(props: Closable & { item: FiledItem }): ReactNode
   );
 }
 
+export function isEditable(item: FiledItem): boolean {
+  return isFact(item) && displayOf(item.card.type, item.size) !== "tooLarge";
+}
+
+async function textOf({ id, version }: FiledItem): Promise<DecodedText> {
+  return readText(new Uint8Array(await (await engine().items.read(id, version)).arrayBuffer()));
+}
+
+/** If another device was faster, the form shows what that device has done. The next Save then stores the person's changes on top. */
 function FactForm({ item, former, onClose }: Closable & { item: FiledItem; former: DecodedText }): ReactNode {
   const t = useTexts().editDialogs;
-  const [name, setName] = useState(item.name);
-  const [text, setText] = useState(former.text);
+  const { doneWith } = useItemLabels();
+  const addFact = useAddFact(item.folder);
+  const [seen, setSeen] = useState<{ item: FiledItem; text: string; news?: "changed" | "trashed" | "gone" }>({ item, text: former.text });
+  const [typed, setTyped] = useState<{ name?: string; text?: string }>({});
+  const { name = seen.item.name, text = seen.text } = typed;
+
+  async function lookAgain(thrown: unknown): Promise<never> {
+    if (problemOf(thrown).kind !== "vault.outdated") {
+      throw thrown;
+    }
+    const found = await engine().items.find(item.id);
+    if (found && !isEditable(found.newest)) {
+      throw thrown;
+    }
+    setSeen(
+      found
+        ? { item: found.newest, text: (await textOf(found.newest)).text, news: found.isInTrash ? "trashed" : "changed" }
+        : { ...seen, news: "gone" },
+    );
+    // The dialog stays open, and shows no other failure.
+    throw ProblemError.of("cancelled");
+  }
+
   async function save(): Promise<void> {
-    if (name !== item.name || text !== former.text) {
-      await engine().items.editFact(item, name, text.trim());
-      toast(t.saved);
+    if (seen.news === "gone") {
+      toast(doneWith(t.saved, await addFact(name, text.trim())));
+      go("/things", { replace: true });
+    } else if (name !== seen.item.name || text !== seen.text || seen.news === "trashed") {
+      toast(doneWith(t.saved, await engine().items.editFact(seen.item, name, text.trim()).catch(lookAgain)));
     }
   }
+
   return (
     <FormDialog title={t.edit} action={t.save} isDisabled={!name.trim() || !text.trim()} onSubmit={save} onClose={onClose}>
-      <Field label={t.what} maxLength={LONGEST_NAME} value={name} onChange={setName} />
-      <ValueField name={name} text={text} onChange={setText} autoFocus />
+      <Field label={t.what} maxLength={LONGEST_NAME} value={name} onChange={(name) => setTyped({ ...typed, name })} />
+      <ValueField name={name} text={text} onChange={(text) => setTyped({ ...typed, text })} autoFocus />
       {former.isGuessed && <Notice>{t.guessed}</Notice>}
-      <p className="muted small">{t.keepsOld}</p>
+      {seen.news === "changed" ? (
+        <Notice tone="warning" title={t.changedElsewhere}>
+          <p>{t.saveOnTop}</p>
+          <p className="other-version">
+            <bdi>{seen.item.name}</bdi>: <bdi>{seen.text}</bdi>
+          </p>
+        </Notice>
+      ) : seen.news ? (
+        <Notice tone="warning" title={t.deletedElsewhere}>
+          {t.saveAgain}
+        </Notice>
+      ) : (
+        <p className="muted small">{t.keepsOld}</p>
+      )}
     </FormDialog>
   );
 }
@@ -112,19 +174,21 @@ function ValueField(props: { name: string; text: string; autoFocus?: boolean; on
   );
 }
 
-/** @param canFile Without an index, a new name needs a new version. */
-export function RenameDialog({ item, canFile, onClose }: Closable & { item: FiledItem; canFile: boolean }): ReactNode {
+/** Without an index, a new name needs a new version. */
+export function RenameDialog({ item, listing, attempt, onClose }: FilingDialogProps & { item: FiledItem }): ReactNode {
   const t = useTexts().editDialogs;
+  const { doneWith } = useItemLabels();
+  const [firstName] = useState(item.name);
   const [name, setName] = useState(item.name);
+  const hint = item.name === firstName ? !listing.canFile && t.keepsOld : t.nowCalled(item.name);
   async function save(): Promise<void> {
     if (name !== item.name) {
-      await engine().items.rename(item, name);
-      toast(t.saved);
+      toast(doneWith(t.saved, await engine().items.rename(item, name)));
     }
   }
   return (
-    <FormDialog title={t.rename} action={t.save} isDisabled={!name.trim()} onSubmit={save} onClose={onClose}>
-      <Field label={t.name} hint={!canFile && t.keepsOld} maxLength={LONGEST_NAME} value={name} onChange={setName} autoFocus />
+    <FormDialog title={t.rename} action={t.save} isDisabled={!name.trim()} onSubmit={() => attempt(save)} onClose={onClose}>
+      <Field label={t.name} hint={hint} maxLength={LONGEST_NAME} value={name} onChange={setName} autoFocus />
     </FormDialog>
   );
 }

@@ -1,6 +1,7 @@
-import type { FiledItem, FolderEdit } from "@custodian/client/folders";
+import type { FiledItem } from "@custodian/client/folders";
 import { CircleAlert, Trash2 } from "lucide-react";
 import { type ReactNode, useState } from "react";
+import { problemOf } from "../../bridge/problem.js";
 import type { Listing } from "../../engine/items/filing.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -9,9 +10,10 @@ import { FormDialog } from "../../ui/dialog.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { toast } from "../../ui/toast.js";
 import { RenameDialog } from "./edit-dialogs.js";
-import { type Entry, isFolder, isItem, isWithin } from "./entries.js";
-import { FolderNameDialog, MoveDialog } from "./folder-dialogs.js";
+import { type Entry, isFolder } from "./entries.js";
+import { type FilingDialogProps, FolderNameDialog, MoveDialog } from "./folder-dialogs.js";
 import { useItemLabels } from "./labels.js";
+import { toRestore, toTrash } from "./wishes.js";
 
 type Change<T> = (chosen: readonly T[], onDone?: () => void) => void;
 
@@ -28,8 +30,8 @@ export interface Filing {
   readonly deleteForGood: Change<FiledItem>;
 }
 
-/** A dialog is about the entries as the person saw them, and stays if another device changes those. */
-type Question = { readonly onDone?: () => void } & (
+/** A dialog is about the list as the person saw it, so that neither another device nor its own edit changes it under their hands. */
+type Question = { readonly listing: Listing | undefined; readonly onDone?: () => void } & (
   | { readonly about: "makeFolder"; readonly into: string }
   | { readonly about: "rename"; readonly entry: Entry }
   | { readonly about: "move"; readonly chosen: readonly Entry[] }
@@ -44,28 +46,37 @@ export function useFiling(listing: Listing | undefined): Filing {
   const { run, isRunning, problem } = useAction();
 
   async function restore(ids: readonly string[], folders: readonly string[] = []): Promise<void> {
-    const made = folders.map((path): FolderEdit => ({ kind: "makeFolder", path }));
-    toast(doneWith(t.restored(ids.length), await engine().items.edit([...made, { kind: "restore", items: ids }])));
+    const { changes, numbered } = await engine().items.edit(toRestore(ids, folders));
+    toast(doneWith(t.restored(changes.length), numbered));
   }
 
   async function trash(chosen: readonly Entry[], onDone?: () => void): Promise<void> {
-    const paths = chosen.filter(isFolder).map(({ path }) => path);
-    const isGoing = (path: string): boolean => paths.some((going) => isWithin(path, going));
-    const items = [...chosen.filter(isItem), ...(listing?.items.filter(({ folder }) => isGoing(folder)) ?? [])];
-    const ids = [...new Set(items.map(({ id }) => id))];
-    const folders = listing?.folders.map(({ path }) => path).filter(isGoing);
+    const wish = toTrash(listing ?? (await engine().items.list()), chosen);
+    const ids = wish.items.map(({ id }) => id);
     async function goOn(): Promise<void> {
-      await engine().items.edit([{ kind: "trash", items: ids }, ...paths.map((path): FolderEdit => ({ kind: "trashFolder", path }))]);
-      const undo = (): void => void restore(ids, folders).catch(() => toast(t.notUndone, CircleAlert));
-      toast(t.trashed(ids.length), Trash2, { label: t.undo, onPress: undo });
+      const { changes, removedFolders } = await engine().items.edit(wish);
+      const trashed = changes.map(({ id }) => id);
+      const undo = (): void => void restore(trashed, removedFolders).catch(() => toast(t.notUndone, CircleAlert));
+      toast(t.trashed(trashed.length), Trash2, { label: t.undo, onPress: undo });
       onDone?.();
     }
     const shared = await engine().items.countShared(ids);
     if (shared > 0) {
-      ask({ about: "shared", shared, all: ids.length, trash: goOn });
+      ask({ listing, about: "shared", shared, all: ids.length, trash: goOn });
     } else {
       await goOn();
     }
+  }
+
+  /** If another device was faster, the dialog says so and keeps what the person has typed. The next try is about the present list. */
+  async function attempt(work: () => Promise<void>): Promise<void> {
+    await work().catch(async (thrown: unknown) => {
+      if (problemOf(thrown).kind === "vault.outdated") {
+        const present = await engine().items.list();
+        ask((asked) => asked && about(asked, present));
+      }
+      throw thrown;
+    });
   }
 
   return {
@@ -76,17 +87,26 @@ export function useFiling(listing: Listing | undefined): Filing {
             <ProblemNotice problem={problem} />
           </div>
         )}
-        {question && listing && <Asking question={question} listing={listing} onClose={() => ask(undefined)} />}
+        {question?.listing && <Asking question={question} listing={question.listing} attempt={attempt} onClose={() => ask(undefined)} />}
       </>
     ),
     isRunning,
-    makeFolder: (into) => ask({ about: "makeFolder", into }),
-    rename: (entry) => ask({ about: "rename", entry }),
-    move: (chosen, onDone) => ask({ about: "move", chosen, onDone }),
+    makeFolder: (into) => ask({ listing, about: "makeFolder", into }),
+    rename: (entry) => ask({ listing, about: "rename", entry }),
+    move: (chosen, onDone) => ask({ listing, about: "move", chosen, onDone }),
     trash: (chosen, onDone) => run(() => trash(chosen, onDone)),
     restore: (chosen, onDone) => run(() => restore(chosen.map(({ id }) => id)).then(onDone)),
-    deleteForGood: (chosen, onDone) => ask({ about: "forGood", chosen, onDone }),
+    deleteForGood: (chosen, onDone) => ask({ listing, about: "forGood", chosen, onDone }),
   };
+}
+
+function about(question: Question, listing: Listing): Question {
+  const items = new Map(listing.items.map((item) => [item.id, item]));
+  const present = (entry: Entry): Entry => items.get(entry.id) ?? entry;
+  if (question.about === "rename") {
+    return { ...question, listing, entry: present(question.entry) };
+  }
+  return question.about === "move" ? { ...question, listing, chosen: question.chosen.map(present) } : { ...question, listing };
 }
 
 /** The person may be far down in a list. */
@@ -94,20 +114,21 @@ function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: "nearest" });
 }
 
-function Asking({ question, listing, onClose }: { question: Question; listing: Listing; onClose: () => void }): ReactNode {
+function Asking({ question, ...dialog }: FilingDialogProps & { question: Question }): ReactNode {
+  const { onClose } = dialog;
   const t = useTexts().trash;
   const ofItem = useTexts().item;
   switch (question.about) {
     case "makeFolder":
-      return <FolderNameDialog into={question.into} listing={listing} onClose={onClose} />;
+      return <FolderNameDialog into={question.into} {...dialog} />;
     case "rename":
       return isFolder(question.entry) ? (
-        <FolderNameDialog into={question.entry.folder} former={question.entry} listing={listing} onClose={onClose} />
+        <FolderNameDialog into={question.entry.folder} former={question.entry} {...dialog} />
       ) : (
-        <RenameDialog item={question.entry} canFile={listing.canFile} onClose={onClose} />
+        <RenameDialog item={question.entry} {...dialog} />
       );
     case "move":
-      return <MoveDialog chosen={question.chosen} listing={listing} onDone={question.onDone} onClose={onClose} />;
+      return <MoveDialog chosen={question.chosen} onDone={question.onDone} {...dialog} />;
     case "shared":
       return (
         <FormDialog title={t.shared} action={ofItem.delete} isDangerous onSubmit={question.trash} onClose={onClose}>
@@ -116,8 +137,8 @@ function Asking({ question, listing, onClose }: { question: Question; listing: L
       );
     case "forGood": {
       const remove = async (): Promise<void> => {
-        await engine().items.emptyTrash(question.chosen);
-        toast(t.deleted);
+        const staying = await engine().items.emptyTrash(question.chosen);
+        toast(staying === 0 ? t.deleted : t.partlyDeleted(question.chosen.length - staying, staying));
         question.onDone?.();
       };
       return (

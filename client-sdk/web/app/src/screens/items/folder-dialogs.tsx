@@ -1,4 +1,4 @@
-import { type FolderEdit, isFolderName, isFolderPath } from "@custodian/client/folders";
+import { isFolderName, isFolderPath } from "@custodian/client/folders";
 import { ArrowLeft, ChevronRight, Folder, FolderPlus } from "lucide-react";
 import { type ReactNode, useRef, useState } from "react";
 import { Button as AriaButton } from "react-aria-components";
@@ -10,13 +10,16 @@ import { FormDialog } from "../../ui/dialog.js";
 import { Field } from "../../ui/fields.js";
 import { Notice } from "../../ui/notice.js";
 import { toast } from "../../ui/toast.js";
-import { type Entry, type FolderEntry, folderEntries, isFolder, isItem, isWithin, join, outermost, parentOf, sorted } from "./entries.js";
+import { type Entry, type FolderEntry, folderEntries, isFolder, isWithin, join, outermost, parentOf, sorted } from "./entries.js";
 import { useItemLabels } from "./labels.js";
+import { isTakenIn, toMakeFolder, toMove, toRenameFolder } from "./wishes.js";
 
 const LONGEST_NAME = 255;
 
-interface DialogProps {
+export interface FilingDialogProps {
+  /** It changes only after another device has been faster than {@link attempt}. */
   readonly listing: Listing;
+  readonly attempt: (work: () => Promise<void>) => Promise<void>;
   readonly onClose: () => void;
 }
 
@@ -24,14 +27,13 @@ interface DialogProps {
 export function FolderNameDialog({
   into,
   former,
-  listing: newest,
+  listing,
+  attempt,
   onClose,
-}: DialogProps & { into: string; former?: FolderEntry }): ReactNode {
+}: FilingDialogProps & { into: string; former?: FolderEntry }): ReactNode {
   const t = useTexts().folders;
   const ofEdits = useTexts().editDialogs;
   const { doneWith } = useItemLabels();
-  // The dialog's own edit must not make the name look taken.
-  const [listing] = useState(newest);
   const [typed, setTyped] = useState(former?.name ?? "");
   const name = typed.trim();
   const to = join(into, name);
@@ -39,7 +41,7 @@ export function FolderNameDialog({
   const fits = former ? canMove(listing, former.path, to) : isFolderPath(to);
   const mistake = !name ? undefined : !isFolderName(name) ? t.badName : !fits ? t.tooDeep : isTaken && !former ? t.taken : undefined;
   async function save(): Promise<void> {
-    const numbered = await engine().items.edit([former ? { kind: "moveFolder", path: former.path, to } : { kind: "makeFolder", path: to }]);
+    const { numbered } = await engine().items.edit(former ? toRenameFolder(listing, former, name) : toMakeFolder(into, name));
     toast(doneWith(former ? ofEdits.saved : t.made, numbered));
   }
   return (
@@ -47,7 +49,7 @@ export function FolderNameDialog({
       title={former ? ofEdits.rename : t.newFolder}
       action={former ? ofEdits.save : t.make}
       isDisabled={!name || mistake !== undefined}
-      onSubmit={save}
+      onSubmit={() => attempt(save)}
       onClose={onClose}
     >
       <Field
@@ -66,16 +68,17 @@ export function FolderNameDialog({
 /** The person walks to a folder, and may name a new one in it. */
 export function MoveDialog({
   chosen,
-  listing: newest,
+  listing,
+  attempt,
   onDone,
   onClose,
-}: DialogProps & { chosen: readonly Entry[]; onDone?: () => void }): ReactNode {
+}: FilingDialogProps & { chosen: readonly Entry[]; onDone?: () => void }): ReactNode {
   const t = useTexts().folders;
-  const [listing] = useState(newest);
   const { doneWith } = useItemLabels();
   const moving = outermost(chosen);
   const folders = moving.filter(isFolder);
-  const [at, setAt] = useState(moving.every(({ folder }) => folder === moving[0]?.folder) ? (moving[0]?.folder ?? "") : "");
+  const [walkedTo, setAt] = useState(moving.every(({ folder }) => folder === moving[0]?.folder) ? (moving[0]?.folder ?? "") : "");
+  const at = listing.folders.some(({ path }) => path === walkedTo) ? walkedTo : "";
   const [typed, setTyped] = useState<string>();
   const name = typed?.trim();
   const to = name ? join(at, name) : at;
@@ -83,16 +86,13 @@ export function MoveDialog({
   const mistake = !name ? undefined : !isFolderName(name) ? t.badName : isTakenIn(listing, to) ? t.taken : undefined;
   const merges = folders.some((folder) => isTakenIn(listing, join(to, folder.name), folder.path));
   async function move(): Promise<void> {
-    const numbered = await engine().items.edit([
-      { kind: "move", items: moving.filter(isItem).map(({ id }) => id), to },
-      ...folders.map((folder): FolderEdit => ({ kind: "moveFolder", path: folder.path, to: join(to, folder.name) })),
-    ]);
+    const { numbered } = await engine().items.edit(toMove(listing, chosen, at, name));
     toast(doneWith(t.moved, numbered));
     onDone?.();
   }
   const isDisabled = !fits || mistake !== undefined || moving.every(({ folder }) => folder === to);
   return (
-    <FormDialog title={t.moveTo} action={t.moveHere} isDisabled={isDisabled} onSubmit={move} onClose={onClose}>
+    <FormDialog title={t.moveTo} action={t.moveHere} isDisabled={isDisabled} onSubmit={() => attempt(move)} onClose={onClose}>
       <FolderPicker listing={listing} at={at} without={folders} onGo={setAt} />
       {typed === undefined ? (
         <Button icon={FolderPlus} onPress={() => setTyped("")}>
@@ -135,11 +135,6 @@ function FolderPicker(props: { listing: Listing; at: string; without: readonly F
       </div>
     </div>
   );
-}
-
-function isTakenIn({ folders }: Listing, wanted: string, own?: string): boolean {
-  const key = wanted.normalize().toLowerCase();
-  return folders.some(({ path }) => path !== own && path.normalize().toLowerCase() === key);
 }
 
 /** Whether the paths below the folder stay short enough. */

@@ -6,7 +6,6 @@ import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { go } from "../../page/route.js";
 import { useQuery } from "../../page/work.js";
-import { displayOf } from "../../parts/items/content.js";
 import { Preview } from "../../parts/items/preview.js";
 import { MOST_IN_MEMORY, save } from "../../parts/items/saving.js";
 import { Button } from "../../ui/button.js";
@@ -17,10 +16,9 @@ import { Loaded } from "../../ui/problem-notice.js";
 import { Empty, Screen } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
 import { DropArea } from "./adding-files.js";
-import { EditFactDialog } from "./edit-dialogs.js";
+import { EditFactDialog, isEditable } from "./edit-dialogs.js";
 import { useFilePicker } from "./file-picker.js";
 import { type Filing, useFiling } from "./filing.js";
-import { isFact } from "./search.js";
 import { ShareDialog } from "./share-dialog.js";
 import { Versions } from "./versions.js";
 import { IsReadOnly, useItemLabels } from "./labels.js";
@@ -131,18 +129,18 @@ function Changes({ item: { newest }, canFile, filing, onAsk, onGone }: DetailsPr
   const t = useTexts().item;
   const ofFolders = useTexts().folders;
   const [picker, pick] = useFilePicker();
-  const isEditable = isFact(newest) && displayOf(newest.card.type, newest.size) !== "tooLarge";
-  const canRename = !isEditable && (canFile || newest.size <= MOST_IN_MEMORY);
+  const canEdit = isEditable(newest);
+  const canRename = !canEdit && (canFile || newest.size <= MOST_IN_MEMORY);
   const addVersion = (): void => pick({}, ([file]) => file && void engine().transfers.addVersion(newest, file));
   const remove = (): void => (canFile ? filing.trash([newest], onGone) : onAsk("delete"));
   return (
     <>
       {picker}
       <Menu button={<Button icon={Ellipsis} aria-label={t.more} isPending={filing.isRunning} />}>
-        {isEditable && <MenuItem icon={Pencil} label={t.edit} onAction={() => onAsk("edit")} />}
+        {canEdit && <MenuItem icon={Pencil} label={t.edit} onAction={() => onAsk("edit")} />}
         {canRename && <MenuItem icon={Pencil} label={t.rename} onAction={() => filing.rename(newest)} />}
         {canFile && <MenuItem icon={FolderInput} label={ofFolders.move} onAction={() => filing.move([newest])} />}
-        {!isEditable && <MenuItem icon={Upload} label={t.newVersion} onAction={addVersion} />}
+        {!canEdit && <MenuItem icon={Upload} label={t.newVersion} onAction={addVersion} />}
         <MenuItem icon={Trash2} label={t.delete} tone="danger" onAction={remove} />
       </Menu>
     </>

@@ -12,10 +12,11 @@ import { ProblemNotice } from "../../ui/problem-notice.js";
 import { Progress } from "../../ui/progress.js";
 import { toast } from "../../ui/toast.js";
 import { WhichFiles } from "./adding-files.js";
+import { useItemLabels } from "./labels.js";
 import "./transfers.css";
 
 const MOST_SHOWN = 4;
-const NONE: TransferList = { open: [], stored: 0, skipped: 0, hold: undefined };
+const NONE: TransferList = { open: [], stored: 0, skipped: 0, numbered: [], hold: undefined };
 
 /** The uploads and downloads, in a corner of every screen. */
 export function Transfers(): ReactNode {
@@ -143,11 +144,14 @@ function useWaking(): void {
   }, [login]);
 }
 
-function useToastAtEnd({ open, stored, skipped }: TransferList): void {
+function useToastAtEnd({ open, stored, skipped, numbered }: TransferList): void {
   const t = useTexts().transfers;
-  const finished = open.length === 0 ? stored + skipped : 0;
+  const { doneWith } = useItemLabels();
+  const finished = open.length === 0 ? stored + skipped + numbered.length : 0;
   const told = useRef(finished);
-  const tell = useEffectEvent(() => toast([stored && t.stored(stored), skipped && t.skipped(skipped)].filter(Boolean).join(". ")));
+  const tell = useEffectEvent(() =>
+    toast(doneWith([stored && t.stored(stored), skipped && t.skipped(skipped)].filter(Boolean).join(". "), numbered)),
+  );
   useEffect(() => {
     if (finished > told.current) {
       tell();

@@ -109,7 +109,8 @@ export function ImportAll(): ReactNode {
 function Summary({ name, file, summary }: { name: "found" | "done"; file: string; summary: ImportSummary }): ReactNode {
   const t = useTexts().importAll;
   const formats = useFormats();
-  const { added, trashed, present, filed, versions, bytes, folders, losesFolders, skipped } = summary;
+  const { added, trashed, present, filed, versions, bytes, folders, numbered, losesFolders, skipped } = summary;
+  const ofFolders = useTexts().folders;
   const top = useRef<HTMLDivElement>(null);
   useEffect(() => top.current?.focus(), []);
   const lines = [
@@ -118,6 +119,7 @@ function Summary({ name, file, summary }: { name: "found" | "done"; file: string
     trashed > 0 && t.trashed(trashed),
     present > 0 && t.present(present),
     filed > 0 && t.filed(filed),
+    numbered.length > 0 && ofFolders.numbered(numbered),
     added > 0 && t.size(formats.size(bytes)),
   ];
   return (

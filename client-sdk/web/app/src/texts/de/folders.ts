@@ -69,4 +69,6 @@ export const trash: typeof english.trash = {
   forGoodEffect:
     "Auch frühere Versionen werden gelöscht. Niemand kann sie zurückholen. Für Geteiltes zeigen „Geteilt“ und „Verlauf“ dann nur noch den Namen aus Ihrer Einwilligung.",
   deleted: "Endgültig gelöscht",
+  partlyDeleted: (deleted, staying) =>
+    `${items(deleted)} endgültig gelöscht. ${items(staying)} nicht, da auf einem anderen Gerät wiederhergestellt oder geändert`,
 };

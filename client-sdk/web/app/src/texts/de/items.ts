@@ -55,7 +55,7 @@ export const transfers: typeof english.transfers = {
   downloading: "Wird heruntergeladen",
   decrypting: "Wird entschlüsselt",
   superseded: "Inzwischen wurde eine andere Version gespeichert. Soll diese die neueste werden?",
-  removed: "Das Hochladen brach ab, und Sie haben den Eintrag seither gelöscht. Soll er wieder gespeichert werden?",
+  removed: "Dieser Eintrag wurde inzwischen gelöscht. Soll die Datei trotzdem gespeichert werden?",
   storeAnyway: "Speichern",
   discard: "Verwerfen",
 };
@@ -74,6 +74,11 @@ export const editDialogs: typeof english.editDialogs = {
   saved: "Gespeichert",
   cancel: "Abbrechen",
   guessed: "Die App hat die Kodierung dieses Textes geraten. Prüfen Sie die Buchstaben, bevor Sie speichern.",
+  changedElsewhere: "Ein anderes Gerät oder ein anderer Tab hat das geändert",
+  saveOnTop: "Drücken Sie noch einmal „Speichern“, damit Ihre Version die neueste wird. Die andere bleibt als frühere Version und lautet:",
+  deletedElsewhere: "Ein anderes Gerät oder ein anderer Tab hat das gelöscht",
+  saveAgain: "Drücken Sie noch einmal „Speichern“, um es mit Ihren Änderungen zurückzuholen.",
+  nowCalled: (name) => `Ein anderes Gerät oder ein anderer Tab hat es in „${name}“ umbenannt.`,
   keepsOld: "Dabei entsteht eine neue Version. Die frühere bleibt, bis Sie sie löschen.",
 };
 

@@ -44,6 +44,10 @@ export const problems: typeof english.problems = {
     "Behalten Sie die Datei. Haben Sie den Wechsel abgebrochen, sperren Sie die App und öffnen Sie Ihren Tresor ohne Schlüsseldatei. " +
       "Haben Sie ihn abgeschlossen, stammt Ihr Tresor vielleicht aus einer Sicherung. Wenden Sie sich dann an den Support.",
   ],
+  folderGone: [
+    "Dieser Ordner wurde umbenannt oder gelöscht",
+    "Brechen Sie ab, und wählen Sie einen anderen Ordner. Wenn Sie es erneut versuchen, wird der Ordner neu angelegt.",
+  ],
   fileUnreadable: ["Die Datei lässt sich nicht lesen", "Vielleicht wurde sie verschoben oder geändert. Fügen Sie sie erneut hinzu."],
   newVersion: ["Es gibt eine neue Version dieser App", "Laden Sie die Seite neu. Was Sie gespeichert haben, ist sicher."],
   clockWrong: ["Die Uhr dieses Geräts geht falsch", "Stellen Sie Datum, Uhrzeit und Zeitzone ein und versuchen Sie es erneut."],

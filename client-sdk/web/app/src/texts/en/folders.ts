@@ -67,4 +67,6 @@ export const trash = {
   forGoodEffect:
     "Earlier versions are deleted too. Nobody can bring them back. For anything that you have shared, Shared and Activity then keep only the name in your consent.",
   deleted: "Deleted for good",
+  partlyDeleted: (deleted: number, staying: number) =>
+    `${items(deleted)} deleted for good. ${items(staying)} ${staying === 1 ? "stays" : "stay"}, because another device has restored or changed ${staying === 1 ? "it" : "them"}`,
 };

@@ -56,7 +56,7 @@ export const transfers = {
   downloading: "Downloading",
   decrypting: "Decrypting",
   superseded: "Another version was stored meanwhile. Should this one become the newest?",
-  removed: "This upload broke off, and you have deleted the item since. Should it be stored again?",
+  removed: "This item was deleted meanwhile. Should the file still be stored?",
   storeAnyway: "Store it",
   discard: "Discard it",
 };
@@ -75,6 +75,11 @@ export const editDialogs = {
   saved: "Saved",
   cancel: "Cancel",
   guessed: "The app has guessed this text's encoding. Check the letters before you save.",
+  changedElsewhere: "Another device or tab has changed this",
+  saveOnTop: "Press Save again to make yours the newest version. The other one stays as an earlier version, and reads:",
+  deletedElsewhere: "Another device or tab has deleted this",
+  saveAgain: "Press Save again to bring it back with your changes.",
+  nowCalled: (name: string) => `Another device or tab has renamed it to “${name}”.`,
   keepsOld: "This makes a new version. The former one stays until you delete it.",
 };
 

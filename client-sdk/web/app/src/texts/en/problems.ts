@@ -30,6 +30,7 @@ export const problems: Record<ProblemKind, Pair> = {
     "Keep the file. If you gave up that move, lock the app, and open your vault without any key file. " +
       "If you finished it, your vault may have been restored from a backup, so tell support.",
   ],
+  folderGone: ["This folder was renamed or deleted", "Cancel, and choose another folder. If you try again, the folder is created anew."],
   fileUnreadable: ["The file cannot be read", "It may have been moved or changed. Add it again."],
   clockWrong: ["This device's clock is wrong", "Set its date, time and time zone, and try again."],
   "login.ended": ["Your sign-in has ended", "Sign in again in a new tab, and then go on here. Nothing is lost."],
