@@ -18,12 +18,13 @@ test("Drop_TheAnswerToItsChangeIsLost_StoresEachFileOnceInItsFolder", async () =
   let changes = 0;
   profile.on("request", (request) => (changes += Number(request.url().endsWith("/Change"))));
   await tab.sees("Your vault is ready");
-  await profile.route("**/*/Open", (route) => route.abort());
+  await profile.route("**/*/Open", (route) => (changes > 0 ? route.abort() : route.continue()));
 
   // Name and size do not tell these two apart.
   await drop(tab, { one: { "notes.txt": "1" }, two: { "notes.txt": "2" } });
   await tab.sees("Your vault does not answer");
   await tab.sees("0 of 2 stored");
+  expect(changes).toBe(1);
   await profile.unrouteAll();
   await tab.page.evaluate("dispatchEvent(new Event('online'))");
   await tab.sees("2 files are stored");

@@ -60,5 +60,7 @@ export function withParents(path: string): string[] {
 
 /** It is the same for paths that differ only in letter case or normal form. One letter stays one letter, so `ß` differs from `ss`. */
 export function foldOf(path: string): string {
-  return path.normalize("NFC").replace(/./gsu, (letter) => (letter.toUpperCase().length === letter.length ? letter.toUpperCase() : letter));
+  return path
+    .normalize("NFC")
+    .replace(/[\0-\x7f]+|./gsu, (part) => (part.toUpperCase().length === part.length ? part.toUpperCase() : part));
 }

@@ -3,7 +3,7 @@ import type { AttributeId, VaultClient, VaultHistoryEvent } from "@custodian/cli
 import { ProblemError, problemOf } from "../../bridge/problem.js";
 import type { OpenVault } from "../account/session.js";
 import { type Arrival, correctionsOf, expectationsOf } from "./arrivals.js";
-import { hasHappened, isAsMeant, type Wish } from "./seen.js";
+import { doesNothing, hasHappened, isAsMeant, type Wish } from "./seen.js";
 
 export interface Folder {
   /** It stands for the folder in the address, which the browser keeps in its history. It is random, and ends with the worker. */
@@ -90,7 +90,7 @@ export class Filing {
     return this.session.change(async () => {
       const folders = await this.folders();
       function check(report: FolderReport): void {
-        meant = earlier && hasHappened(earlier, folders.list(), folders.listFolders()) ? earlier : report;
+        meant = earlier && doesNothing(report) && hasHappened(earlier, folders.list(), folders.listFolders()) ? earlier : report;
         if (meant !== earlier && !isAsMeant(report, wish, folders.listFolders())) {
           throw ProblemError.of("vault.outdated");
         }

@@ -23,6 +23,10 @@ export function isAsMeant(report: FolderReport, { items = [], target = "", freeP
   return skipsNothing && hasTarget && mergesNothingNew && report.changes.every((change) => replacesOnlySeen(change, seen.get(change.id)));
 }
 
+export function doesNothing({ changes, madeFolders, removedFolders }: FolderReport): boolean {
+  return changes.length + madeFolders.length + removedFolders.length === 0;
+}
+
 /** Whether the folders show all that an earlier edit was to do. Then that edit has arrived, although its answer was lost. */
 export function hasHappened(report: FolderReport, live: readonly FiledItem[], folders: readonly string[]): boolean {
   const [items, paths] = [new Map(live.map((item) => [item.id, item])), new Set(folders)];

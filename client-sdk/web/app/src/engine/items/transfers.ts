@@ -38,7 +38,7 @@ export class Transfers {
   #isSending = false;
   #shouldLook = false;
   /** The items that were stored since the last check of their places. */
-  #arrived: Arrival[] = [];
+  readonly #arrived = new Set<Arrival>();
   /** The items that this tab has told the index to expect. */
   readonly #expected = new Set<AttributeId>();
 
@@ -254,13 +254,13 @@ export class Transfers {
   async #settle(): Promise<void> {
     const open = new Set(this.#jobs.all().map(({ goal }) => goal.id));
     const ended = [...this.#expected].filter((id) => !open.has(id));
-    if (this.#arrived.length + ended.length > 0) {
+    const arrived = [...this.#arrived];
+    if (arrived.length + ended.length > 0) {
       const filing = filingOf(this.session);
-      if (this.#arrived.length > 0) {
-        await (await filing.folders()).refresh();
-      }
-      this.#jobs.numbered.push(...(await filing.settle(this.#arrived, ended)));
-      this.#arrived = [];
+      await (await filing.folders()).refresh();
+      const numbered = await filing.settle(arrived, ended);
+      this.#jobs.numbered.push(...numbered);
+      arrived.forEach((arrival) => this.#arrived.delete(arrival));
       ended.forEach((id) => this.#expected.delete(id));
     }
   }
@@ -294,15 +294,17 @@ export class Transfers {
           failed.push([job, upload, outcome.reason]);
         } else if (outcome) {
           stored.push(job);
+          this.#arrived.add(job.goal);
+          this.#expected.delete(job.goal.id);
         }
       }
     });
     if (stored.length > 0) {
-      this.#arrived.push(...stored.map(({ goal }) => goal));
       this.#jobs.numbered.push(...stored.flatMap(({ goal, shown }) => (goal.isNumbered ? shown.name : [])));
-      if (first.goal.name !== undefined || this.#queued().every((job) => stored.includes(job))) {
-        // The uploads are stored, so a failure must not send them again.
-        await this.#settle().catch(() => undefined);
+      // The uploads are stored, so a failure must not send them again. The next upload does not wait for the check.
+      const settling = this.#settle().catch(() => undefined);
+      if (this.#queued().every((job) => stored.includes(job))) {
+        await settling;
       }
       stored.forEach((job) => this.#jobs.remove(job));
       this.#jobs.stored += stored.length;
