@@ -13,9 +13,9 @@ import { startLanguage } from "./page/language.js";
 import { untilLoaded } from "./page/loading.js";
 import { isForOtherTab, Login } from "./page/login.js";
 import { followSheetRoute, takeSheetLinks } from "./page/sheet-route.js";
-import { SiteContext } from "./page/site.js";
+import { forgetPlace, SiteContext } from "./page/site.js";
 import { inheritTabRecord } from "./page/tab-record.js";
-import { carryOverReloads, dropped, NOTHING } from "./page/unsaved.js";
+import { carryOverReloads } from "./page/unsaved.js";
 import { App } from "./screens/app.js";
 import { AppStopped, ErrorBoundary } from "./screens/app-stopped.js";
 import { NotLoaded } from "./screens/not-loaded.js";
@@ -65,7 +65,6 @@ async function start(): Promise<ReactNode> {
     const { UnfitBrowser } = await import("./screens/unfit-browser.js");
     return <UnfitBrowser missing={missing} />;
   }
-  carryOverReloads(unsavedNow);
   prepareWorker();
   const [settings] = await Promise.all([loadSettings(), inheritTabRecord()]);
   if (settings.packaged) {
@@ -82,6 +81,7 @@ async function start(): Promise<ReactNode> {
   const user = await login.user();
   login.onChange(() => void reloadIfAnother(login, user?.subject));
   if (user && !isForOtherTab()) {
+    carryOverReloads(user.subject, unsavedNow);
     startEngine(settings, user);
   }
   if (settings.custodians) {
@@ -117,7 +117,11 @@ async function loadSettings(): Promise<Settings> {
 async function reloadIfAnother(login: Login, subject: string | undefined): Promise<void> {
   if ((await login.user())?.subject !== subject) {
     stopEngine();
-    dropped.set(NOTHING);
+    // Without a screen, nothing makes the browser ask about leaving. The person could refuse, and keep a dead page.
+    root.unmount();
+    if (subject !== undefined) {
+      forgetPlace();
+    }
     location.reload();
   }
 }

@@ -109,7 +109,6 @@ test.each(["the time is over", "another tab has locked"])("LockWarning_DuringAnU
   const other = await app.beside(tab);
   await other.visit();
   await other.unlock();
-  // The upload keeps the tab from locking by itself.
   await tab.page.context().route(/\/Upload$/, () => undefined);
   await Promise.all([tab.page.waitForRequest(/\/Upload$/), choose(tab, "Add files", file("letter.txt", "Dear"))]);
   await pass(tab, 14.1);

@@ -217,7 +217,8 @@ test("OpenVault_IdleWhileAnUploadHangs_LocksAtTheFirstInputAndSaysWhatWasNotStor
   const person = new Person();
   await person.settleIn();
   const tab = await (await app.newDevice()).enter(person);
-  await tab.page.context().route(/\/Upload$/, () => undefined);
+  const cut = Promise.withResolvers<undefined>();
+  await tab.page.context().route(/\/Upload$/, (route) => cut.promise.then(() => route.abort()));
   await Promise.all([tab.page.waitForRequest(/\/Upload$/), choose(tab, "Add files", file("letter.txt", "Dear"))]);
 
   await tab.moveClock(16);
@@ -225,6 +226,7 @@ test("OpenVault_IdleWhileAnUploadHangs_LocksAtTheFirstInputAndSaysWhatWasNotStor
   await tab.seesHeading("Unlock your vault");
 
   await tab.unlock();
+  cut.resolve(undefined);
   await tab.sees("One file may not have been stored");
   await tab.sees("letter.txt");
   expect(await tab.page.evaluate(() => (dispatchEvent(new Event("pagehide")), sessionStorage.unsaved))).toMatch(/"files":1,"names":\[\]/);

@@ -24,6 +24,8 @@ export interface Topics {
   readonly busy: number;
   /** The person's own recovery sheets. Undefined until the custodians have answered. */
   readonly sheets?: SheetOverview;
+  /** A sign-up has found a key already, usually because another tab or device was faster. */
+  readonly isSetUpElsewhere?: boolean;
   readonly passkeys?: PasskeyOffer;
   readonly transfers?: TransferList;
   /** Undefined unless the worker has the code of a recovery sheet. */

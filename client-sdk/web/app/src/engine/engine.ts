@@ -2,6 +2,7 @@
 import type { OpenIdUser } from "@custodian/client/login";
 import { expose } from "comlink";
 import { carryProblems } from "../bridge/carry-problems.js";
+import { ProblemError } from "../bridge/problem.js";
 import type { Publish } from "../bridge/topics.js";
 import { serversOf } from "../settings/servers.js";
 import type { Settings } from "../settings/settings.js";
@@ -32,7 +33,9 @@ export interface Engine extends Features {
      * @returns Whether the record has opened it.
      */
     enter(record: string | null, keepMs: number): Promise<boolean>;
-    /** Zeroes all keys, and then ends the tab's record. */
+    /** Makes the worker refuse every later call but `forget`, and ends the tab's record. Work that is running goes on. */
+    lock(record: string | null): Promise<void>;
+    /** Zeroes all keys, and then does the same as `lock`. */
     forget(record: string | null): Promise<void>;
   };
   readonly servers: { findClosed(): Promise<string[]> };
@@ -46,6 +49,8 @@ export interface Engine extends Features {
 
 let redeem: ((record: string, keepMs: number) => Promise<boolean>) | undefined;
 let makeHeldSheet: () => Promise<HeldSheet>;
+/** Undefined until the worker is locked. It settles when the tab's record has ended. */
+let locked: Promise<unknown> | undefined;
 
 const engine: { -readonly [Feature in keyof Engine]?: Engine[Feature] } = {
   life: {
@@ -71,15 +76,26 @@ const engine: { -readonly [Feature in keyof Engine]?: Engine[Feature] } = {
       await engine.entrance?.look();
       return false;
     },
+    lock,
     async forget(record) {
       engine.entrance?.forget();
       engine.heldSheet?.forget();
-      if (record) {
-        await redeem?.(record, 0);
-      }
+      return lock(record);
     },
   },
 };
+
+async function lock(record: string | null): Promise<void> {
+  await (locked ??= Promise.resolve(record && redeem?.(record, 0)));
+}
+
+/** Every call from the page passes here, so no feature needs a check of its own. */
+function reach(all: typeof engine, feature: keyof Engine): unknown {
+  if (locked && feature !== "life") {
+    throw ProblemError.of("cancelled");
+  }
+  return locked ? { forget: (record: null) => all.life?.forget(record) } : all[feature];
+}
 
 function startEntrance(account: Account): SignedIn {
   const sheetWatch = new SheetWatch(account);
@@ -100,5 +116,5 @@ function startEntrance(account: Account): SignedIn {
 
 export function serve(port: MessagePort): void {
   carryProblems();
-  expose(engine, port);
+  expose(new Proxy(engine, { get: reach }), port);
 }

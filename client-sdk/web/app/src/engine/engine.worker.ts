@@ -4,7 +4,7 @@
  */
 import { cacheFiles } from "../bridge/loading.js";
 
-// Unlike the page, the worker gives up a file that does not come. It may hold a key, and the app does not lock while the worker is busy.
+// Unlike the page, the worker gives up a file that does not come. It may hold a key, and does not end while it is busy.
 Object.assign(globalThis, { beforeImport: cacheFiles });
 
 onmessage = ({ data: port }: MessageEvent<MessagePort>) => {

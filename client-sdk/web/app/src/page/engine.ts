@@ -2,6 +2,7 @@
 import type { OpenIdUser } from "@custodian/client/login";
 import { type Remote, transfer, wrap } from "comlink";
 import { useSyncExternalStore } from "react";
+import { isAtWork } from "../bridge/at-work.js";
 import { problemOf } from "../bridge/problem.js";
 import { INITIAL_TOPICS, type Topics } from "../bridge/topics.js";
 import type { Engine } from "../engine/engine.js";
@@ -10,16 +11,26 @@ import { hasDraft } from "./drafts.js";
 import { takeWorker } from "./engine-worker.js";
 import { Store } from "./store.js";
 import { hasMissedLock, notedLastInput, noteLockOfAllTabs, tabRecord, takeTabRecord } from "./tab-record.js";
-import { noteDropped, type Unsaved } from "./unsaved.js";
+import { noteDropped, type Unsaved, unsavedOf } from "./unsaved.js";
 
 export type RemoteEngine = { readonly [Feature in keyof Engine]: Remote<Engine[Feature]> };
+
+interface Started {
+  readonly remote: RemoteEngine;
+  topics: Topics;
+  /** Ends the worker and this record of the tab. With a record, it returns the promise for {@link stopping}. */
+  stop(record: string | null): Promise<void> | undefined;
+  restart(): void;
+}
 
 /** The app locks after so long without input. */
 export const IDLE_MS = 15 * 60_000;
 
 const locking = new BroadcastChannel("lock");
 export const topics = new Store(INITIAL_TOPICS);
-let running: { readonly remote: RemoteEngine; stop(): Promise<void> | undefined; restart(): void } | undefined;
+let running: Started | undefined;
+/** The workers that are locked, and still have work to finish. Towards the present worker, they behave like other tabs. */
+export const finishing = new Store<readonly Started[]>([]);
 /** If the tab stayed unlocked, this settles when the vault has deleted its half, or after a few seconds. */
 export let stopping: Promise<void> | undefined;
 
@@ -33,17 +44,30 @@ export function engine(): RemoteEngine {
 
 /** @param user Undefined for the holder of a recovery sheet who is not signed in. */
 export function startEngine(settings: Settings, user: OpenIdUser | undefined): void {
-  void running?.stop();
+  if (running && isAtWork(running.topics)) {
+    finishing.set([...finishing.get(), running]);
+    running.remote.life.lock(takeTabRecord()).catch(() => undefined);
+  } else {
+    void running?.stop(takeTabRecord());
+  }
   const { port1: calling, port2: served } = new MessageChannel();
   const remote = wrap(calling) as unknown as RemoteEngine;
   const { port1: listening, port2: telling } = new MessageChannel();
-  listening.onmessage = ({ data: [name, value] }: MessageEvent<[keyof Topics, unknown]>) => topics.set({ ...topics.get(), [name]: value });
-  const fail = (thrown: unknown): void => topics.set({ ...INITIAL_TOPICS, stage: { name: "unknown", problem: problemOf(thrown) } });
-  function endWith(thrown: unknown): void {
-    if (running?.remote === remote) {
-      stopEngine();
-      fail(thrown);
+  let isStopped = false;
+  // Topics carry names, so nothing from a locked worker may reach the screen.
+  const show = (next: Topics): unknown => running === started && !isStopped && topics.set(next);
+  listening.onmessage = ({ data: [name, value] }: MessageEvent<[keyof Topics, unknown]>) => {
+    started.topics = { ...started.topics, [name]: value };
+    show({ ...topics.get(), [name]: value });
+    if (running !== started) {
+      // Work can have several steps, and is not busy for an instant between them.
+      setTimeout(() => isAtWork(started.topics) || started.stop(null), 200);
     }
+  };
+  const fail = (thrown: unknown): unknown => show({ ...INITIAL_TOPICS, stage: { name: "unknown", problem: problemOf(thrown) } });
+  function endWith(thrown: unknown): void {
+    fail(thrown);
+    void started.stop(running === started ? takeTabRecord() : null);
   }
   const loading = takeWorker().then((worker) => {
     worker.onerror = () => endWith(new Error("the app's worker has failed"));
@@ -51,13 +75,17 @@ export function startEngine(settings: Settings, user: OpenIdUser | undefined): v
     worker.postMessage(served, [served]);
     return worker;
   }, endWith);
-  running = {
+  const started: Started = {
     remote,
+    topics: INITIAL_TOPICS,
     restart: () => startEngine(settings, user),
-    stop() {
+    stop(record) {
+      isStopped = true;
       listening.close();
+      noteDropped(unsavedOf(unkeptFiles(started.topics.transfers)));
+      started.topics = INITIAL_TOPICS;
+      finishing.set(finishing.get().filter((other) => other !== started));
       // A worker's memory is not wiped when it ends. So it zeroes its keys first, unless it hangs.
-      const record = takeTabRecord();
       const ended = new Promise<void>((end) => {
         remote.life.forget(record).then(end, end);
         setTimeout(end, record ? 5000 : 2000);
@@ -66,6 +94,7 @@ export function startEngine(settings: Settings, user: OpenIdUser | undefined): v
       return record ? ended : undefined;
     },
   };
+  running = started;
   topics.set(INITIAL_TOPICS);
   remote.life
     .start(settings, user, transfer(telling, [telling]))
@@ -81,9 +110,9 @@ async function enter({ life }: RemoteEngine): Promise<boolean> {
   return keepMs > 0 ? life.enter(tabRecord(), keepMs) : life.enter(takeTabRecord(), 0);
 }
 
-/** Ends the worker with all its keys, and starts one that has none. */
+/** Replaces the worker with one that has no keys. The former one answers no new call, and ends when its work has ended. */
 export function lock(): void {
-  noteDropped(unsavedNow());
+  noteDropped(unsavedOf([], hasDraft()));
   running?.restart();
 }
 
@@ -98,15 +127,22 @@ export function onLockInOtherTab(listener: () => void, signal: AbortSignal): voi
   locking.addEventListener("message", listener, { signal });
 }
 
-/** What a lock or a reload would drop. */
+/** What a sign-out or a reload would drop. */
 export function unsavedNow(): Unsaved {
-  const names = unkeptFiles(topics.get().transfers);
-  return { files: names.length, names, hasDraft: hasDraft() };
+  const names = [running, ...finishing.get()].flatMap((worker) => unkeptFiles(worker?.topics.transfers));
+  return unsavedOf(names, hasDraft());
 }
 
-/** Ends the worker for good. Do this before a reload: a person can refuse that. */
+/** Whether a sign-out or a reload would interrupt work, or drop files. */
+export function hasUnfinishedWork(): boolean {
+  return topics.get().busy > 0 || finishing.get().length > 0 || unsavedNow().files > 0;
+}
+
+/** Ends all workers for good, and interrupts their work. Do this before a reload: a person can refuse that. */
 export function stopEngine(): void {
-  stopping = running?.stop();
+  noteDropped(unsavedOf([], hasDraft()));
+  finishing.get().forEach((worker) => void worker.stop(null));
+  stopping = running?.stop(takeTabRecord());
   topics.set(INITIAL_TOPICS);
 }
 

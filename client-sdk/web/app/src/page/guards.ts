@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent, useSyncExternalStore } from "react";
 import { onActivity } from "./activity.js";
 import { hasDraft } from "./drafts.js";
-import { IDLE_MS, lock, onLockInOtherTab, topics, unkeptFiles, useTopic } from "./engine.js";
+import { hasUnfinishedWork, IDLE_MS, lock, onLockInOtherTab, topics } from "./engine.js";
 import { useSite } from "./site.js";
 import { Store } from "./store.js";
 import { notedLastInput, noteLastInput, tabRecord } from "./tab-record.js";
@@ -15,8 +15,8 @@ export const stayFromWarning = new Store<(() => void) | undefined>(undefined);
 /** Why this tab has locked itself, until it is open again. */
 export const lockReason = new Store<"idle" | "tab" | undefined>(undefined);
 
-/** Whether a form still has the new secret of a failed try. That secret may already be valid, so the idle lock applies. */
-export const hasTriedSecret = new Store(false);
+/** For each screen that holds something that opens a vault, the function that makes it forget that. */
+const holders = new Store<readonly (() => void)[]>([]);
 
 let lastInput = 0;
 
@@ -26,13 +26,27 @@ export function lockTime(): number {
 }
 
 /**
+ * For a screen before the open vault that holds a key file, a secret or the code of a sheet. Meanwhile the automatic lock applies.
+ * @param forget Only a screen that stays through a lock needs it.
+ */
+export function useLockWhile(isHolding: boolean, forget?: () => void): void {
+  const onLock = useEffectEvent(() => forget?.());
+  useEffect(() => {
+    const holder = (): void => onLock();
+    if (isHolding) {
+      holders.set([...holders.get(), holder]);
+    }
+    return () => holders.set(holders.get().filter((other) => other !== holder));
+  }, [isHolding]);
+}
+
+/**
  * Locks after 15 minutes without input, when the person locks another tab, and when another device has signed this one out. It goes by the
- * clock, because timers stand still in a closed laptop. Work that is running may end first, but then any input locks: whoever comes may be
- * somebody else.
+ * clock, because timers stand still in a closed laptop.
  */
 export function useAutomaticLock(hasKey: boolean): void {
   const { isEndedByOther } = useSite().login;
-  const isOn = useSyncExternalStore(hasTriedSecret.subscribe, hasTriedSecret.get) || hasKey;
+  const isOn = useSyncExternalStore(holders.subscribe, () => holders.get().length > 0) || hasKey;
   useEffect(() => {
     if (!isOn) {
       return undefined;
@@ -43,11 +57,12 @@ export function useAutomaticLock(hasKey: boolean): void {
     lockReason.set(undefined);
     let reason: ReturnType<typeof lockReason.get> = "idle";
     const leftMs = (): number => IDLE_MS - Math.abs(Date.now() - lastInput);
-    function check(mayWait = true): void {
+    function check(): void {
       stayFromWarning.set(leftMs() > 0 && leftMs() <= WARNING_MS ? noteActivity : undefined);
-      if (leftMs() <= 0 && !(mayWait && topics.get().busy > 0)) {
+      if (leftMs() <= 0) {
         lockReason.set(reason);
         lock();
+        holders.get().forEach((forget) => forget());
       }
     }
     function noteActivity(at?: unknown): void {
@@ -56,7 +71,7 @@ export function useAutomaticLock(hasKey: boolean): void {
         lastInput = Date.now();
         noteLastInput(lastInput);
       }
-      check(false);
+      check();
     }
     function endTime(why: typeof reason): void {
       reason = why;
@@ -67,8 +82,8 @@ export function useAutomaticLock(hasKey: boolean): void {
     onLockInOtherTab(() => endTime("tab"), ended.signal);
     ended.signal.onabort = isEndedByOther.subscribe(() => isEndedByOther.get() && endTime(undefined));
     onActivity(noteActivity, ended.signal);
-    document.addEventListener("visibilitychange", () => check(), { signal: ended.signal });
-    const timer = setInterval(() => check(), 1000);
+    document.addEventListener("visibilitychange", check, { signal: ended.signal });
+    const timer = setInterval(check, 1000);
     return () => {
       ended.abort();
       clearInterval(timer);
@@ -79,16 +94,14 @@ export function useAutomaticLock(hasKey: boolean): void {
 
 /** Makes the browser ask before it leaves the page while work is running or unsaved, or while it may have the only copy of the key. */
 export function useLeaveWarning(): void {
-  const [busy, stage, transfers] = [useTopic("busy"), useTopic("stage"), useTopic("transfers")];
-  const warn = useEffectEvent((event: Event) => {
-    if (busy > 0 || unkeptFiles(transfers).length > 0 || hasDraft() || stage.name === "endangered") {
-      event.preventDefault();
-    }
-  });
   useEffect(() => {
-    const ended = new AbortController();
-    addEventListener("beforeunload", (event) => warn(event), { signal: ended.signal });
-    return () => ended.abort();
+    function warn(event: Event): void {
+      if (hasUnfinishedWork() || hasDraft() || topics.get().stage.name === "endangered") {
+        event.preventDefault();
+      }
+    }
+    addEventListener("beforeunload", warn);
+    return () => removeEventListener("beforeunload", warn);
   }, []);
 }
 

@@ -3,8 +3,8 @@ import { createContext, use, useEffect, useState, useSyncExternalStore } from "r
 import type { Settings } from "../settings/settings.js";
 import { stopEngine, stopping } from "./engine.js";
 import type { Login } from "./login.js";
+import { SHEET_ROUTE } from "./sheet-route.js";
 import { noteLockOfAllTabs } from "./tab-record.js";
-import { dropped, NOTHING } from "./unsaved.js";
 
 /** What every screen may know. It does not change while the page lives. */
 export interface Site {
@@ -45,10 +45,17 @@ export function useNeedsNewLogin(): boolean {
   return isTooOld || isEnded;
 }
 
+/** A place in this person's vault means nothing to the next one. A business's link and the way of a recovery sheet are for anybody. */
+export function forgetPlace(): void {
+  if (location.hash.startsWith("#/") && !location.hash.startsWith(SHEET_ROUTE)) {
+    history.replaceState(null, "", location.pathname);
+  }
+}
+
 /** Signs out in all tabs. */
 export async function signOut(login: Login): Promise<void> {
   stopEngine();
-  dropped.set(NOTHING);
+  forgetPlace();
   // The vault deletes its half only for somebody who is signed in.
   await stopping;
   await login.end();

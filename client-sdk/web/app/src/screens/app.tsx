@@ -4,14 +4,16 @@ import type { Problem } from "../bridge/problem.js";
 import { mayNotBeSaved } from "../page/download.js";
 import { engine, useTopic } from "../page/engine.js";
 import { useAutomaticLock, useLeaveWarning } from "../page/guards.js";
-import { useLocale } from "../page/language.js";
+import { useLocale, useTexts } from "../page/language.js";
 import { isForOtherTab } from "../page/login.js";
 import { useBackgroundPolling } from "../page/polling.js";
 import { isForSheet } from "../page/sheet-route.js";
 import { useSite } from "../page/site.js";
+import { dropped } from "../page/unsaved.js";
 import { Announcements } from "../ui/announcements.js";
 import { ClosingNotice } from "../ui/closing-notice.js";
 import { GateBanners } from "../ui/gate.js";
+import { Notice } from "../ui/notice.js";
 import { KeyEndangered } from "./entrance/key-endangered.js";
 import { ChooseStart, FirstAddress, FirstTime, loadFirstAddress, OpenWithKeyFile, OpenWithService } from "./entrance/lazy.js";
 import { KeyUnknown, LoadingScreen, LookingForKey } from "./entrance/looking-for-key.js";
@@ -57,6 +59,10 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   const { vault } = settings;
   const hasKey = stage.name === "open" || stage.name === "vaultNotOpen";
   const hasSheets = Boolean(useTopic("sheets")?.sheets.length);
+  const [t, isSetUpElsewhere] = [useTexts().firstTime, useTopic("isSetUpElsewhere")];
+  // Uploads can fail behind the lock. Without a warning, the person would take them for done, and close the tab.
+  const hasDropped = useSyncExternalStore(dropped.subscribe, dropped.get).files > 0;
+  const { filesDropped } = useTexts().unlock;
   const [isFirstUse, setIsFirstUse] = useState(false);
   if (stage.name === "new" && !isFirstUse) {
     setIsFirstUse(true);
@@ -93,6 +99,12 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
       value={
         <>
           <Suspense>{hasSheets && <SheetClaims />}</Suspense>
+          {hasDropped && !hasKey && <Notice tone="warning">{filesDropped}</Notice>}
+          {isFirstUse && isSetUpElsewhere && !hasKey && (
+            <Notice tone="warning" title={t.elsewhere}>
+              {t.elsewhereAdvice}
+            </Notice>
+          )}
           <ClosingNotice />
         </>
       }

@@ -9,6 +9,7 @@ export const BUILT_IN = {
     signedInAs: "Signed in as",
     signOut: "Sign out",
     locked: { idle: "This page locked itself after 15 minutes without use.", tab: "This page was locked from another tab." },
+    finishing: ["Work from before the lock is still running", "Keep this page open, and stay signed in until it is done."] as Pair,
   },
   broken: {
     title: "The app has stopped",

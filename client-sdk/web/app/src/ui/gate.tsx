@@ -5,6 +5,7 @@ import { useBuiltInTexts } from "../page/language.js";
 import { signOut, SiteContext } from "../page/site.js";
 import { Brand, LanguageChoice } from "./brand.js";
 import { Button } from "./button.js";
+import { FinishingNotice } from "./finishing-notice.js";
 import { HelpLink } from "./help-link.js";
 import type { Tone } from "./notice.js";
 import { Title } from "./title.js";
@@ -42,6 +43,7 @@ export function Gate({ icon: Icon, tone, title, heading, lead, isWide = false, h
       </header>
       <main className={`card stack ${isWide ? "wide" : ""}`}>
         {use(GateBanners)}
+        <FinishingNotice />
         {Icon && (
           <span className={`tile large ${tone ?? ""}`}>
             <Icon />

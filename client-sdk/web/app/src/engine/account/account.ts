@@ -99,7 +99,7 @@ export class Account {
     return this.vaultOptions;
   }
 
-  /** Runs work that the user should not break off. Meanwhile the app does not lock, and the browser asks before it closes the tab. */
+  /** Runs work that the user should not break off. A lock lets it finish, and the browser asks before it closes the tab. */
   async busy<T>(work: () => Promise<T>): Promise<T> {
     this.publish("busy", ++this.#busy);
     try {

@@ -126,6 +126,9 @@ export class Entrance {
       this.#secret = this.#key?.unlocked.isEndangered ? secret : undefined;
     } catch (thrown) {
       const { kind } = problemOf(thrown);
+      if (isSignUp && kind === "custody.hasKey") {
+        this.account.publish("isSetUpElsewhere", true);
+      }
       if (!isSignUp || kind === "custody.hasKey" || kind === "custody.locked") {
         await (kind === "custody.lost" ? this.look() : this.prepare());
       }

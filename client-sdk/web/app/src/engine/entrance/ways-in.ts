@@ -60,7 +60,7 @@ export class WaysIn {
       if (problemOf(thrown).kind !== "custody.hasKey") {
         throw thrown;
       }
-      // Another tab or device has been faster.
+      this.account.publish("isSetUpElsewhere", true);
       await this.entrance.look();
       throw ProblemError.of("cancelled");
     }

@@ -28,7 +28,9 @@ export class Walk {
   constructor(
     private readonly session: Session,
     private readonly watch: SheetWatch,
-  ) {}
+  ) {
+    session.onEnd(() => this.#try.dialogue.cancel());
+  }
 
   async begin(wish: WalkRequest, onStatus: (status: WalkStatus) => void): Promise<WalkPrompt> {
     this.#try.dialogue.cancel();

@@ -33,7 +33,7 @@ export class Export {
     this.#running?.abort();
   }
 
-  /** The app does not lock itself meanwhile. */
+  /** It goes on after a lock. */
   async #write(open: () => Promise<WritableStream<Uint8Array>>, progress: Report, plain?: MissingNote): Promise<MissingEntry[]> {
     const { vault, account } = this.session;
     const { signal } = (this.#running = new AbortController());

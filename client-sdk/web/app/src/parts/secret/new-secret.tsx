@@ -1,7 +1,7 @@
 import { Dices } from "lucide-react";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
-import { hasTriedSecret } from "../../page/guards.js";
+import { useLockWhile } from "../../page/guards.js";
 import { useLanguage, useTexts } from "../../page/language.js";
 import { type Action, useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
@@ -36,10 +36,8 @@ export function NewSecret({ label, action, onChosen, mistakeOf }: NewSecretProps
   const [checking, earlyCheck] = [useAction(), useAction()];
   const problem = checking.problem ?? earlyCheck.problem;
   const mistake = mistakeOf?.(secret) ?? (problem && words[problem.kind].join(". "));
-  useEffect(() => {
-    hasTriedSecret.set(action.problem !== undefined);
-    return () => hasTriedSecret.set(false);
-  }, [action.problem]);
+  // After a failed try, the secret in the form may already be valid.
+  useLockWhile(action.problem !== undefined);
 
   function change(typed: string): void {
     checking.clear();

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useId, useState } from "react";
 import type { Problem } from "../../bridge/problem.js";
 import type { LockedStage } from "../../bridge/stage.js";
 import { useFormats } from "../../page/formats.js";
+import { useLockWhile } from "../../page/guards.js";
 import { useTexts } from "../../page/language.js";
 import type { Action } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
@@ -38,6 +39,8 @@ export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onT
   const canTry = waitMs === 0 && !isWrong && action.problem?.kind !== "custody.costAttempt";
   const cost = action.problem?.isCostUnknown ? t.maybeCounted : action.problem?.kind === "custody.tooFew" && t.notCounted;
   const id = useId();
+  // A failed try leaves the secret in the form. A running one must not be locked, because it may get the only copy of the key.
+  useLockWhile(action.problem !== undefined);
   // The person can still look at the wrong secret. Typing replaces it, because adding to it would cost another attempt.
   useEffect(() => {
     const field = document.getElementById(id);

@@ -1,11 +1,13 @@
 import { Lock } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { lockAllTabs, unkeptFiles, useTopic } from "../../page/engine.js";
+import { isAtWork } from "../../bridge/at-work.js";
+import { hasUnfinishedWork, lockAllTabs, topics, unkeptFiles } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
 import { Brand, LanguageChoice } from "../../ui/brand.js";
 import { Button } from "../../ui/button.js";
 import { FormDialog } from "../../ui/dialog.js";
+import { FinishingNotice } from "../../ui/finishing-notice.js";
 import { HelpLink } from "../../ui/help-link.js";
 import { WithListing } from "../items/listing.js";
 import "./frame.css";
@@ -30,32 +32,37 @@ export function Frame({ place, children }: { place: Place; children: ReactNode }
         <LockButton onLock={lockAllTabs} />
       </header>
       <main className="stack">
+        <FinishingNotice />
         <WithListing isWanted={place === "things"}>{children}</WithListing>
       </main>
       <footer>
         <bdi>{user?.name}</bdi>
         <HelpLink />
         <LanguageChoice />
-        <Button look="quiet" onPress={() => void signOut(login)}>
-          {t.signOut}
-        </Button>
+        <LeaveButton way="signOut" mustAsk={hasUnfinishedWork} onLeave={() => signOut(login)} />
       </footer>
     </div>
   );
 }
 
+/** It asks only about files that wait for the network or for the person, because other work goes on after the lock. */
 export function LockButton({ onLock }: { onLock: () => void }): ReactNode {
+  const dropsFiles = (): boolean => !isAtWork(topics.get()) && unkeptFiles(topics.get().transfers).length > 0;
+  return <LeaveButton way="lock" mustAsk={dropsFiles} onLeave={onLock} />;
+}
+
+function LeaveButton({ way, mustAsk, onLeave }: { way: "lock" | "signOut"; mustAsk: () => boolean; onLeave: () => unknown }): ReactNode {
   const t = useTexts().frame;
-  const isBusy = useTopic("busy") + unkeptFiles(useTopic("transfers")).length > 0;
   const [isAsking, setIsAsking] = useState(false);
+  const leave = async (): Promise<unknown> => Promise.resolve().then(onLeave);
   return (
     <>
-      <Button icon={Lock} onPress={() => (isBusy ? setIsAsking(true) : onLock())}>
-        {t.lock}
+      <Button {...(way === "lock" ? { icon: Lock } : { look: "quiet" })} onPress={() => (mustAsk() ? setIsAsking(true) : onLeave())}>
+        {t[way]}
       </Button>
       {isAsking && (
-        <FormDialog title={t.busy} action={t.lockAnyway} onSubmit={() => Promise.resolve().then(onLock)} onClose={() => setIsAsking(false)}>
-          <p>{t.breaksOff}</p>
+        <FormDialog title={t.unfinished} action={t.anyway[way]} onSubmit={leave} onClose={() => setIsAsking(false)}>
+          <p>{t.drops[way]}</p>
         </FormDialog>
       )}
     </>

@@ -1,6 +1,7 @@
 import { FileKey, KeyRound } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
+import { useLockWhile } from "../../page/guards.js";
 import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
 import { KeyFileChoice } from "../../parts/key-file/key-file-choice.js";
@@ -12,6 +13,7 @@ export function KeepKey(): ReactNode {
   const t = useTexts().keepKey;
   const [file, setFile] = useState<File>();
   const action = useAction();
+  useLockWhile(file !== undefined);
   return file ? (
     <Gate icon={KeyRound} title={t.secret} lead={t.why}>
       <NewSecret label={t.keep} action={action} onChosen={(secret) => action.run(() => engine().rescue.keep(file, secret))} />

@@ -36,7 +36,8 @@ function OneTry({ wish, done, wayOut, onBeginAgain }: WalkProps & { onBeginAgain
   useEffect(() => {
     const { walk } = engine();
     begin();
-    return () => void walk.leave();
+    // After a lock, the worker refuses the call.
+    return () => void walk.leave().catch(() => undefined);
   }, []);
 
   if (!prompt || action.isRunning || action.problem) {

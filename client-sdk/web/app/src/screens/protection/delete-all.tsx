@@ -3,6 +3,7 @@ import { liveSheets, type SheetsLeft } from "../../bridge/sheets.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
+import { dropped, NOTHING } from "../../page/unsaved.js";
 import { useAction, useOnce } from "../../page/work.js";
 import { SheetsLeftNotice } from "../../parts/sheets/sheets-left-notice.js";
 import { SheetNames } from "../../parts/sheets/names.js";
@@ -62,12 +63,18 @@ function LastStep(): ReactNode {
   const [left, setLeft] = useState<SheetsLeft>();
 
   function leave(): void {
-    history.replaceState(null, "", location.pathname);
+    dropped.set(NOTHING);
     void signOut(login);
   }
   async function deleteAll(): Promise<void> {
+    const place = location.hash;
     setLeft(await engine().deletion.run());
     setIsDone(true);
+    // Every other screen would show a vault that is gone.
+    addEventListener("hashchange", leave, { once: true });
+    if (location.hash !== place) {
+      leave();
+    }
   }
   return (
     <>

@@ -1,6 +1,7 @@
 import { FileKey, KeyRound } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
+import { useLockWhile } from "../../page/guards.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
@@ -15,6 +16,7 @@ export function WithKeyFile({ back }: { back: ReactNode }): ReactNode {
   const t = useTexts().withKeyFile;
   const [file, setFile] = useState<File>();
   const action = useAction();
+  useLockWhile(file !== undefined);
 
   async function take(chosen: File): Promise<void> {
     if (await engine().waysIn.isForCustodians(chosen)) {

@@ -2,6 +2,7 @@ import { ScrollText } from "lucide-react";
 import { type KeyboardEvent, type ReactNode, useState } from "react";
 import type { CodeFault } from "../../bridge/held-sheet.js";
 import { engine, lock, useTopic } from "../../page/engine.js";
+import { useLockWhile } from "../../page/guards.js";
 import { useTexts } from "../../page/language.js";
 import { appAddress } from "../../page/login.js";
 import { leaveSheet, linkedCode } from "../../page/sheet-route.js";
@@ -26,6 +27,10 @@ export function CodeForm({ linked, hasLocked }: { linked: string; hasLocked: boo
   const [fault, setFault] = useState<CodeFault>();
   const { run, isRunning, problem } = useAction();
   const crash = stage.name === "unknown" && stage.problem.kind === "unexpected" ? stage.problem : undefined;
+  useLockWhile(code !== "", () => {
+    setCode("");
+    linkedCode.set("");
+  });
 
   async function check(): Promise<void> {
     setFault(undefined);

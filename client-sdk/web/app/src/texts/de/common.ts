@@ -10,6 +10,7 @@ export const gate: typeof english.gate = {
   signedInAs: "Angemeldet als",
   signOut: "Abmelden",
   locked: { idle: "Diese Seite wurde nach 15 Minuten ohne Nutzung gesperrt.", tab: "Ein anderer Tab hat diese Seite gesperrt." },
+  finishing: ["Ein Vorgang von vor dem Sperren läuft noch", "Lassen Sie diese Seite offen und bleiben Sie angemeldet, bis er fertig ist."],
 };
 
 export const dialog: typeof english.dialog = {

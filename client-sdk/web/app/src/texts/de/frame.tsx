@@ -5,9 +5,12 @@ export const frame: typeof english.frame = {
   places: { things: "Ablage", shared: "Geteilt", contacts: "Kontakte", activity: "Verlauf", protection: "Schutz" },
   lock: "Sperren",
   signOut: "Abmelden",
-  busy: "Es läuft noch etwas",
-  breaksOff: "Das Sperren bricht es ab. Nach dem Entsperren können Sie es wiederholen.",
-  lockAnyway: "Trotzdem sperren",
+  unfinished: "Etwas ist noch nicht fertig",
+  drops: {
+    lock: "Das Sperren verwirft die wartenden Dateien. Nach dem Entsperren können Sie sie erneut hinzufügen.",
+    signOut: "Warten Sie, bis es fertig ist. Das Abmelden bricht es ab und verwirft Dateien, die noch nicht gespeichert sind.",
+  },
+  anyway: { lock: "Trotzdem sperren", signOut: "Trotzdem abmelden" },
 };
 
 export const banners: typeof english.banners = {
@@ -20,7 +23,8 @@ export const banners: typeof english.banners = {
   liarsAdvice: "Ihr Schlüssel kam von den anderen Verwahrern zurück und ist sicher. Bitte sagen Sie es dem Support.",
   notStored: (count: number) => `${count === 1 ? "Eine Datei wurde" : `${count} Dateien wurden`} vielleicht nicht gespeichert`,
   notSaved: "Ihre letzte Eingabe wurde nicht gespeichert",
-  notStoredAdvice: "Die App wurde vorher gesperrt oder neu geladen. Sehen Sie in Ihrer Ablage nach und ergänzen Sie, was fehlt.",
+  notStoredAdvice:
+    "Die App wurde vorher gesperrt, abgemeldet oder neu geladen. Sehen Sie in Ihrer Ablage nach und ergänzen Sie, was fehlt.",
   understood: "Verstanden",
   reset: "Jemand will Ihren Tresor zurücksetzen",
   resetAdvice: (date: string) =>

@@ -35,6 +35,9 @@ export const firstTime: typeof english.firstTime = {
   title: "Wählen Sie Ihr Geheimnis",
   lead: "Es entsperrt Ihren Tresor auf jedem Gerät.",
   create: "Tresor anlegen",
+  elsewhere: "Ihr Tresor war schon angelegt",
+  elsewhereAdvice:
+    "Öffnen Sie ihn mit dem, was Sie zuerst gewählt haben, etwa in einem anderen Tab. Ihre letzte Wahl wurde nicht gespeichert.",
   other: "Zurück",
 };
 

@@ -1,6 +1,7 @@
 import type * as english from "../en/unlock.js";
 
 export const unlock: typeof english.unlock = {
+  filesDropped: "In Ihrem Tresor fehlen vielleicht Dateien. Entsperren Sie ihn, um mehr zu erfahren.",
   vault: "Tresor entsperren",
   key: "Schlüssel zurückholen",
   restart: (number: number) => `Geben Sie das Geheimnis von Neubeginn ${number} ein.`,

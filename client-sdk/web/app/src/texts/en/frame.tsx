@@ -5,9 +5,12 @@ export const frame = {
   places: { things: "My items", shared: "Shared", contacts: "Contacts", activity: "Activity", protection: "Protection" },
   lock: "Lock",
   signOut: "Sign out",
-  busy: "Something is still running",
-  breaksOff: "Locking breaks it off. You can do it again after you unlock.",
-  lockAnyway: "Lock anyway",
+  unfinished: "Something is not finished yet",
+  drops: {
+    lock: "Locking drops the files that are waiting. You can add them again after you unlock.",
+    signOut: "Wait until it is done. Signing out interrupts it, and drops the files that are not stored yet.",
+  },
+  anyway: { lock: "Lock anyway", signOut: "Sign out anyway" },
 };
 
 export const banners = {
@@ -19,7 +22,7 @@ export const banners = {
   liarsAdvice: "Your key came back from the other custodians, and is safe. Please tell support.",
   notStored: (count: number) => `${count === 1 ? "One file" : `${count} files`} may not have been stored`,
   notSaved: "What you were typing was not saved",
-  notStoredAdvice: "The app was locked or reloaded first. Look at your items, and add what is missing.",
+  notStoredAdvice: "The app was locked, signed out or reloaded first. Look at your items, and add what is missing.",
   understood: "Understood",
   reset: "Somebody has asked to reset your vault",
   resetAdvice: (date: string) =>

@@ -35,6 +35,8 @@ export const firstTime = {
   title: "Choose your secret",
   lead: "It unlocks your vault on any device.",
   create: "Create my vault",
+  elsewhere: "Your vault was already set up",
+  elsewhereAdvice: "Open it with what you chose first, for example in another tab. What you chose just now was not saved.",
   other: "Back",
 };
 

@@ -1,6 +1,7 @@
 /** Unlocking the vault. */
 
 export const unlock = {
+  filesDropped: "Some files may be missing from your vault. Unlock it to learn more.",
   vault: "Unlock your vault",
   key: "Get your key back",
   restart: (number: number) => `Type the secret of fresh start ${number}.`,

@@ -44,7 +44,7 @@ function Steps({ former }: { former: (Choice & { number: number }) | undefined }
   useEffect(() => {
     const { sheetMaking } = engine();
     return () => {
-      // After a lock, the worker may never answer.
+      // After a lock, the worker refuses the call.
       const wasShown = unfinishedPage.get()?.state === "making";
       noteEnded(false);
       sheetMaking.giveUp().then(
