@@ -139,6 +139,15 @@ test("Search_WordsInAnyOrderCaseOrAccent_FindsNamesFilesAndFolders", () => {
   expect(found).toEqual([["Alte Straße", "Neue Straße"], ["Café"], ["Alte Straße"], [], ["Neue Straße"], []]);
 });
 
+test("Search_APathAsTheResultsShowIt_FindsItsFolderOrItem", () => {
+  const folders = ["Taxes", "Taxes/2026", "Car", "Car/2026"].map((path) => ({ id: path, path }));
+  const find = searchIn([...folderEntries(folders, []), item("bill.pdf", "f", "Taxes/2026"), item("Rent 12/2025")]);
+
+  const found = ["Taxes/2026", "/taxes/2026/", "Taxes/2026/bill", "12/2025"].map((typed) => find(typed).map(({ id }) => id));
+
+  expect(found).toEqual([["Taxes/2026"], ["Taxes/2026"], ["bill.pdf"], ["Rent 12/2025"]]);
+});
+
 test.each([
   ["Œuvre", "oeuvre"],
   ["oeuvre", "œuvre"],

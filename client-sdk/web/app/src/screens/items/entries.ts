@@ -71,7 +71,8 @@ export function searchIn<T extends Entry>(entries: readonly T[]): (typed: string
   let keys: readonly { own: string; folder: string }[] | undefined;
   const has = (key: string, word: readonly string[]): boolean => word.some((spelling) => key.includes(spelling));
   return (typed) => {
-    const words = typed.match(/\S+/g)?.map(spellingsOf) ?? [];
+    // A slash separates words too, because the results show paths.
+    const words = typed.match(/[^\s/]+/g)?.map(spellingsOf) ?? [];
     keys ??= entries.map((entry) => ({
       own: spellingsOf(`${entry.name} ${(isItem(entry) && entry.card.file) || ""}`).join(" "),
       folder: entry.folder && spellingsOf(entry.folder).join(" "),
