@@ -41,7 +41,7 @@ test("Folder_WithFilesThatAreOnlyInICloud_NamesThemAndStoresTheOthers", async ()
   const tab = await (await app.newDevice()).enter(person);
   await tab.sees("Your vault is ready");
 
-  await chooseFolder(tab, "Papers", { "will.txt": "mine", ".deed.pdf.icloud": "stub", ".git": { ".a.icloud": "stub" } });
+  await chooseFolder(tab, "Papers", { "will.txt": "mine", ".deed.pdf.icloud": "stub", ".Trashes": { ".a.icloud": "stub" } });
   await tab.sees("One file was not added");
   await tab.sees("Papers/deed.pdf");
   await tab.sees("The file is stored");

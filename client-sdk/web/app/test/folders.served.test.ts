@@ -21,7 +21,7 @@ test("Folders_OfScans_AreDroppedSearchedTrashedRestoredRenamedAndMoved", async (
   await drop(tab, { Taxes: { Bills: Object.fromEntries(scans.map((name) => [name, `text of ${name}`])) } });
   await tab.sees("12 files are stored");
   expect(calls.filter((call) => call === "PutIndex").length).toBeLessThan(6);
-  await chooseFolder(tab, "taxes", { "scan 1.txt": "loose", ".git": { config: "x" } });
+  await chooseFolder(tab, "taxes", { "scan 1.txt": "loose", ".Trashes": { config: "x" } });
   await tab.sees("The file is stored");
   await tab.sees("Folder · 13 items");
   await tab.inspect("folders");

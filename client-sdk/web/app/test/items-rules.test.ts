@@ -80,12 +80,17 @@ test("Folder_WithFilesOfTheSystem_LeavesOnlyThoseOut", () => {
     "~$will.docx",
     "~WRL0001.tmp",
     "Icon\r",
+    ".localized",
+    ".~lock.will.odt#",
   ];
-  const folders = ["__MACOSX/a.pdf", "$RECYCLE.BIN/a.pdf", "@eaDir/a.jpg/small.jpg"];
-  const own = ["thumbs.db.txt", "my desktop.ini", "Icon", "~will.docx", "notes.tmp"];
+  const folders = ["__MACOSX/a.pdf", "$RECYCLE.BIN/a.pdf", "@eaDir/a.jpg/small.jpg", ".Trash-1000/a", ".Trash-1000/b"];
+  const own = ["thumbs.db.txt", "my desktop.ini", "Icon", "~will.docx", "notes.tmp", ".env", ".git/config", ".trash/note.md"];
   const files = [...litter, ...folders, ...own].map((path) => Object.assign(new File([], path), { webkitRelativePath: `Papers/${path}` }));
 
-  expect(filesOfFolder(files).map(({ file }) => file.name)).toEqual(own);
+  const found = filesOfFolder(files);
+
+  expect(found.files.map(({ file }) => file.name)).toEqual(own);
+  expect([...found.litter]).toEqual([...litter, "__MACOSX", "$RECYCLE.BIN", "@eaDir", ".Trash-1000"].map((path) => `Papers/${path}`));
 });
 
 test.each([

@@ -1,12 +1,11 @@
 import { Upload } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent, useState, useSyncExternalStore } from "react";
-import type { NewFile } from "../../engine/items/transfers.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { Store } from "../../page/store.js";
 import { Button } from "../../ui/button.js";
-import { Notice } from "../../ui/notice.js";
-import { filesIn, MOST_FILES, onlyInCloud } from "./dropped.js";
+import { Notice, type Tone } from "../../ui/notice.js";
+import { filesIn, type Found, MOST_FILES, onlyInCloud } from "./dropped.js";
 
 export function addFiles(files: readonly File[], into: string): void {
   void engine().transfers.add(
@@ -17,11 +16,13 @@ export function addFiles(files: readonly File[], into: string): void {
 
 const lastRefusal = new Store<"none" | "tooMany" | "unreadable" | undefined>(undefined);
 const leftInCloud = new Store<readonly string[]>([]);
+const leftAsLitter = new Store<readonly string[]>([]);
 
 /** If it refuses the files or leaves some out, the {@link DropArea} says why. */
-export function addMany(files: readonly NewFile[], into: string): void {
+export function addMany({ files, litter }: Found, into: string): void {
   lastRefusal.set(files.length === 0 ? "none" : files.length > MOST_FILES ? "tooMany" : undefined);
   leftInCloud.set(lastRefusal.get() ? [] : files.flatMap((file) => onlyInCloud(file) ?? []));
+  leftAsLitter.set(lastRefusal.get() === "tooMany" ? [] : [...litter]);
   const present = files.filter((file) => !onlyInCloud(file));
   if (!lastRefusal.get() && present.length > 0) {
     void engine().transfers.add(present, into);
@@ -36,7 +37,7 @@ export function DropArea({ into }: { into: string }): ReactNode {
   const isOver = useDrops(
     (dropped) =>
       void filesIn(dropped).then(
-        (files) => addMany(files, into),
+        (found) => addMany(found, into),
         () => lastRefusal.set("unreadable"),
       ),
   );
@@ -47,7 +48,8 @@ export function DropArea({ into }: { into: string }): ReactNode {
           {refusal === "tooMany" ? t.tooMany(MOST_FILES) : t[refusal]}
         </Notice>
       )}
-      <LeftInCloud />
+      <LeftOut store={leftInCloud} tone="warning" title={t.onlyInCloud} advice={t.download} />
+      <LeftOut store={leftAsLitter} tone="info" title={() => t.litter} advice={t.litterAdvice} />
       {isOver && (
         <p className="drop-area">
           <Upload />
@@ -58,15 +60,22 @@ export function DropArea({ into }: { into: string }): ReactNode {
   );
 }
 
-function LeftInCloud(): ReactNode {
+interface LeftOutProps {
+  readonly store: Store<readonly string[]>;
+  readonly tone: Tone;
+  readonly title: (count: number) => string;
+  readonly advice: string;
+}
+
+function LeftOut({ store, tone, title, advice }: LeftOutProps): ReactNode {
   const t = useTexts().addingFiles;
-  const paths = useSyncExternalStore(leftInCloud.subscribe, leftInCloud.get);
+  const paths = useSyncExternalStore(store.subscribe, store.get);
   // The names must not outlast a lock.
-  useEffect(() => () => leftInCloud.set([]), []);
+  useEffect(() => () => store.set([]), [store]);
   return (
     paths.length > 0 && (
-      <Notice tone="warning" title={t.onlyInCloud(paths.length)} actions={<Button onPress={() => leftInCloud.set([])}>{t.ok}</Button>}>
-        <p>{t.download}</p>
+      <Notice isLive tone={tone} title={title(paths.length)} actions={<Button onPress={() => store.set([])}>{t.ok}</Button>}>
+        <p>{advice}</p>
         <WhichFiles paths={paths} />
       </Notice>
     )

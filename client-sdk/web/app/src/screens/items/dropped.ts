@@ -7,9 +7,18 @@ export const MOST_FILES = 1000;
 /** Before macOS 14, such a hidden file stands for a file that is only in iCloud. It has none of the content. */
 const CLOUD_STUB = /^\.(.+)\.icloud$/;
 
-/** Windows, macOS, Office and network drives put these into folders, and hide them. A browser cannot see that they are hidden. */
-const SYSTEM_FILE = /^((eh)?thumbs(_vista)?\.db(:encryptable)?|desktop\.ini|icon\r|~\$.*|~wr[a-z]\d{4}\.tmp|.*:zone\.identifier)$/i;
-const SYSTEM_FOLDER = /^(\$recycle\.bin|system volume information|__macosx|@eadir)$/i;
+/** Systems, office programs and network drives make files and folders with these names. None of them is the person's document. */
+const LITTER = [
+  /^((eh)?thumbs(_vista)?\.db(:encryptable)?|desktop\.ini|.*:zone\.identifier|\$recycle\.bin|system volume information)$/i,
+  /^(\.ds_store|\._.*|\.localized|icon\r|__macosx|\.(appledouble|spotlight-v100|fseventsd|trashes|temporaryitems|documentrevisions-v100))$/i,
+  /^(~\$.*|~wr[a-z]\d{4}\.tmp|\.~lock\..*#|\.trash-\d+|@eadir)$/i,
+];
+
+export interface Found {
+  readonly files: NewFile[];
+  /** The paths of the system's files and folders, which stay out. */
+  readonly litter: Set<string>;
+}
 
 /** The path of the file for which this one stands, if it is a stub of iCloud. */
 export function onlyInCloud({ file, folders }: NewFile): string | undefined {
@@ -18,37 +27,46 @@ export function onlyInCloud({ file, folders }: NewFile): string | undefined {
 }
 
 /** Call it within the event: afterwards the browser shows nothing of the drop. It stops at one file more than {@link MOST_FILES}. */
-export async function filesIn({ items }: DataTransfer): Promise<NewFile[]> {
+export async function filesIn({ items }: DataTransfer): Promise<Found> {
   const dropped = Array.from(items, (item) => ({ entry: item.webkitGetAsEntry(), file: item.getAsFile() }));
-  const found: NewFile[] = [];
+  const found: Found = { files: [], litter: new Set() };
   for (const { entry, file } of dropped) {
     if (entry?.isDirectory) {
       await collect(entry, found);
     } else if (file) {
-      found.push({ file, folders: [] });
+      found.files.push({ file, folders: [] });
     }
   }
   return found;
 }
 
-/** The files of a folder that the person has chosen, without hidden files and folders. */
-export function filesOfFolder(files: Iterable<File>): NewFile[] {
-  return Array.from(files, (file) => ({ file, names: file.webkitRelativePath.split("/") }))
-    .filter(({ names }) => !names.slice(1).some(isHidden))
-    .map(({ file, names }) => ({ file, folders: names.slice(0, -1) }));
+/** The files of a folder that the person has chosen. That folder itself may have any name. */
+export function filesOfFolder(files: Iterable<File>): Found {
+  const found: Found = { files: [], litter: new Set() };
+  for (const file of files) {
+    const names = file.webkitRelativePath.split("/");
+    const litterAt = names.findIndex((name, at) => at > 0 && isLitter(name));
+    if (litterAt < 0) {
+      found.files.push({ file, folders: names.slice(0, -1) });
+    } else {
+      found.litter.add(names.slice(0, litterAt + 1).join("/"));
+    }
+  }
+  return found;
 }
 
-/** Hidden files and folders stay out. */
-async function collect(folder: FileSystemEntry, found: NewFile[]): Promise<void> {
+async function collect(folder: FileSystemEntry, found: Found): Promise<void> {
   for await (const entry of entriesOf(folder as FileSystemDirectoryEntry)) {
-    if (found.length > MOST_FILES) {
+    if (found.files.length > MOST_FILES) {
       return;
     }
-    if (entry.isDirectory) {
+    if (isLitter(entry.name)) {
+      found.litter.add(entry.fullPath.slice(1));
+    } else if (entry.isDirectory) {
       await collect(entry, found);
     } else {
       const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
-      found.push({ file, folders: entry.fullPath.split("/").slice(1, -1) });
+      found.files.push({ file, folders: entry.fullPath.split("/").slice(1, -1) });
     }
   }
 }
@@ -57,11 +75,10 @@ async function* entriesOf(folder: FileSystemDirectoryEntry): AsyncIterable<FileS
   const reader = folder.createReader();
   const read = (): Promise<FileSystemEntry[]> => new Promise((resolve, reject) => reader.readEntries(resolve, reject));
   for (let some = await read(); some.length > 0; some = await read()) {
-    yield* some.filter(({ name }) => !isHidden(name));
+    yield* some;
   }
 }
 
-/** A stub of iCloud does not count: the person must hear that its file is missing. */
-function isHidden(name: string): boolean {
-  return name.startsWith(".") ? !CLOUD_STUB.test(name) : SYSTEM_FILE.test(name) || SYSTEM_FOLDER.test(name);
+function isLitter(name: string): boolean {
+  return LITTER.some((pattern) => pattern.test(name));
 }

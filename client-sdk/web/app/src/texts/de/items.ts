@@ -29,6 +29,8 @@ export const addingFiles: typeof english.addingFiles = {
   unreadable: "Der Browser kann nicht den ganzen Ordner lesen. Fügen Sie die Dateien einzeln hinzu.",
   onlyInCloud: (count: number) => (count === 1 ? "Eine Datei wurde nicht hinzugefügt" : `${count} Dateien wurden nicht hinzugefügt`),
   download: "Laden Sie sie zuerst im Finder aus iCloud herunter. Fügen Sie sie dann hinzu.",
+  litter: "Systemdateien wurden ausgelassen",
+  litterAdvice: "Ihr Computer hat sie für sich selbst angelegt. Wenn Sie eine davon brauchen, wählen Sie „Dateien hinzufügen“.",
   which: "Welche Dateien",
 };
 

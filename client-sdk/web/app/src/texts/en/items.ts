@@ -29,6 +29,8 @@ export const addingFiles = {
   unreadable: "The browser cannot read all of that folder. Add its files one by one.",
   onlyInCloud: (count: number) => (count === 1 ? "One file was not added" : `${count} files were not added`),
   download: "First download them from iCloud in the Finder. Then add them.",
+  litter: "System files were left out",
+  litterAdvice: "Your computer made them for its own use. If you need one, add it with “Add files”.",
   which: "Which files",
 };
 
