@@ -1,10 +1,11 @@
 import type { VaultQuota } from "@custodian/client/vault";
 import { CalendarClock, Camera, ChevronRight, FolderInput, FolderLock, Pencil, Trash2, Upload } from "lucide-react";
-import { type ReactNode, use, useMemo, useState } from "react";
+import { type ReactNode, use, useEffect, useEffectEvent, useMemo, useState } from "react";
 import type { Listing } from "../../engine/items/filing.js";
 import { useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
+import { go } from "../../page/route.js";
 import type { Query } from "../../page/work.js";
 import { Button, IconButton, LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
@@ -32,6 +33,7 @@ export function Overview({ query, folderId, ...looking }: OverviewProps): ReactN
   const listing = query.data;
   const folders = useMemo(() => (listing ? folderEntries(listing.folders, listing.items) : []), [listing]);
   const folder = folders.find(({ id }) => id === folderId);
+  useKnownAddress(listing !== undefined, folderId === folder?.id);
   const into = folder?.path ?? "";
   const filing = useFiling(listing);
   const [isAdding, setIsAdding] = useState(false);
@@ -84,6 +86,16 @@ export function Overview({ query, folderId, ...looking }: OverviewProps): ReactN
       </Screen>
     </div>
   );
+}
+
+/**
+ * The ids of folders end with a reload or a lock, so the address of the list replaces one with an unknown id. This happens only on
+ * arrival, because a new address would close a dialog that is open when its folder disappears.
+ */
+function useKnownAddress(isLoaded: boolean, isKnown: boolean): void {
+  const { route } = useItemLabels();
+  const check = useEffectEvent(() => isLoaded && !isKnown && go(route.slice(1), { replace: true }));
+  useEffect(() => void check(), [isLoaded]);
 }
 
 /** The empty vault is the first screen after sign-up, so an offer there adds no step. */
