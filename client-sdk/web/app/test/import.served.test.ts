@@ -36,7 +36,7 @@ test("Import_OfTheAppsExportIntoASecondAccount_GivesTheSameFoldersOnce", async (
   await tab.sees("Nothing in your vault is replaced");
   await tab.inspect("import");
   await choose(tab, "Choose the zip file", file("scan.zip", "%PDF"));
-  await tab.sees("This is not an export");
+  await tab.sees("This is not a complete export");
   await tab.inspect("import-refused");
   await choose(tab, "Choose the zip file", zip);
   await tab.sees("3 items to import");

@@ -77,7 +77,8 @@ test.each([
 
 test.each<[string, string, () => Buffer<ArrayBuffer>]>([
   ["no zip", "notAnExport", () => Buffer.from("%PDF-1.7, and much more than a zip's last record")],
-  ["cut off", "notAnExport", () => zipOf([{}]).subarray(0, -30)],
+  ["cut off", "damaged", () => zipOf([{}]).subarray(0, -30)],
+  ["cut off in its first file", "damaged", () => zipOf([{}]).subarray(0, 10)],
   ["a path that leads up", "unsafePath", () => zipOf([{ name: "a/../../b" }])],
   ["a path from the root", "unsafePath", () => zipOf([{ name: "/etc/passwd" }])],
   ["a symbolic link", "unsafePath", () => zipOf([{ mode: 0o120777 }])],

@@ -43,8 +43,10 @@ export async function readExport(
  * @throws {ImportError}
  */
 export async function filesOfZip(zip: Blob, signal?: AbortSignal): Promise<ImportFile[]> {
-  const entries = await entriesOf(zip, signal).catch((thrown: unknown) => {
-    throw explain(thrown, thrown instanceof Error && thrown.message === ERR_UNSAFE_FILENAME ? "unsafePath" : "notAnExport", "the zip");
+  const entries = await entriesOf(zip, signal).catch(async (thrown: unknown) => {
+    // The directory is at the end, so a zip that was cut short has only its first bytes to show what it is.
+    const refusal = (await zip.slice(0, 4).text()) === "PK\x03\x04" ? "damaged" : "notAnExport";
+    throw explain(thrown, thrown instanceof Error && thrown.message === ERR_UNSAFE_FILENAME ? "unsafePath" : refusal, "the zip");
   });
   if (entries.reduce((sum, { uncompressedSize }) => sum + uncompressedSize, 0) > mostUnpacked(zip.size)) {
     throw new ImportError("bomb", `a zip of this size should unpack to at most ${mostUnpacked(zip.size)} bytes`);

@@ -42,13 +42,16 @@ export const importAll: typeof english.importAll = {
   details: "Details",
   lacking: (size) => `Es fehlen ${size}.`,
   refusals: {
-    notAnExport: ["Das ist kein Export", "Wählen Sie eine Zip-Datei, die „Export speichern“ gespeichert hat, oder ihren Ordner."],
+    notAnExport: [
+      "Das ist kein vollständiger Export",
+      "Wählen Sie eine Zip-Datei, die „Export speichern“ gespeichert hat, oder ihren Ordner. Wurde das Speichern oder Entpacken unterbrochen, wiederholen Sie es.",
+    ],
     tooMany: ["Dieser Export enthält zu viele Dateien", FOREIGN],
     unsafePath: ["Dieser Export enthält unsichere Dateinamen", FOREIGN],
     duplicate: ["Dieser Export enthält eine Datei doppelt", FOREIGN],
     bomb: ["Diese Zip-Datei wäre entpackt viel zu groß", FOREIGN],
     damaged: [
-      "Diese Zip-Datei ist beschädigt oder hat ein Passwort",
+      "Diese Zip-Datei ist unvollständig, beschädigt oder hat ein Passwort",
       "Nichts wurde importiert. Kopieren Sie die Datei erneut, oder exportieren Sie noch einmal.",
     ],
     badList: ["Die Liste in diesem Export ist nicht lesbar", FOREIGN],

@@ -44,12 +44,18 @@ export const importAll = {
   details: "Details",
   lacking: (size: string) => `It needs ${size} more.`,
   refusals: {
-    notAnExport: ["This is not an export", "Choose a zip file that “Save the export” has saved, or its whole folder."],
+    notAnExport: [
+      "This is not a complete export",
+      "Choose a zip file that “Save the export” has saved, or its whole folder. If saving or unpacking was interrupted, do it again.",
+    ],
     tooMany: ["This export has too many files", FOREIGN],
     unsafePath: ["This export has unsafe file names", FOREIGN],
     duplicate: ["This export has one file twice", FOREIGN],
     bomb: ["This zip file would unpack to far too much", FOREIGN],
-    damaged: ["This zip file is damaged, or has a password", "Nothing was imported. Copy the file again, or make a new export."],
+    damaged: [
+      "This zip file is incomplete or damaged, or has a password",
+      "Nothing was imported. Copy the file again, or make a new export.",
+    ],
     badList: ["The list in this export cannot be read", FOREIGN],
     noRoom: ["Your vault has no room for this export", "Empty the trash or delete earlier versions, and try again."],
   } satisfies Record<ImportRefusal, Pair> as Record<ImportRefusal, Pair>,
