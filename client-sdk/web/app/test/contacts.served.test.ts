@@ -279,7 +279,9 @@ test("Shares_AfterARestore_AreCalledPausedInEachList", async () => {
   await bens.sees("You cannot read it right now");
 
   const tab = await enter(anna, "#/shared");
-  await card(tab, "Ben").getByText("Paused").waitFor();
+  await card(tab, "Ben")
+    .getByText(/^Paused.*The sharing ends on/)
+    .waitFor();
   expect(await tab.page.getByText("Can read until").count()).toBe(0);
   await tab.visit(`#/things/${address.id}`);
   await tab.sees("Sharing is paused, so nobody can read it right now");
