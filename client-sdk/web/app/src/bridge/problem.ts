@@ -40,6 +40,8 @@ export interface Problem {
   readonly waitMs?: number;
   /** With `clockWrong`: how far the device's clock is ahead of the servers'. It is negative if the clock is behind. */
   readonly clockAheadMs?: number;
+  /** With `vault.contentTooLarge`: the limit of a file's size, if it is known. */
+  readonly maxBytes?: number;
   readonly hints?: readonly (SecretHint | LookAlike)[];
   /** The vault's answer was lost, and it may have made the change. */
   readonly mayHaveChanged?: boolean;
@@ -121,8 +123,8 @@ export function problemOf(thrown: unknown): Problem {
     const cause = problemOf(thrown.cause);
     return cause.kind === "offline" ? cause : { ...cause, kind: kindOf(thrown) };
   }
-  const { attemptsLeft, delayMs, mayHaveChanged, outcome, nodes } = thrown as Error &
-    Partial<Pick<WrongSecretError, "attemptsLeft" | "delayMs" | "nodes"> & Pick<VaultError, "mayHaveChanged" | "outcome">>;
+  const { attemptsLeft, delayMs, mayHaveChanged, maxBytes, outcome, nodes } = thrown as Error &
+    Partial<Pick<WrongSecretError, "attemptsLeft" | "delayMs" | "nodes"> & Pick<VaultError, "mayHaveChanged" | "maxBytes" | "outcome">>;
   const [kind, isLoginRefused] = [kindOf(thrown), outcome?.refusal?.isLoginEnded];
   const isCostUnknown = kind !== "custody.costAttempt" && (thrown as { mayHaveCostAttempt?: boolean }).mayHaveCostAttempt;
   return {
@@ -131,6 +133,7 @@ export function problemOf(thrown: unknown): Problem {
     attemptsLeft,
     waitMs: delayMs,
     clockAheadMs: kind === "clockWrong" ? clockAheadOf([outcome, ...(nodes?.values() ?? [])]) : undefined,
+    maxBytes,
     mayHaveChanged,
     isCostUnknown,
     isLoginRefused,

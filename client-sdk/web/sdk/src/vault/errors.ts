@@ -85,18 +85,21 @@ export class VaultError extends Error {
   readonly mayHaveChanged: boolean;
   /** With `untrustworthy`: the vault lacks changes that this device saw. A vault that was restored from a backup does that. */
   readonly lacksChanges: boolean;
+  /** With `contentTooLarge`: the limit in bytes, if this device knows it. It applies to the encrypted file, which is slightly larger. */
+  readonly maxBytes: number | undefined;
 
   /** @internal */
   constructor(
     readonly failure: VaultFailure,
     message: string,
-    details: Partial<Pick<VaultError, "cause" | "outcome" | "mayHaveChanged" | "lacksChanges">> = {},
+    details: Partial<Pick<VaultError, "cause" | "outcome" | "mayHaveChanged" | "lacksChanges" | "maxBytes">> = {},
   ) {
     super(message);
     this.cause = details.cause ?? "other";
     this.outcome = details.outcome;
     this.mayHaveChanged = details.mayHaveChanged ?? false;
     this.lacksChanges = details.lacksChanges ?? false;
+    this.maxBytes = details.maxBytes;
   }
 
   get isTransient(): boolean {

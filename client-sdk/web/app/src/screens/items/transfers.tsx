@@ -87,6 +87,8 @@ function Line({ id, name, size, state, percent, problem, isUpload }: Transfer): 
   const t = useTexts().transfers;
   const formats = useFormats();
   const retry = (): void => void engine().transfers.retry(id);
+  const mayRetry = isUpload && problem?.kind !== "vault.contentTooLarge";
+  const limit = problem?.maxBytes !== undefined && t.limit(formats.size(problem.maxBytes));
   return (
     <li>
       <div className="name">
@@ -95,7 +97,7 @@ function Line({ id, name, size, state, percent, problem, isUpload }: Transfer): 
         <IconButton icon={X} label={t.cancel(name)} onPress={() => cancel([id])} />
       </div>
       {state === "failed" ? (
-        <ProblemNotice problem={problem} onRetry={isUpload ? retry : undefined} />
+        <ProblemNotice problem={problem} note={limit} onRetry={mayRetry ? retry : undefined} />
       ) : state === "superseded" || state === "removed" ? (
         <Notice
           tone="warning"

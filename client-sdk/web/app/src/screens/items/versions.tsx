@@ -73,6 +73,9 @@ export function Versions({ newest, isInTrash, older, sharedVersions, isPaused }:
               );
             })}
           </Rows>
+          {mayChange && older.some(({ size }) => size > MOST_IN_MEMORY) && (
+            <p className="muted small">{t.tooLarge(formats.size(MOST_IN_MEMORY))}</p>
+          )}
           {mayChange && older.length > 1 && (
             <div>
               <Button look="quiet" onPress={() => setDoomed({ title: t.deleteAll, versions: older.map(({ version }) => version) })}>

@@ -58,6 +58,7 @@ export const transfers: typeof english.transfers = {
   decrypting: "Wird entschlüsselt",
   superseded: "Inzwischen wurde eine andere Version gespeichert. Soll diese die neueste werden?",
   removed: "Dieser Eintrag wurde inzwischen gelöscht. Soll die Datei trotzdem gespeichert werden?",
+  limit: (size: string) => `Eine Datei muss kleiner als ${size} sein.`,
   storeAnyway: "Speichern",
   discard: "Verwerfen",
 };
@@ -112,6 +113,7 @@ export const versions: typeof english.versions = {
   show: (number: number) => `Version ${number} zeigen`,
   download: (number: number) => `Version ${number} herunterladen`,
   deleteOne: (number: number) => `Version ${number} löschen`,
+  tooLarge: (size: string) => `Um eine Version über ${size} zurückzuholen, laden Sie sie herunter und wählen Sie dann „Neue Version“.`,
   deleteAll: "Alle früheren Versionen löschen",
   forGood:
     "Die neueste Version bleibt. Eine gelöschte kann niemand zurückholen. Für Geteiltes zeigen „Geteilt“ und „Verlauf“ dann nur noch den Namen aus Ihrer Einwilligung.",

@@ -194,7 +194,7 @@ export const problems: typeof english.problems = {
     "Sie haben zuletzt sehr viel hochgeladen",
     "Versuchen Sie es morgen wieder oder mit einer kleineren Datei. Einträge zu löschen hilft nicht.",
   ],
-  "vault.contentTooLarge": ["Diese Datei ist zu groß", "Ihr Tresor nimmt nur kleinere Dateien an."],
+  "vault.contentTooLarge": ["Diese Datei ist zu groß", "Verkleinern Sie sie, oder teilen Sie sie auf."],
   "vault.contactKeysDiffer": [
     "Der Link dieses Kontakts ist veraltet",
     "Bitten Sie um einen neuen Link und fügen Sie ihn unter „Kontakte“ hinzu.",

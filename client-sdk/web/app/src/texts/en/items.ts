@@ -59,6 +59,7 @@ export const transfers = {
   decrypting: "Decrypting",
   superseded: "Another version was stored meanwhile. Should this one become the newest?",
   removed: "This item was deleted meanwhile. Should the file still be stored?",
+  limit: (size: string) => `A file must be smaller than ${size}.`,
   storeAnyway: "Store it",
   discard: "Discard it",
 };
@@ -113,6 +114,7 @@ export const versions = {
   show: (number: number) => `Show version ${number}`,
   download: (number: number) => `Download version ${number}`,
   deleteOne: (number: number) => `Delete version ${number}`,
+  tooLarge: (size: string) => `To bring back a version of over ${size}, download it, and add it with “New version”.`,
   deleteAll: "Delete all earlier versions",
   forGood:
     "The newest version stays. Nobody can bring a deleted one back. For anything that you have shared, Shared and Activity then keep only the name in your consent.",

@@ -125,7 +125,7 @@ export const problems: Record<ProblemKind, Pair> = {
   "vault.requestRefused": ["This request cannot be answered", "Ask the sender for a new link."],
   "vault.accountFull": ["Your vault is full", "Delete items or old versions that you no longer need."],
   "vault.uploadLimit": ["You have uploaded a lot lately", "Try again tomorrow, or with a smaller file. Deleting items does not help."],
-  "vault.contentTooLarge": ["That file is too large", "Your vault takes only smaller files."],
+  "vault.contentTooLarge": ["That file is too large", "Compress it, or split it into parts."],
   "vault.contactKeysDiffer": ["This contact's link is out of date", "Ask them for a new link, and add it under Contacts."],
   "vault.contactGone": [
     "This contact's vault no longer exists",

@@ -36,7 +36,8 @@ export class Spool {
   static async begin(account: Account, expectedSize: number): Promise<Spool> {
     const folders = expectedSize > SMALL ? await TransferFolders.of(account) : undefined;
     if (!folders && expectedSize > MOST_IN_MEMORY) {
-      throw new VaultError("tooLarge", `this device takes at most ${MOST_IN_MEMORY} bytes in one file`, { cause: "contentTooLarge" });
+      const maxBytes = MOST_IN_MEMORY;
+      throw new VaultError("tooLarge", `this device takes at most ${maxBytes} bytes in one file`, { cause: "contentTooLarge", maxBytes });
     }
     // Listing frees the room of transfers that broke off.
     await folders?.list();

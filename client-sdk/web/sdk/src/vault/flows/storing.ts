@@ -195,7 +195,8 @@ export async function requireFreeQuota(session: Session, size: number): Promise<
 function refusalOf({ told, isReadOnly }: Session, size: number): VaultError | undefined {
   const { quota } = told.state;
   if (quota && size > quota.versionBytes) {
-    return new VaultError("tooLarge", `the vault takes at most ${quota.versionBytes} bytes in one file`, { cause: "contentTooLarge" });
+    const maxBytes = Number(quota.versionBytes);
+    return new VaultError("tooLarge", `the vault takes at most ${maxBytes} bytes in one file`, { cause: "contentTooLarge", maxBytes });
   }
   if (quota && size > quota.accountBytes - quota.usedBytes) {
     return new VaultError("tooLarge", `the vault is full: ${quota.usedBytes} of ${quota.accountBytes} bytes are used`, {
