@@ -6,6 +6,7 @@ import { Button } from "../../ui/button.js";
 import { type Entry, isFolder } from "./entries.js";
 import { LongList } from "./long-list.js";
 import { iconOf, useItemLabels } from "./labels.js";
+import { ShortName } from "./short-name.js";
 
 export interface Selection<T extends Entry> {
   /** While it is on, the rows are checkboxes. */
@@ -87,7 +88,7 @@ export function EntryList<T extends Entry>({ label, entries, selection, firstFoc
             </span>
             <span className="words">
               <span>
-                <bdi>{nameOf(entry)}</bdi>
+                <ShortName name={nameOf(entry)} />
               </span>
               <span className="muted small">{detailOf(item)}</span>
             </span>

@@ -13,6 +13,7 @@ import { Progress } from "../../ui/progress.js";
 import { toast } from "../../ui/toast.js";
 import { WhichFiles } from "./adding-files.js";
 import { useItemLabels } from "./labels.js";
+import { ShortName } from "./short-name.js";
 import "./transfers.css";
 
 const MOST_SHOWN = 4;
@@ -92,7 +93,7 @@ function Line({ id, name, size, state, percent, problem, isUpload }: Transfer): 
   return (
     <li>
       <div className="name">
-        <bdi>{name}</bdi>
+        <ShortName name={name} />
         <span className="muted small">{state === "queued" ? t.queued : formats.size(size)}</span>
         <IconButton icon={X} label={t.cancel(name)} onPress={() => cancel([id])} />
       </div>
