@@ -7,7 +7,7 @@ import { headerOf, keyOf, ownerAnswers, setOf } from "../../sdk/test/sheets/made
 import { problemOf } from "../src/bridge/problem.js";
 import { bannerOf, DAY_MS, firstWait, needsCare, waitsFrom } from "../src/bridge/sheets.js";
 import { entriesOf, withSheets } from "../src/engine/activity/entries.js";
-import { overviewOf, sheetsLeftOf, withUnanswered } from "../src/engine/sheets/overview.js";
+import { overviewOf, sheetsLeftOf, withoutRemains, withUnanswered } from "../src/engine/sheets/overview.js";
 import { calendarOf, quarterlyCalendarOf } from "../src/page/calendar.js";
 
 const NODES: any[] = ["Alder", "Birch", "Cedar"].map((operator) => ({ id: operator[0], operator }));
@@ -64,6 +64,15 @@ test.each([
   const sheetIn = (state: string): any => ({ id: "1", number: 1, state, nodes: ["A", "B", "C"] });
   const { sheets } = withUnanswered({ sheets: states.map(sheetIn), silent } as any, [sheetIn("waiting")]);
   expect(sheets.map(({ state }) => state)).toEqual(expected);
+});
+
+test.each([
+  ["nobody has opened it", {}, []],
+  ["somebody has opened it", { evaluatedByToken: new Date(5) }, [["deleted", "opened"]]],
+  ["somebody has opened it with the login", { evaluatedByLogin: new Date(5), loginOpeningIds: ["A"] }, [["deleted", "opened"]]],
+])("Remains_OfADeletedSheetThatWasClaimed_WarnOnlyOfAnOpening: %s", (_, opening, expected) => {
+  const { sheets } = withoutRemains({ sheets: [{ state: "open", holdsKey: true, isDeletedInEffect: true, ...opening }] } as any);
+  expect(listed(sheets).map((sheet) => [sheet.state, bannerOf(sheet, [])])).toEqual(expected);
 });
 
 const OPENED = { holdsKey: true, state: "open", claimed: new Date(1), evaluatedByToken: new Date(5) };

@@ -288,10 +288,11 @@ function ofMissedNodes({ missed, custodians }: Findings, custody: AccountDescrip
  */
 function ofSheet(sheet: OwnSheet): (Attention | false | undefined)[] {
   const { state, holdsKey, evaluatedByToken: time, canBeHeld, shouldBeReplaced } = sheet;
+  const isLive = state !== "deleted" && !sheet.isDeletedInEffect;
   return [
-    (state === "waiting" || state === "open") && { kind: "claim", next: "stopSheet", sheet },
+    isLive && (state === "waiting" || state === "open") && { kind: "claim", next: "stopSheet", sheet },
     holdsKey && time && { kind: "sheetOpened", next: "replaceKey", sheet, time },
-    holdsKey && state !== "deleted" && (shouldBeReplaced || !canBeHeld) && { kind: "sheetWorn", next: "replaceSheet", sheet },
+    holdsKey && isLive && (shouldBeReplaced || !canBeHeld) && { kind: "sheetWorn", next: "replaceSheet", sheet },
   ];
 }
 

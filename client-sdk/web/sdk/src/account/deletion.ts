@@ -5,10 +5,11 @@ import { SeveralKeysError, TooFewNodesError } from "../custody/errors.js";
 import type { RemovalResult } from "../custody/results.js";
 import type { CustodianSet } from "../custody/set.js";
 import { deleteSheets } from "../sheets/deletion.js";
-import type { SheetsDeletion } from "../sheets/results.js";
+import type { LateDelete, SheetsDeletion } from "../sheets/results.js";
 import { type Context, vaultCode } from "./context.js";
 import { AccountError, rethrowForService } from "./errors.js";
 import type { HeldKey } from "./held-key.js";
+import { keepLateDeletes, lateDeletesOf } from "./late-deletes.js";
 
 /**
  * Deletes the user's recovery sheets, vault and key. Returns the sheets that may remain, and the nodes that may have them.
@@ -24,7 +25,8 @@ export async function deleteEverything(held: HeldKey): Promise<Pick<SheetsDeleti
     await requireDeletableKey(held);
   }
   // The recovery sheets are deleted first, because only this key can delete them. Deleting the vault removes their permissions to read it.
-  const { left = [], missing = [] } = custodians ? await deleteSheets({ custodians, key: held.key }) : {};
+  const keep = (deletes: readonly LateDelete[]): Promise<void> => keepLateDeletes(context, deletes);
+  const { left = [], missing = [] } = custodians ? await deleteSheets({ custodians, key: held.key, keepLateDeletes: keep }) : {};
 
   held.mayBeginVault = false;
   // Clear the device's copy first. If it survived a crash, the device would report the deleted vault as an attack.
@@ -37,7 +39,10 @@ export async function deleteEverything(held: HeldKey): Promise<Pick<SheetsDeleti
   // A crash here leaves the key without a vault. The user unlocks, and deletes again.
   await deleteKey(held);
   context.chosenStart = undefined;
+  // Only the missed Deletes stay on the device. Without them, nobody could free the numbers of those sheets for the user's next vault.
+  const lateDeletes = await lateDeletesOf(context);
   await context.notes.forget();
+  await keep(lateDeletes);
   return { left, missing };
 }
 

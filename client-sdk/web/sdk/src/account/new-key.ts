@@ -4,6 +4,7 @@ import type { RecoverResult } from "../custody/recover-result.js";
 import type { LoginsEnded, NewKeyOptions } from "../new-key/options.js";
 import { type Context, vaultCode } from "./context.js";
 import type { HeldKey } from "./held-key.js";
+import { keepLateDeletes } from "./late-deletes.js";
 import type { ReplaceKeyOptions } from "./options.js";
 
 /**
@@ -20,6 +21,7 @@ export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Pro
     // again.
     recovered: (goal === "finish" && held.recovered) || options.recovered,
     keepOwnerKey: (recovered, isAlone) => held.giveOwnerKeyToApp(recovered, isAlone),
+    keepLateDeletes: (deletes) => keepLateDeletes(context, deletes),
     onLockOut(result) {
       void context.note({ loginsToEnd: failedIn(result.nodes) });
       options.onLockOut?.(result);

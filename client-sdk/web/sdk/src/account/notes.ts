@@ -1,6 +1,7 @@
 import { createStore, del, get, update, type UseStore } from "idb-keyval";
 import { type AttemptStore, MOST_DIGESTS } from "../custody/attempt-store.js";
 import type { RootHolder } from "../keys/roots.js";
+import type { LateDelete } from "../sheets/results.js";
 
 /** What a device remembers of one user. Nothing in it is secret. */
 export interface AccountNotes {
@@ -20,6 +21,8 @@ export interface AccountNotes {
   readonly declinedNodes?: readonly string[];
   /** The custodians that were down after a theft, and may still accept the thief's login. */
   readonly loginsToEnd?: readonly string[];
+  /** The Deletes of recovery sheets that custodians have missed. The device sends them when those custodians answer again. */
+  readonly lateDeletes?: readonly LateDelete[];
   /** The last record that this device could not store at every node, the nodes that missed it, and whether a renewal was tried for them. */
   readonly missed?: { readonly record: string; readonly nodes: readonly string[]; readonly isTried?: boolean };
   /** The id of each record whose secret this device has changed, with the nodes that may still hold that record. */

@@ -7,6 +7,7 @@ import type { SheetChange, SheetHistory, SheetName, TidiedSheets } from "../shee
 import { resumeSheet, stopSheet } from "../sheets/stopping.js";
 import { tidySheets } from "../sheets/tidying.js";
 import type { HeldKey } from "./held-key.js";
+import { keepLateDeletes, sendLateDeletes } from "./late-deletes.js";
 
 /**
  * The user's recovery sheets. The account also updates their permissions to read the vault without a login. If a node fails, the result
@@ -29,11 +30,14 @@ export class AccountSheets {
   }
 
   /**
-   * Lists the recovery sheets. It also repairs their permissions to read the vault, and deletes the remains of sheets that were never
-   * finished. Warn the user of the sheets in `withoutPass`, which cannot open the vault.
+   * Lists the recovery sheets. It also repairs their permissions to read the vault, and deletes the remains of sheets whose making or
+   * deletion was not finished. Warn the user of the sheets in `withoutPass`, which cannot open the vault.
    */
   async list(): Promise<TidiedSheets> {
-    const listing = Promise.resolve(this.#tidying).then(() => this.#tidy());
+    const listing = Promise.resolve(this.#tidying).then(async () => {
+      const list = await this.#tidy();
+      return (await sendLateDeletes(this.#held.context, list)) ? this.#tidy() : list;
+    });
     this.#tidying = listing.catch(() => undefined);
     return listing;
   }
@@ -87,7 +91,7 @@ export class AccountSheets {
 
   get #owner(): OwnerOptions {
     const { context, key, vault } = this.#held;
-    return { custodians: context.custodians(0), key, vault };
+    return { custodians: context.custodians(0), key, vault, keepLateDeletes: (deletes) => keepLateDeletes(context, deletes) };
   }
 
   async #tidy(): Promise<TidiedSheets> {

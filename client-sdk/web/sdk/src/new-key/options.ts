@@ -3,7 +3,7 @@ import type { LeftoverRecord } from "../custody/results.js";
 import type { NodeId } from "../custody/set.js";
 import type { RootHolder } from "../keys/roots.js";
 import type { UserServers } from "../servers/user-servers.js";
-import type { OwnSheet } from "../sheets/results.js";
+import type { LateDelete, OwnSheet } from "../sheets/results.js";
 import type { NewKeyGoal, NewKeyStep } from "./rule.js";
 
 /**
@@ -104,10 +104,15 @@ export interface NewKeyOptions extends FormerKeyOptions {
    */
   readonly onLockOut?: (lockOut: LockOut) => void;
   /**
-   * Called if the `missing` nodes may still have recovery sheets of the former key. The key replacement continues. Stop those sheets when
-   * the nodes answer again.
+   * Called if the `missing` nodes may still have recovery sheets of the former key. The key replacement continues. An account deletes
+   * those sheets at a later unlocking on this device. Without an account, stop them when the nodes answer again.
    */
   readonly onSheetsLeft?: (left: readonly OwnSheet[], missing: readonly NodeId[]) => void;
+  /**
+   * Stores the Deletes of those sheets, so that the account can send them later.
+   * @internal
+   */
+  readonly keepLateDeletes?: (deletes: readonly LateDelete[]) => Promise<void>;
   /**
    * Called at the end of a key replacement without a vault, so that the account can store the new record's owner key with the app. That key
    * can change a forgotten secret.

@@ -24,7 +24,8 @@ export async function mayBecomeRoot(sheet: OpenedSheet, vault: VaultOptions): Pr
  */
 export async function askAboutSheets({ custodians, ask, signal }: NewKeyOptions, key: Uint8Array): Promise<void> {
   if (custodians && ask.deleteSheets) {
-    const sheets = (await listSheets(custodians, { key, signal })).sheets.filter(({ holdsKey, state }) => holdsKey && state !== "deleted");
+    const list = await listSheets(custodians, { key, signal });
+    const sheets = list.sheets.filter(({ holdsKey, state, isDeletedInEffect }) => holdsKey && state !== "deleted" && !isDeletedInEffect);
     if (sheets.length > 0 && !(await ask.deleteSheets(sheets))) {
       throw new NewKeyError("declined");
     }
@@ -36,11 +37,11 @@ export async function askAboutSheets({ custodians, ask, signal }: NewKeyOptions,
  * @internal
  */
 export async function deleteFormerSheets(options: NewKeyOptions, key: Uint8Array, session: Session | undefined): Promise<void> {
-  const { custodians, signal, onSheetsLeft } = options;
+  const { custodians, signal, onSheetsLeft, keepLateDeletes } = options;
   if (!custodians) {
     return;
   }
-  const { deletion, sheets } = await deleteAtNodes({ custodians, key, signal });
+  const { deletion, sheets } = await deleteAtNodes({ custodians, key, signal, keepLateDeletes });
   // A failure to remove the recovery sheets' permissions to read the vault is ignored: the later step `settle` deletes them together with
   // the former root key.
   await removePasses(session && new Passes(session), custodians.custodians.id, sheets).catch(() => undefined);

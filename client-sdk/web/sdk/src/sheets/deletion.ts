@@ -9,12 +9,13 @@ import { Custody } from "../generated/custodian/v1/custody_pb.js";
 import { RecordState } from "../generated/custodian/v1/messages_pb.js";
 import type { Passes } from "../vault/slots/passes.js";
 import { SheetError } from "./errors.js";
+import { signLateDeletes } from "./late-deletes.js";
 import { askForSheets, type Listing } from "./listing.js";
 import type { OwnerOptions } from "./options.js";
 import { keyOf } from "./owner-key.js";
 import { ownSheet } from "./owner-view.js";
 import { holdsKey, recordKeysOf } from "./recovery-key.js";
-import type { SheetChange, SheetName, SheetsDeletion } from "./results.js";
+import type { LateDelete, SheetChange, SheetName, SheetsDeletion } from "./results.js";
 import { nodesIn, type ShownSheet, shownIn, silentIn } from "./shown-sheets.js";
 import { changeOf, checkName, lacksSheet } from "./stopping.js";
 
@@ -31,7 +32,11 @@ export async function deleteSheet(owner: OwnerOptions, sheet: SheetName): Promis
     if (named.length > 0 && own.length === 0) {
       throw new SheetError("otherKey", listing.outcomes);
     }
-    const { change } = await deleteShown(listing, own, key);
+    const { change, late } = await deleteShown(listing, own, key);
+    // If the sheet still works, the user may decide to keep it.
+    if (change.isInEffect) {
+      await owner.keepLateDeletes?.(late);
+    }
     await removePasses(owner.vault?.passes, listing.set.id, [sheet]);
     return change;
   });
@@ -52,7 +57,8 @@ export async function deleteSheets(owner: OwnerOptions): Promise<SheetsDeletion>
 export async function deleteAtNodes(owner: OwnerOptions): Promise<{ deletion: SheetsDeletion; sheets: SheetName[] }> {
   return withListing(owner, async (listing, key) => {
     const own = shownIn(listing).filter(({ header }) => holdsKey(header, key));
-    const { change, left } = await deleteShown(listing, own, key);
+    const { change, left, late } = await deleteShown(listing, own, key);
+    await owner.keepLateDeletes?.(late);
     return {
       deletion: { ...change, left: left.map((sheet) => ownSheet(sheet, listing, key)) },
       sheets: own.map(({ number, header }) => ({ number, id: header.id })),
@@ -69,10 +75,11 @@ export async function deleteShown(
   listing: Listing,
   sheets: readonly ShownSheet[],
   key: Uint8Array,
-): Promise<{ change: SheetChange; left: ShownSheet[] }> {
+): Promise<{ change: SheetChange; left: ShownSheet[]; late: LateDelete[] }> {
   const outcomes = new Map(listing.outcomes);
   const missing = silentIn(listing).filter((node) => listing.set.participants.some(({ id }) => id === node));
   const left: ShownSheet[] = [];
+  const late: LateDelete[] = [];
   let isInEffect = silentIn(listing).length < listing.set.minThreshold;
   await Promise.all(
     sheets.map(async (sheet) => {
@@ -81,12 +88,14 @@ export async function deleteShown(
       const keeping = [...change.missing, ...sheet.silent, ...sheet.unknown];
       missing.push(...keeping);
       left.push(...(keeping.length > 0 ? [sheet] : []));
+      late.push(...signLateDeletes(sheet, keeping, key));
       isInEffect &&= keeping.length < sheet.header.threshold;
     }),
   );
   return {
     change: changeOf(missing, outcomes, isInEffect || missing.length === 0),
     left: left.sort((one, other) => one.number - other.number),
+    late,
   };
 }
 

@@ -3,7 +3,7 @@ import type { CallOptions, CustodianClientOptions } from "../custody/options.js"
 import type { AddressChange } from "../notices/results.js";
 import type { TransportOptions } from "../transport/server.js";
 import type { VaultClient } from "../vault/client.js";
-import type { SheetKind } from "./results.js";
+import type { LateDelete, SheetKind } from "./results.js";
 
 export interface ListSheetsOptions extends CallOptions {
   /** The user's key. With it, the list says which sheets hold it. */
@@ -18,6 +18,11 @@ export interface OwnerOptions extends CallOptions {
   readonly key: Uint8Array;
   /** The open vault, if the key is its root. It keeps a pass for each sheet, with which the holder reads. */
   readonly vault?: VaultClient;
+  /**
+   * Stores the Deletes that nodes have missed, so that the account can send them later.
+   * @internal
+   */
+  readonly keepLateDeletes?: (deletes: readonly LateDelete[]) => Promise<void>;
 }
 
 export interface TidyOptions extends OwnerOptions {

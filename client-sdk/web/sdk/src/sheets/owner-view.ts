@@ -53,6 +53,7 @@ export function ownSheet(sheet: ShownSheet, answers: Answers, key?: Uint8Array):
     disagreeing: [...nodesIn(unstopped), ...lacking].sort(),
     notStoppedAt: notStopped(sheet),
     isStoppedInEffect: stopped.length > 0 && notStopped(sheet).length < header.threshold,
+    isDeletedInEffect: isDeletedInEffect(sheet, answers),
     margin: marginOf(sheet),
     canBeHeld: marginOf(sheet) >= 0,
     shouldBeReplaced: shouldBeReplaced(sheet, answers),
@@ -71,6 +72,15 @@ export function freeNumber({ nodes }: Answers): number | undefined {
 function stateOf(sheet: ShownSheet): SheetState {
   const claimed = (["open", "waiting"] as const).find((state) => inState(sheet, state).length > 0);
   return claimed ?? (notStopped(sheet).length === 0 ? "stopped" : "idle");
+}
+
+/**
+ * Only a tombstone proves a deletion: a silent node may have the sheet, and so may a node whose database is behind and lacks it. Liars are
+ * fewer than the threshold. The threshold is also a majority, so the other participants cannot open the sheet.
+ */
+function isDeletedInEffect({ number, header, lacking }: ShownSheet, answers: Answers): boolean {
+  const tombstones = tombstonesIn(answers).filter((tombstone) => isOf(tombstone, { ...header, number }));
+  return lacking.filter((node) => nodesIn(tombstones).includes(node)).length >= header.threshold;
 }
 
 /** A node that has missed a Stop stays open for a former claim. It must not hide a new claim at the others. */

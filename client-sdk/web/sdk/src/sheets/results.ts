@@ -43,6 +43,11 @@ export interface OwnSheet {
   readonly notStoppedAt: readonly NodeId[];
   /** Whether so many nodes have stopped it that it opens only if one of them cheats. */
   readonly isStoppedInEffect: boolean;
+  /**
+   * Whether a threshold of its nodes have deleted it, so that it opens only if one of them cheats. The other fields describe its remains at
+   * nodes that missed the deletion. Warn of no claim then, but still of an opening.
+   */
+  readonly isDeletedInEffect?: boolean;
   /** Nodes that lack it, or that have not stopped it although others have. Another stop, resume or deletion repairs that. */
   readonly disagreeing: readonly NodeId[];
   /** How many more custodians it can lose. Silent and unknown ones count as having it. Undefined if it is deleted. */
@@ -128,6 +133,13 @@ export interface SheetChange {
 export interface SheetsDeletion extends SheetChange {
   /** The sheets that some of the missing nodes may still have, as they were before. */
   readonly left: readonly OwnSheet[];
+}
+
+/** A signed Delete that one node has missed. It is no secret: it deletes only this sheet, and only together with the owner's login. */
+export interface LateDelete extends SheetName {
+  readonly node: NodeId;
+  /** In base64url. */
+  readonly signature: string;
 }
 
 /** A sheet as somebody with its code sees it. */

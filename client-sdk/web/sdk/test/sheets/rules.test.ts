@@ -84,6 +84,15 @@ test.each<any>(rules.without_pass)("WithoutPass_SharedScenario_NamesTheseSheets:
   expect(withoutPass(answers, KEY, held)).toEqual(scenario.expect.map((name: string) => headers[name]!.id));
 });
 
+test.each<any>(rules.deleted_in_effect)("DeletedInEffect_SharedScenario_NamesTheseSheets: $name", (scenario) => {
+  const sheets = ownSheets(ownerAnswers(setOf(scenario.set ?? rules.usual_set), scenario.shown, headers));
+
+  expect(sheets.map(({ state }) => state)).toEqual(["waiting"]);
+  expect(sheets.filter(({ isDeletedInEffect }) => isDeletedInEffect).map(({ id }) => id)).toEqual(
+    scenario.expect.map((name: string) => headers[name]!.id),
+  );
+});
+
 test.each<any>(rules.holder)("Holder_SharedScenario_SeesItsState: $name", ({ set = rules.usual_set, shown, login, expect: expected }) => {
   const answers = holderAnswers(setOf(set), shown, headers);
 

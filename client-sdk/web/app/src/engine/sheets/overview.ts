@@ -22,6 +22,18 @@ export function withUnanswered(list: SheetList, before: readonly OwnSheet[]): Sh
   return { ...list, sheets: sheets.sort((one, other) => one.number - other.number) };
 }
 
+/** The remains of a deleted sheet open nothing. So the page treats it as any deleted sheet, which it lists only if somebody has opened it. */
+export function withoutRemains<List extends SheetList>(list: List): List {
+  const sheets = list.sheets.flatMap((sheet): OwnSheet | [] => {
+    if (!sheet.isDeletedInEffect) {
+      return sheet;
+    }
+    const wasOpened = sheet.evaluatedByToken !== undefined || sheet.evaluatedByLogin !== undefined;
+    return wasOpened ? { ...sheet, state: "deleted", nodes: [], shouldBeReplaced: false, successor: undefined } : [];
+  });
+  return { ...list, sheets };
+}
+
 export function overviewOf(
   list: SheetList,
   { stops, labels, hasSheets, knownUses, withoutPass, vaultError }: KnownSheetFacts,

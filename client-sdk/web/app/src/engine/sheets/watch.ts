@@ -4,7 +4,7 @@ import { throwIfOffline } from "../../bridge/problem.js";
 import { isClaimed, type KnownUses } from "../../bridge/sheets.js";
 import type { Account } from "../account/account.js";
 import type { HeldKey } from "../account/session.js";
-import { overviewOf, withUnanswered } from "./overview.js";
+import { overviewOf, withoutRemains, withUnanswered } from "./overview.js";
 
 const FIRST_PAUSE_MS = 2000;
 const LONGEST_PAUSE_MS = 60_000;
@@ -49,7 +49,7 @@ export class SheetWatch {
       return;
     }
     const turn = ++this.#begun;
-    const list = await read(firstCustody);
+    const list = withoutRemains(await read(firstCustody));
     throwIfOffline(list.nodes.values());
     // A browser that cannot keep notes must still show a claim.
     await this.#remember(list).catch(() => undefined);

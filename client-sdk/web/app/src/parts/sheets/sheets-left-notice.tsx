@@ -11,7 +11,7 @@ export function SheetsLeftNotice({ left }: { left: SheetsLeft | undefined }): Re
   return (
     left && (
       <Notice tone="warning" title={left.numbers.length > 0 ? t.left(list(left.numbers.map(String))) : t.unknown}>
-        {t.leftAdvice(list(left.missing))}
+        {t.leftAdvice(list(left.missing))} {left.numbers.length > 0 && t.later}
       </Notice>
     )
   );

@@ -95,6 +95,7 @@ export const sheetsThatGo: typeof english.sheetsThatGo = {
   left: (numbers) => `Nicht jeder Verwahrer hat diese Blätter gelöscht: ${numbers}`,
   unknown: "Falls Sie Wiederher\u00adstellungs\u00adblätter haben, sind sie nicht gelöscht",
   leftAdvice: (names) => `Es fehlt noch: ${names}. Vernichten Sie die gedruckten Seiten.`,
+  later: "Die App versucht es jedes Mal erneut, wenn Sie in diesem Browser entsperren.",
 };
 
 export const newSheet: typeof english.newSheet = {

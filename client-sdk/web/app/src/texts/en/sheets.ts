@@ -89,6 +89,7 @@ export const sheetsThatGo = {
   left: (numbers: string) => `Not every custodian has deleted these sheets: ${numbers}`,
   unknown: "If you have recovery sheets, they are not deleted",
   leftAdvice: (names: string) => `Still missing: ${names}. Destroy the printed pages.`,
+  later: "The app tries again whenever you unlock in this browser.",
 };
 
 export const newSheet = {
