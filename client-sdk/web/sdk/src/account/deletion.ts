@@ -24,6 +24,7 @@ export async function deleteEverything(held: HeldKey): Promise<Pick<SheetsDeleti
   if (!held.isBeingDeleted) {
     await requireDeletableKey(held);
   }
+  held.hasDeletionBegun = true;
   // The recovery sheets are deleted first, because only this key can delete them. Deleting the vault removes their permissions to read it.
   const keep = (deletes: readonly LateDelete[]): Promise<void> => keepLateDeletes(context, deletes);
   const { left = [], missing = [] } = custodians ? await deleteSheets({ custodians, key: held.key, keepLateDeletes: keep }) : {};

@@ -52,6 +52,8 @@ export class HeldKey {
    * the only copy of the key.
    */
   isEndangered = false;
+  /** A deletion has passed its checks, so the recovery sheets and the vault may be gone. */
+  hasDeletionBegun = false;
   /** The custodians have been asked to delete the key. */
   isBeingDeleted = false;
   /** This device has begun the user's sign-up, and has not yet seen their vault. */

@@ -176,6 +176,19 @@ export class UnlockedAccount {
   }
 
   /**
+   * Whether a failed call may have stored the key under a new secret, so that the user should keep both secrets. If this is false after a
+   * failure, the secret has not changed.
+   */
+  get mayHaveNewSecret(): boolean {
+    return this.#held.context.unfinished !== undefined;
+  }
+
+  /** Whether {@link deleteEverything} has got past its checks. If this is false after a failure, the call has deleted nothing. */
+  get hasDeletionBegun(): boolean {
+    return this.#held.hasDeletionBegun;
+  }
+
+  /**
    * The underlying clients, for calls such as `history`. The custodians' client is for the enrolment that the user uses now. Calls on these
    * clients bypass the account's safety checks.
    */

@@ -51,6 +51,15 @@ export function custodyStatusOf(set: CustodianSet, found: AccountDescription, kn
   return { parts: participants.length, threshold, custodians, hasOtherKey: hasOtherKey(found), advice: adviceOf(set, found, custodians) };
 }
 
+/** A change needs (n + t) / 2 of the n present custodians. */
+export function areEnoughForChange(set: CustodianSet, custodians: readonly CustodianStatus[]): boolean {
+  return countDown(custodians) <= (set.participants.length - set.threshold) / 2;
+}
+
+function countDown(custodians: readonly CustodianStatus[]): number {
+  return custodians.filter(({ health }) => ["silent", "outOfOrder", "faulty"].includes(health)).length;
+}
+
 function healthOf(set: CustodianSet, { missingAt, exhaustedAt, nodes }: AccountDescription, id: string): CustodianHealth {
   const standing = set.standingOf(id);
   if (standing === "gone" || standing === "unknown") {
@@ -84,15 +93,13 @@ function adviceOf(set: CustodianSet, found: AccountDescription, custodians: read
   if (!record || count("keeps", "leaving") < record.threshold) {
     return "tooFew";
   }
-  const down = count("silent", "outOfOrder", "faulty");
+  const down = countDown(custodians);
   if (hasOtherKey(found)) {
     // Unlocking finishes a change only when all answer.
     return down === 0 ? "otherKey" : "enough";
   }
   const needsRenewal = count("lacks", "exhausted", "leaving", "leavingSilent", "gone") > 0;
-  // A change needs (n + t) / 2 of the n present custodians.
-  const mayBeDown = (set.participants.length - set.threshold) / 2;
-  if (needsRenewal && down <= mayBeDown) {
+  if (needsRenewal && areEnoughForChange(set, custodians)) {
     return "renew";
   }
   return down > 0 ? "enough" : undefined;

@@ -1,6 +1,7 @@
 import type { Attention, UnlockedAccount } from "@custodian/client/account";
-import type { CustodianClient } from "@custodian/client/custody";
+import { type CustodianClient, TooFewNodesError } from "@custodian/client/custody";
 import type { VaultClient } from "@custodian/client/vault";
+import { ProblemError, problemOf } from "../../bridge/problem.js";
 import type { Level } from "../../settings/levels.js";
 import type { Account } from "./account.js";
 
@@ -43,7 +44,16 @@ export class HeldKey {
 
   /** Runs work with the custodians. It may change who holds the key. */
   async change<T>(work: (unlocked: UnlockedAccount) => Promise<T>): Promise<T> {
-    return this.account.changeKey(() => work(this.unlocked)).finally(() => this.account.publish("level", this.level));
+    try {
+      return await this.account.changeKey(() => work(this.unlocked));
+    } catch (thrown) {
+      // Enough custodians have answered to unlock, so the person's connection is not to blame.
+      const needsMore =
+        thrown instanceof TooFewNodesError && !thrown.mayHaveCostAttempt && thrown.answered >= this.custody.custodians.threshold;
+      throw needsMore ? new ProblemError({ ...problemOf(thrown), kind: "custody.tooFewForChange" }) : thrown;
+    } finally {
+      this.account.publish("level", this.level);
+    }
   }
 }
 

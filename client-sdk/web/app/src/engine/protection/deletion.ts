@@ -19,4 +19,9 @@ export class Deletion {
     const { custodians } = account.servers;
     return custodians && sheetsLeftOf(left, missing, custodians.nodes);
   }
+
+  /** False if no try has deleted anything since the unlocking. */
+  hasBegun(): boolean {
+    return this.session.key.unlocked.hasDeletionBegun;
+  }
 }

@@ -3,7 +3,7 @@ import { madeFor } from "@custodian/client/new-key";
 import { ProblemError, throwIfOffline } from "../../bridge/problem.js";
 import { type LockedStage, lockedStage } from "../../bridge/stage.js";
 import { withHints } from "../account/hints.js";
-import { type CustodyStatus, custodyStatusOf } from "../account/custody-status.js";
+import { areEnoughForChange, type CustodyStatus, custodyStatusOf } from "../account/custody-status.js";
 import { fileOf } from "../account/key-file.js";
 import type { HeldKey } from "../account/session.js";
 
@@ -18,6 +18,11 @@ export class KeyActions {
     const description = await custody.describe();
     throwIfOffline(description.nodes.values());
     return custodyStatusOf(custody.custodians, description, unlocked.record);
+  }
+
+  /** Whether enough custodians answer to store a new secret. It costs no attempt. */
+  async canChange(): Promise<boolean> {
+    return areEnoughForChange(this.key.custody.custodians, (await this.custodyStatus()).custodians);
   }
 
   /** The warnings that name custodians. They cost no attempt. */
@@ -64,6 +69,11 @@ export class KeyActions {
    */
   async changeSecret(next: string): Promise<boolean> {
     return this.key.change((unlocked) => unlocked.changeSecret(next));
+  }
+
+  /** After a failed change: false if the secret has certainly not changed. */
+  mayHaveNewSecret(): boolean {
+    return this.key.unlocked.mayHaveNewSecret;
   }
 
   /** Brings the key to the present custodians. */

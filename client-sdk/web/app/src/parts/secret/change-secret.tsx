@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
-import { useAction } from "../../page/work.js";
+import { useAction, useOnce } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { AskSecret } from "./ask-secret.js";
@@ -36,6 +36,7 @@ export function ChangeSecret({ onDone }: { onDone: () => void }): ReactNode {
   }
   return present === undefined ? (
     <>
+      <TooFewCustodians />
       <p>{t.first}</p>
       <AskSecret label={t.next} onSecret={confirm} />
     </>
@@ -47,11 +48,32 @@ export function ChangeSecret({ onDone }: { onDone: () => void }): ReactNode {
         mistakeOf={(secret) => (isSameSecret(secret, present) ? t.same : undefined)}
         onChosen={(secret) => action.run(() => change(secret))}
       />
-      {action.problem && action.problem.kind !== "custody.earlierSecret" && (
-        <Notice isLive title={t.keepBoth}>
-          {t.either}
-        </Notice>
-      )}
+      {action.problem && action.problem.kind !== "custody.earlierSecret" && <WhichSecret />}
     </>
+  );
+}
+
+/** Tells the person before they choose a new secret. The form stays, because the custodians may be back by then. */
+function TooFewCustodians(): ReactNode {
+  const [title, nextStep] = useTexts().problems["custody.tooFewForChange"];
+  return (
+    useOnce(() => engine().key.canChange()).data === false && (
+      <Notice tone="warning" title={title}>
+        {nextStep}
+      </Notice>
+    )
+  );
+}
+
+/** After a failure. Trying a new secret that was never stored would cost an attempt. */
+function WhichSecret(): ReactNode {
+  const t = useTexts().changeSecret;
+  const { data: mayHaveNew } = useOnce(() => engine().key.mayHaveNewSecret());
+  return (
+    mayHaveNew !== undefined && (
+      <Notice isLive title={mayHaveNew ? t.keepBoth : t.notStored}>
+        {mayHaveNew ? t.either : t.usePresent}
+      </Notice>
+    )
   );
 }

@@ -82,11 +82,7 @@ function LastStep(): ReactNode {
       <Checkbox isChecked={isUnderstood} onChange={setIsUnderstood}>
         {t.understood}
       </Checkbox>
-      {problem && (
-        <Notice tone="warning" title={t.unfinished}>
-          {t.stay}
-        </Notice>
-      )}
+      {problem && <WhatIsLeft />}
       <ProblemNotice problem={problem} />
       {isRunning && <CustodyProgress />}
       <Button look="danger" isDisabled={!isUnderstood} isPending={isRunning} onPress={() => run(deleteAll)}>
@@ -103,6 +99,19 @@ function LastStep(): ReactNode {
         </Dialog>
       )}
     </>
+  );
+}
+
+/** After a failure. */
+function WhatIsLeft(): ReactNode {
+  const t = useTexts().deleteAll;
+  const { data: hasBegun } = useOnce(() => engine().deletion.hasBegun());
+  return hasBegun ? (
+    <Notice tone="warning" title={t.unfinished}>
+      {t.stay}
+    </Notice>
+  ) : (
+    hasBegun === false && <Notice isLive title={t.notBegun} />
   );
 }
 

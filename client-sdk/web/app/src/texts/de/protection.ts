@@ -93,6 +93,7 @@ export const deleteAll: typeof english.deleteAll = {
     "Andere behalten, was sie schon gelesen haben, und ihre Nachweise. Sicherungen enthalten Ihre verschlüsselten Daten, bis die Betreiber sie löschen.",
   understood: "Mir ist klar, dass niemand meine Ablage zurückholen kann.",
   delete: "Alles löschen",
+  notBegun: "Dieser Versuch hat nichts gelöscht",
   unfinished: "Das Löschen ist nicht abgeschlossen",
   stay: "Ihre Ablage ist vielleicht schon weg. Lassen Sie diese Seite offen und versuchen Sie es erneut, bis auch Ihr Schlüssel vernichtet ist.",
   done: "Ihr Tresor ist gelöscht",

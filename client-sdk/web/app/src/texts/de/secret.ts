@@ -13,6 +13,8 @@ export const changeSecret: typeof english.changeSecret = {
   same: "Das ist Ihr jetziges Geheimnis. Wählen Sie ein anderes.",
   keepBoth: "Behalten Sie vorerst beide Geheimnisse",
   either: "Wurde die Änderung mittendrin unterbrochen, kann jedes der beiden das richtige sein. Versuchen Sie zuerst das neue.",
+  notStored: "Ihr neues Geheimnis wurde nicht gespeichert",
+  usePresent: "Verwenden Sie weiter Ihr jetziges Geheimnis.",
   unchecked:
     "Ihr neues Geheimnis ist gespeichert, aber nicht alle Verwahrer haben es bestätigt. Wenn Sie mit dem neuen entsperren, wird die Änderung abgeschlossen.",
   changed: "Ihr Geheimnis ist geändert",

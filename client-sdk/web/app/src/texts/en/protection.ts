@@ -91,6 +91,7 @@ export const deleteAll = {
   stays: "Others keep what they have already read, and their receipts. Backups keep your encrypted data until their operators delete them.",
   understood: "I understand that nobody can bring my items back.",
   delete: "Delete everything",
+  notBegun: "This try has deleted nothing",
   unfinished: "The deletion is not finished",
   stay: "Your items may be gone already. Keep this page open, and try again until your key is destroyed too.",
   done: "Your vault is deleted",
