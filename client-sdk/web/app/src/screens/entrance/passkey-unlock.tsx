@@ -1,13 +1,12 @@
 import { Fingerprint } from "lucide-react";
 import { type ReactNode, useSyncExternalStore } from "react";
-import { isOfExtension } from "../../bridge/passkey-domains.js";
-import { problemOf } from "../../bridge/problem.js";
 import type { PasskeyOffer } from "../../bridge/topics.js";
-import { engine, useTopic } from "../../page/engine.js";
+import { useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
-import { askPasskey, hasUsedHostsPasskey, otherOutput } from "../../parts/passkeys/touch.js";
+import { otherOutput } from "../../parts/passkeys/touch.js";
+import { unlockWithPasskey } from "../../parts/passkeys/unlocking.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
@@ -36,17 +35,9 @@ export function UnlockWithPasskey({ offer, onAsking, onOtherWay }: UnlockWithPas
   const isKeyFile = (stage === "keyless" && !standing.loss) || (isUnknown && offer.hasKeyFile);
 
   async function unlock(): Promise<void> {
-    const touching = askPasskey(offer.inputs, settings);
+    const unlocking = unlockWithPasskey(offer, settings);
     onAsking();
-    const touch = await touching;
-    try {
-      await engine().withPasskey.unlock(touch);
-      hasUsedHostsPasskey.set(settings.packaged !== undefined && !isOfExtension(touch));
-    } catch (thrown) {
-      if (problemOf(thrown).kind !== "passkey.otherOutput") {
-        throw thrown;
-      }
-      otherOutput.set(touch.credential);
+    if (!(await unlocking)) {
       onOtherWay();
     }
   }

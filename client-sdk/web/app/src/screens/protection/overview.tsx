@@ -27,7 +27,7 @@ import { extensionSources } from "../../settings/settings.js";
 import type { Tone } from "../../ui/notice.js";
 import { Row, Rows, Screen, Section } from "../../ui/screen.js";
 import { CustodySummary } from "./custodians.js";
-import { RescueByPasskey } from "./passkeys/list.js";
+import { RescueRow } from "./passkeys/list.js";
 
 /** Mails send people to rows "under Protection": sheets, alerts, the emergencies and the download. So these must stay on this screen. */
 export function Overview(): ReactNode {
@@ -68,7 +68,7 @@ export function Overview(): ReactNode {
           <Rows>
             <Row icon={ShieldAlert} title={t.stolen} href="#/protection/stolen" />
             <Row icon={LogOut} title={lockOut.others} href="#/protection/others" />
-            {steps.some(({ name, isDone }) => name === "passkey" && isDone) && <RescueByPasskey />}
+            {(level === "custodians" || steps.some(({ name, isDone }) => name === "passkey" && isDone)) && <RescueRow />}
           </Rows>
         </Section>
         <Section title={t.data}>

@@ -1,7 +1,9 @@
+import { canUsePasskeys } from "@custodian/client/passkey";
 import {
   Building2,
   CircleHelp,
   FileKey,
+  Fingerprint,
   KeyRound,
   LifeBuoy,
   Lightbulb,
@@ -12,15 +14,18 @@ import {
   ShieldAlert,
 } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { engine } from "../../page/engine.js";
+import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
+import { go, isRequest } from "../../page/route.js";
 import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import { useSite } from "../../page/site.js";
 import { useAction, useOnce } from "../../page/work.js";
+import { unlockWithPasskey } from "../../parts/passkeys/unlocking.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Gate, Points } from "../../ui/gate.js";
 import { type Option, Options } from "../../ui/options.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
+import { ListProgress } from "../../ui/progress.js";
 import { LostBoth } from "./lost-both.js";
 import { OtherKeys } from "./other-keys.js";
 import { StolenWhileLocked } from "./stolen-while-locked.js";
@@ -31,6 +36,7 @@ type Way = keyof typeof ICONS;
 
 const ICONS = {
   forgot: Lightbulb,
+  passkey: Fingerprint,
   moving: Building2,
   sheet: ScrollText,
   keyFile: FileKey,
@@ -42,8 +48,10 @@ const ICONS = {
 /** Every way from here ends in a next step. */
 export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => void }): ReactNode {
   const t = useTexts().cantGetIn;
-  const { help, custodians } = useSite().settings;
-  const [way, setWay] = useState<Exclude<Way, "moving" | "sheet">>();
+  const { settings } = useSite();
+  const { help, custodians } = settings;
+  const offer = useTopic("passkeys");
+  const [way, setWay] = useState<Exclude<Way, "passkey" | "moving" | "sheet">>();
   const { data: isMoving, problem } = useOnce(() => engine().waysIn.isMoveBrokenOff());
   const opening = useAction();
   // This person may well know their secret.
@@ -54,8 +62,16 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
       {t.back}
     </Button>
   );
+  async function enterByPasskey(): Promise<void> {
+    // A business's request would be lost by going elsewhere.
+    if (offer && (await unlockWithPasskey(offer, settings)) && !isRequest(location.hash)) {
+      go("/protection/forgot");
+    }
+  }
   function take(chosen: Way): void {
-    if (chosen === "moving") {
+    if (chosen === "passkey") {
+      opening.run(enterByPasskey);
+    } else if (chosen === "moving") {
       opening.run(() => engine().waysIn.openWithService());
     } else if (chosen === "sheet") {
       location.assign(SHEET_ROUTE);
@@ -65,6 +81,7 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
   }
   const isOffered = {
     forgot: reason === "asked",
+    passkey: way === "forgot" && offer !== undefined && canUsePasskeys(),
     moving: isMoving,
     sheet: !!custodians,
     keyFile: true,
@@ -80,7 +97,9 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
     case "forgot":
       return (
         <Gate icon={Lightbulb} title={t.ways.forgot[0]} lead={t.noReset}>
-          <Options options={optionsOf(["sheet", "keyFile", "lostBoth"], { ...t.ways, lostBoth: t.nothing })} />
+          <ProblemNotice problem={opening.problem} />
+          {opening.isRunning && <ListProgress />}
+          <Options options={optionsOf(["passkey", "sheet", "keyFile", "lostBoth"], { ...t.ways, lostBoth: t.nothing })} />
           <Points
             points={[
               [Search, t.look],

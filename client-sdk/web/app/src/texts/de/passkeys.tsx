@@ -13,7 +13,7 @@ export const passkeys: typeof english.passkeys = {
   forgot: "Ich habe mein Geheimnis vergessen",
   lostFile: "Ich habe meine Schlüsseldatei verloren",
   lostFileWhy: "Holen Sie sich mit Ihrem Passkey einen neuen Schlüssel.",
-  forgotWhy: "Wählen Sie mit Ihrem Passkey ein neues.",
+  forgotWhy: "Wählen Sie mit Passkey oder Ersatzschlüssel ein neues.",
   added: (date: string) => `Hinzugefügt am ${date}`,
   renameOne: (name: string) => `${name} umbenennen`,
   renameTitle: "Passkey umbenennen",
@@ -71,6 +71,7 @@ export const practice: typeof english.practice = {
   choose: "Wählen Sie ein neues Geheimnis",
   chooseWhy: "Ihr Schlüssel und Ihre Ablage bleiben, wie sie sind.",
   passkeyAtEnd: "Am Ende fragt Ihr Gerät nach Ihrem Passkey.",
+  spareInstead: "Ersatzschlüssel verwenden",
   kept: "Ihr neues Geheimnis ist gespeichert",
   noPasskey:
     "Sie haben keinen Passkey. Wählen Sie also Ihren Ersatzschlüssel. Haben Sie keinen, exportieren Sie Ihre Ablage unter „Schutz“, bevor Sie sperren.",

@@ -28,6 +28,7 @@ export const cantGetIn: typeof english.cantGetIn = {
   ways: {
     forgot: ["Ich habe mein Geheimnis vergessen", "Sehen, womit Sie noch hineinkommen"],
     moving: ["Ich wollte gerade zu den Verwahrern wechseln", "Den Tresor wie bisher öffnen und neu beginnen"],
+    passkey: ["Ich habe einen Passkey", "Damit entsperren und ein neues Geheimnis wählen"],
     sheet: ["Ich habe ein Wiederherstellungsblatt", "Mit dem Code auf der gedruckten Seite hineinkommen"],
     keyFile: ["Ich habe meinen Schlüssel als Datei", "Damit hineinkommen und alles behalten"],
     otherKeys: ["Ich hatte schon einen Neubeginn", "Den Schlüssel dieses Neubeginns verwenden"],

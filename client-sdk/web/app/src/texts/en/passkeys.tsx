@@ -11,7 +11,7 @@ export const passkeys = {
   addWhy: "Unlock with one touch, your face, or the PIN of your device.",
   cannotAdd: "This browser has no passkeys.",
   forgot: "I forgot my secret",
-  forgotWhy: "Choose a new one with your passkey.",
+  forgotWhy: "Choose a new one with a passkey or your spare key.",
   lostFile: "I lost my key file",
   lostFileWhy: "Get a new key with your passkey.",
   added: (date: string) => `Added on ${date}`,
@@ -68,6 +68,7 @@ export const practice = {
   choose: "Choose a new secret",
   chooseWhy: "Your key and your items stay as they are.",
   passkeyAtEnd: "At the end, your device asks for your passkey.",
+  spareInstead: "Use my spare key instead",
   kept: "Your new secret is stored",
   noPasskey: "You have no passkey, so choose your spare key file. If you have none, export your items under Protection before you lock.",
 };

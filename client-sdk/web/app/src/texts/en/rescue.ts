@@ -27,6 +27,7 @@ export const cantGetIn = {
   ways: {
     forgot: ["I forgot my secret", "See what can still get you in"],
     moving: ["I was moving my key to the custodians", "Open the vault as before, and begin again"],
+    passkey: ["I have a passkey", "Unlock with it, and choose a new secret"],
     sheet: ["I have a recovery sheet", "Get in with the code on the printed page"],
     keyFile: ["I have my key as a file", "Get in with it, and keep everything"],
     otherKeys: ["I have made a fresh start before", "Use the key of that fresh start"],

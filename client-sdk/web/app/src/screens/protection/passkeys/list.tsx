@@ -42,7 +42,7 @@ export function PasskeyScreen(): ReactNode {
               </Row>
             ))}
             <Row icon={Plus} title={t.add} detail={canUse ? t.addWhy : t.cannotAdd} href={canUse ? "#/protection/passkey" : undefined} />
-            {all.length > 0 && <RescueByPasskey />}
+            {all.length > 0 && <RescueRow />}
           </Rows>
         )}
       </Loaded>
@@ -51,11 +51,14 @@ export function PasskeyScreen(): ReactNode {
   );
 }
 
-/** The row for a person who has a passkey, and has lost their usual way in. */
-export function RescueByPasskey(): ReactNode {
+/** The row for a person who has lost their usual way in. A new key file needs a passkey, and a new secret a passkey or the spare key. */
+export function RescueRow(): ReactNode {
   const t = useTexts().passkeys;
-  const [title, detail, task] = useTopic("level") === "own" ? [t.lostFile, t.lostFileWhy, "lost-file"] : [t.forgot, t.forgotWhy, "forgot"];
-  return canUsePasskeys() && <Row icon={LifeBuoy} title={title} detail={detail} href={`#/protection/${task}`} />;
+  return useTopic("level") === "own" ? (
+    canUsePasskeys() && <Row icon={LifeBuoy} title={t.lostFile} detail={t.lostFileWhy} href="#/protection/lost-file" />
+  ) : (
+    <Row icon={LifeBuoy} title={t.forgot} detail={t.forgotWhy} href="#/protection/forgot" />
+  );
 }
 
 function Detail({ passkey }: { passkey: Passkey }): ReactNode {

@@ -38,7 +38,7 @@ export function PractiseSecret(): ReactNode {
   );
 }
 
-/** It takes a passkey at the end, or else the spare key at the start. */
+/** It takes a passkey at the end, unless the person has chosen the spare key. Their passkeys may be lost, or on another device. */
 export function ForgotSecret(): ReactNode {
   const t = useTexts().practice;
   const { settings } = useSite();
@@ -68,6 +68,7 @@ export function ForgotSecret(): ReactNode {
             <>
               {!file && <p>{t.passkeyAtEnd}</p>}
               <ForgottenSecret canChange={() => engine().practice.canChangeSecret()} action={action} onChosen={replace} />
+              {!file && !action.isRunning && <KeyFileChoice label={t.spareInstead} onFile={take} />}
               {!action.isRunning && <EarlierStarts />}
             </>
           )
