@@ -142,6 +142,8 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
             Silent = silent,
             UnknownNodes = unknown,
             Margin = margin,
+            // Only a tombstone proves a deletion: a silent node may have the sheet, and so may a node whose database is behind.
+            IsDeletedInEffect = missing.Count(node => tombstones.Any(s => s.Node == node)) >= header?.Threshold,
             // If the sheet names an unknown node, this device's set file may be the older one, and the sheet may work.
             IsRemnant = isLostEvenWithGone && unknown.IsEmpty,
             // An unknown participant is no reason. A device with an old set file would replace a good sheet with a worse one.

@@ -73,6 +73,12 @@ public sealed class SheetSummary
     /// <summary>Whether so many nodes have stopped it that it opens only if one of them cheats.</summary>
     public bool IsStoppedInEffect => AtNodes.Values.Contains(SheetState.Stopped) && NotStoppedAt.Length < Header?.Threshold;
 
+    /// <summary>
+    /// Whether a threshold of its nodes have deleted it, so that it opens only if one of them cheats. The other members describe its
+    /// remains at nodes that missed the deletion. Warn of no claim then.
+    /// </summary>
+    public bool IsDeletedInEffect { get; internal init; }
+
     /// <summary>How many more custodians it can lose. Silent and unknown ones count as having it. Null if it is deleted.</summary>
     public int? Margin { get; internal init; }
 

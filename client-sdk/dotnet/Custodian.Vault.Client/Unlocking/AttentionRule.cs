@@ -210,9 +210,12 @@ internal static class AttentionRule
     /// </summary>
     private static Attention?[] OfSheet(SheetSummary sheet) =>
         [
-            sheet.State is SheetState.Waiting or SheetState.Open ? new(Claim, NextStep.StopSheet, sheet) : null,
+            sheet is { State: SheetState.Waiting or SheetState.Open, IsDeletedInEffect: false }
+                ? new(Claim, NextStep.StopSheet, sheet)
+                : null,
             sheet is { HoldsKey: true, OpenedByHolder: { } time } ? new(SheetOpened, NextStep.ReplaceKey, sheet, time) : null,
-            sheet is { HoldsKey: true, State: not SheetState.Deleted } && (sheet.ShouldBeReplaced || sheet.CannotBeHeld)
+            sheet is { HoldsKey: true, State: not SheetState.Deleted, IsDeletedInEffect: false }
+            && (sheet.ShouldBeReplaced || sheet.CannotBeHeld)
                 ? new(SheetWorn, NextStep.ReplaceSheet, sheet)
                 : null,
         ];

@@ -51,6 +51,21 @@ public sealed class SheetScenarioTests
             Assert.Equal(Named("expect").Select(header => header.RecordId), lacking.Select(sheet => sheet.Record));
         });
 
+    [Fact]
+    public void DeletedInEffect_EachScenario_NamesWhatItExpects() => Assert.All(File["deleted_in_effect"]!.AsArray(), scenario =>
+        {
+            CustodianSet set = SetOf(scenario!);
+            OwnerView view = new(set, Answering(scenario!).ToDictionary(n => n.Node, n => OwnersAnswer(set, n.Node, n.Reports)));
+
+            SheetSummary[] sheets = view.Summarise(_ => null);
+
+            Assert.Equal(SheetState.Waiting, Assert.Single(sheets).State);
+            Assert.Equal(
+                scenario!["expect"]!.AsArray().Select(name => Headers[(string)name!].RecordId),
+                sheets.Where(sheet => sheet.IsDeletedInEffect).Select(sheet => sheet.Record)
+            );
+        });
+
     [Theory]
     [InlineData("S", false)]
     [InlineData(null, false)]

@@ -78,6 +78,21 @@ public sealed class AttentionRuleTests
     }
 
     [Fact]
+    public void List_RemainsOfADeletedSheet_CountOnlyAnOpening()
+    {
+        SheetSummary sheet = new(new ShownSheet(s_nodes[0], default, default, null, new()))
+        {
+            State = SheetState.Open,
+            HoldsKey = true,
+            OpenedByHolder = DateTimeOffset.UnixEpoch,
+            ShouldBeReplaced = true,
+            IsDeletedInEffect = true,
+        };
+
+        AssertList(s_calm with { Sheets = [sheet] }, "SheetOpened ReplaceKey");
+    }
+
+    [Fact]
     public void List_TidyingHasFailed_SaysSoUnlessTheVaultIsClosed()
     {
         AccountFindings failed = s_calm with { PassError = new(VaultFailure.Refused, "refused") };

@@ -30,7 +30,7 @@ internal sealed class SheetsAtDeletion
 
     internal static async Task<SheetsAtDeletion> FindAsync(KeyCommandContext call, CancellationToken cancellation)
     {
-        int[] numbers = [.. SheetReport.Live(await BackgroundSheetQuery.AskAsync(call, cancellation)).Select(sheet => sheet.Number)];
+        int[] numbers = [.. SheetReport.Stored(await BackgroundSheetQuery.AskAsync(call, cancellation)).Select(sheet => sheet.Number)];
         return new SheetsAtDeletion(call, numbers);
     }
 

@@ -119,7 +119,7 @@ internal static class SheetChangeCommand
     {
         using IDisposable wait = call.Reporter.Wait("your custodians");
         SheetOverview overview = await call.Client.SheetsAsync(default, cancellation);
-        SheetSummary[] sheets = [.. SheetReport.Live(overview).Where(sheet => sheet.Number == number)];
+        SheetSummary[] sheets = [.. SheetReport.Stored(overview).Where(sheet => sheet.Number == number)];
         return sheets.Length > 0 ? sheets
             : !overview.Silent.IsEmpty
                 ? throw SheetFailures.Unanswered($"no custodian that answers has recovery sheet {number}", overview.Nodes)

@@ -3,8 +3,11 @@ namespace Custodian.Cli.Reporting.Results;
 /// <summary>The owner's recovery sheets, as text and JSON.</summary>
 internal static class SheetReport
 {
+    /// <summary>The sheets that some custodian still has, also the remains of deleted ones.</summary>
+    internal static SheetSummary[] Stored(SheetOverview? overview) => [.. overview?.Sheets.Where(s => s.State != SheetState.Deleted) ?? []];
+
     /// <summary>The sheets that are not deleted.</summary>
-    internal static SheetSummary[] Live(SheetOverview? overview) => [.. overview?.Sheets.Where(s => s.State != SheetState.Deleted) ?? []];
+    internal static SheetSummary[] Live(SheetOverview? overview) => [.. Stored(overview).Where(s => !s.IsDeletedInEffect)];
 
     /// <summary>Some sheets in a sentence: <c>recovery sheets 1 and 3</c>.</summary>
     internal static string Names(IEnumerable<SheetSummary> sheets) => Names(sheets.Select(sheet => sheet.Number));
@@ -54,6 +57,7 @@ internal static class SheetReport
     private static string State(SheetSummary sheet) =>
         sheet switch
         {
+            { IsDeletedInEffect: true } => $"deleted, unless a custodian cheats: still at {NodeReport.Join(sheet.AtNodes.Keys)}",
             { State: SheetState.Waiting, Opens: { } opens } => $"CLAIMED: it opens on {Wording.Time(opens)} at the earliest",
             { State: SheetState.Open, Closes: { } closes } => $"OPEN until {Wording.Time(closes)}",
             { State: SheetState.Stopped } => "stopped",
@@ -71,7 +75,9 @@ internal static class SheetReport
             sheet.SheetLabel is { } label ? $"label: {Wording.Line(label)}" : null,
             sheet.OpenedByHolder is { } held ? $"opened without your login on {Wording.Time(held)}" : null,
             sheet.OpenedByLogin is { } own ? $"opened with your login on {Wording.Time(own)}" : null,
-            sheet.HoldsKey == false ? "it holds another key, and may be the only way to a former vault" : null,
+            sheet is { HoldsKey: false, IsDeletedInEffect: false }
+                ? "it holds another key, and may be the only way to a former vault"
+                : null,
             stopped.Length > 0 && sheet.State != SheetState.Stopped
                 ? $"stopped only at {NodeReport.Join(stopped)}: run custody sheet stop {sheet.Number} or custody sheet resume {sheet.Number}"
                 : null,
@@ -83,7 +89,7 @@ internal static class SheetReport
             sheet.Successor is { } newer
                 ? $"sheet {newer} is newer: once that page has replaced this one, run custody sheet delete {sheet.Number}"
                 : null,
-            sheet is { ShouldBeReplaced: true, Successor: null }
+            sheet is { ShouldBeReplaced: true, Successor: null, IsDeletedInEffect: false }
                 ? "it is losing custodians: unless you have done so, print its successor with "
                     + $"custody sheet make sheet.html --like {sheet.Number}"
                 : null,

@@ -31,6 +31,22 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
+    [Trait("Stage", "client")]
+    public async Task Status_ACustodianHasMissedTheDeletionOfAClaimedSheet_WarnsOfNothing()
+    {
+        await BeginAsync();
+        await WaitOutAsync(await MakeAsync(), days: 0);
+        Nodes[3].Script.Refuse(RefusedCall.Because(RefusalReason.InvalidRequest), "Delete");
+        await Device.ScriptAsync("", "sheet", "delete", "1", "--yes");
+
+        var status = await StatusAsync();
+
+        AssertSays(ExitCode.Done, "\"usable\":false", status);
+        Assert.DoesNotContain(Claimed, status.Messages, StringComparison.Ordinal);
+        AssertSays(ExitCode.Done, $"unless a custodian cheats: still at {Nodes[3].Id}", await Device.ScriptAsync("", "sheet", "list"));
+    }
+
+    [Fact]
     public async Task Recover_ACustodianNeverShowsTheSheets_DoesNotWaitForIt()
     {
         await BeginAsync();
