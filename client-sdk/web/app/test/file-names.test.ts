@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { downloadName } from "../src/bridge/file-names.js";
+import { downloadName, keyFileName } from "../src/bridge/file-names.js";
 
 const DATA = "application/octet-stream";
 
@@ -29,4 +29,12 @@ test.each([
   ["new scan.txt", "scan.txt", "new scan.txt"],
 ])("DownloadName_OfTheItem %s from the file %s_Is %s", (name, file, expected) => {
   expect(downloadName({ name, file, type: DATA })).toBe(expected);
+});
+
+test.each([
+  ["alex@example.com", "vault-key-Acme-Vault-alex@example.com.txt"],
+  ["../Jörg  Weiß\u202E.", "vault-key-Acme-Vault-.._Jörg-Weiß_.txt"],
+  ["n".repeat(300), `vault-key-Acme-Vault-${"n".repeat(230)}.txt`],
+])("KeyFileName_OfTheAccount %s_NamesServiceAndAccountSafely", (account, name) => {
+  expect(keyFileName("vault-key", { service: "Acme Vault", account }, ".txt")).toBe(name);
 });

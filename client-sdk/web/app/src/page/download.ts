@@ -22,6 +22,10 @@ export function download(data: BlobPart, name: string): void {
   mayNotBeSaved.set(IS_WEB_VIEW);
 }
 
+export function downloadFile(file: File): void {
+  download(file, file.name);
+}
+
 /** Asks for the file into which a large download goes. Undefined if the browser has no such dialog, or a policy forbids it. */
 export async function chooseTarget(suggestedName: string): Promise<FileSystemFileHandle | "cancelled" | undefined> {
   try {

@@ -1,12 +1,13 @@
 import { madeFor, rootInFile } from "@custodian/client/new-key";
+import { keyFileName, type KeyOwner } from "../../bridge/file-names.js";
 import { ProblemError } from "../../bridge/problem.js";
 
 /** More than any custodian takes. A larger file is not read. */
 const LARGEST_KEY = 64 * 1024;
 
-/** Only the keys that a client made are known to be text. */
-export function fileOf(key: Uint8Array, name: string): File {
-  return new File([key as Uint8Array<ArrayBuffer>], madeFor(key) ? `${name}.txt` : name);
+/** Only the keys that a client made are known to be text. The others need an ending too, because the account's name may end in ".com". */
+export function fileOf(key: Uint8Array, owner: KeyOwner, kind = "vault-key"): File {
+  return new File([key as Uint8Array<ArrayBuffer>], keyFileName(kind, owner, madeFor(key) ? ".txt" : ".key"));
 }
 
 /** A file that the person has chosen, or the key from their recovery sheet. */
@@ -46,12 +47,12 @@ export class NewKeyFile {
     root.fill(0);
   }
 
-  file(): File {
+  file(owner: KeyOwner): File {
     if (!this.#root) {
       throw ProblemError.of("cancelled");
     }
     // A move that begins again has another key. The newest name then tells which file counts.
-    return fileOf(this.#root, `vault-key-${new Date().toISOString().slice(0, 19).replace(/[T:]/g, "-")}`);
+    return fileOf(this.#root, owner, `vault-key-${new Date().toISOString().slice(0, 19).replace(/[T:]/g, "-")}`);
   }
 
   /** The caller zeroes it. */

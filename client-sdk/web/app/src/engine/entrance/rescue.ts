@@ -85,7 +85,7 @@ export class Rescue {
 
   /** The key that is back, for a person who has just typed their secret, or who needs none. */
   keyFile(): File {
-    return fileOf(this.entrance.key.root, "key");
+    return fileOf(this.entrance.key.root, this.account.owner, this.account.vaultOptions ? "vault-key" : "private-key");
   }
 
   async #unlockWith(file: KeySource): Promise<UnlockedAccount> {

@@ -32,7 +32,7 @@ export class WaysIn {
 
   newKeyFile(): File {
     this.account.newKeyFile.hold(makeRoot("own"));
-    return this.account.newKeyFile.file();
+    return this.account.newKeyFile.file(this.account.owner);
   }
 
   /** Nothing is stored before the key has come back from its file. */

@@ -60,12 +60,13 @@ export class Walk {
       throw ProblemError.of("cancelled");
     }
     secrets.former = formerSecret;
-    return fileOf(await this.session.account.inTurn(() => withHints(formerSecret, toSave.read())), `${toSave.which}-key`);
+    const { account } = this.session;
+    return fileOf(await account.inTurn(() => withHints(formerSecret, toSave.read())), account.owner, `${toSave.which}-key`);
   }
 
   /** The key of the question `newFile`. */
   newFile(): File {
-    return this.#try.newFile.file();
+    return this.#try.newFile.file(this.session.account.owner);
   }
 
   /** Throws unless this is the file of {@link newFile}. */

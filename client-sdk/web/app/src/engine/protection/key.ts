@@ -50,7 +50,7 @@ export class KeyActions {
     if (madeFor(this.key.root) !== "service") {
       throw ProblemError.of("key.noSpare");
     }
-    return fileOf(this.key.root, "key");
+    return fileOf(this.key.root, this.key.account.owner);
   }
 
   /** Makes the person show that they know the secret. An open tab alone must not be enough to change or destroy the key. */
@@ -60,7 +60,7 @@ export class KeyActions {
 
   async download(secret: string): Promise<File> {
     await this.confirm(secret);
-    return fileOf(this.key.root, "key");
+    return fileOf(this.key.root, this.key.account.owner);
   }
 
   /**

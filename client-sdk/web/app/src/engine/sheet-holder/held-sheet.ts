@@ -42,7 +42,7 @@ export class HeldSheet {
 
   /** @param onReading It runs before the page hears that the sheet's vault is open. */
   constructor(
-    settings: Settings,
+    private readonly settings: Settings,
     private readonly publish: Publish,
     private readonly signedIn: SignedIn | undefined,
     private readonly onReading: (reading: ReadOnlyVault) => void,
@@ -131,8 +131,10 @@ export class HeldSheet {
     });
   }
 
+  /** A sheet knows its owner only by the provider's identifier. */
   keyFile(): File {
-    return fileOf(this.#sheet.key, "vault-key");
+    const { key, isOwn, subject } = this.#sheet;
+    return fileOf(key, isOwn && this.signedIn ? this.signedIn.account.owner : { service: this.settings.name, account: subject });
   }
 
   async canChangeSecret(): Promise<boolean> {

@@ -1,6 +1,6 @@
 import { Download, TriangleAlert } from "lucide-react";
 import type { ReactNode } from "react";
-import { download } from "../../page/download.js";
+import { downloadFile } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
@@ -22,7 +22,7 @@ export function KeyEndangered(): ReactNode {
         {t.retry}
       </Button>
       <p className="muted small">{t.advice}</p>
-      <Button icon={Download} onPress={() => saving.run(async () => download(await engine().rescue.keyFile(), "private.key"))}>
+      <Button icon={Download} onPress={() => saving.run(() => engine().rescue.keyFile().then(downloadFile))}>
         {t.download}
       </Button>
     </Gate>

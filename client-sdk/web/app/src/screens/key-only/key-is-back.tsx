@@ -1,6 +1,6 @@
 import { Download, KeyRound, Mail, ShieldCheck } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { download } from "../../page/download.js";
+import { downloadFile } from "../../page/download.js";
 import { engine, lockAllTabs } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
@@ -38,7 +38,7 @@ export function KeyIsBack(): ReactNode {
   return (
     <Gate icon={ShieldCheck} tone="good" title={t.title} lead={t.lead}>
       <ProblemNotice problem={problem} />
-      <Button look="primary" icon={Download} onPress={() => run(async () => download(await engine().rescue.keyFile(), "private.key"))}>
+      <Button look="primary" icon={Download} onPress={() => run(() => engine().rescue.keyFile().then(downloadFile))}>
         {t.download}
       </Button>
       <Button onPress={() => setTask("secret")}>{t.change}</Button>

@@ -2,7 +2,7 @@ import { ShieldAlert } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import type { Problem } from "../../bridge/problem.js";
 import type { Entrance } from "../../engine/entrance/entrance.js";
-import { download } from "../../page/download.js";
+import { downloadFile } from "../../page/download.js";
 import { engine, lockAllTabs } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
@@ -39,7 +39,7 @@ export function VaultNotOpen({ problem }: { problem: Problem }): ReactNode {
       {(problem.kind === "vault.wrongRoot" || problem.kind === "key.tooShort") && (
         <>
           <KeyFileInstead />
-          <Button onPress={() => action.run(async () => download(await engine().rescue.keyFile(), "private.key"))}>{t.download}</Button>
+          <Button onPress={() => action.run(() => engine().rescue.keyFile().then(downloadFile))}>{t.download}</Button>
           <Button onPress={() => setShown("otherWays")}>{t.otherWays}</Button>
         </>
       )}
