@@ -6,7 +6,7 @@ addEventListener("input", ({ target }) => target && typedIn.add(target), { captu
 
 /** A search, a secret and the code of a sheet are no drafts. */
 const FIELDS =
-  "textarea:not([name=sheet-code]), input:not([type=search], [type=checkbox], [type=radio], [type=file], [autocomplete$=password])";
+  "textarea:not([name=sheet-code]), input:not([type=search], [type=checkbox], [type=radio], [type=file], [hidden], [autocomplete$=password])";
 
 export function hasDraft(): boolean {
   return Array.from(document.querySelectorAll<HTMLInputElement>(FIELDS)).some((field) => typedIn.has(field) && field.value.trim() !== "");

@@ -2,7 +2,7 @@ import { Eye, EyeOff } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { FieldError, Input, Label, Text, TextArea, TextField, type TextFieldProps } from "react-aria-components";
 import { useTexts } from "../page/language.js";
-import { useSite } from "../page/site.js";
+import { useNameOfSecret } from "../page/password-manager.js";
 import { IconButton } from "./button.js";
 
 interface FieldProps extends Omit<TextFieldProps, "className" | "children"> {
@@ -21,32 +21,40 @@ export function Field({ rows, ...props }: FieldProps & { /** For a text of sever
   );
 }
 
-/** A field for the secret. Nothing corrects or capitalises what the person types. */
+/** A field for the secret, after its form's {@link NameOfSecret}. Nothing corrects or capitalises what the person types. */
 export function SecretField({ isNew = false, ...props }: FieldProps & { isNew?: boolean }): ReactNode {
   const t = useTexts().secretField;
   const [isShown, setIsShown] = useState(false);
   return (
-    <>
-      <NameOfSecret />
-      <Labelled
-        type={isShown ? "text" : "password"}
-        autoComplete={isNew ? "new-password" : "current-password"}
-        autoCorrect="off"
-        spellCheck="false"
-        {...props}
-      >
-        <div className="with-button">
-          <Input className="input" autoCapitalize="none" />
-          <IconButton icon={isShown ? EyeOff : Eye} label={isShown ? t.hide : t.show} onPress={() => setIsShown(!isShown)} />
-        </div>
-      </Labelled>
-    </>
+    <Labelled
+      type={isShown ? "text" : "password"}
+      autoComplete={isNew ? "new-password" : "current-password"}
+      autoCorrect="off"
+      spellCheck="false"
+      {...props}
+    >
+      <div className="with-button">
+        <Input className="input" autoCapitalize="none" />
+        <IconButton icon={isShown ? EyeOff : Eye} label={isShown ? t.hide : t.show} onPress={() => setIsShown(!isShown)} />
+      </div>
+    </Labelled>
   );
 }
 
-/** A password manager keeps the secret under this name, apart from the login's password. So the name is the same in every language. */
-function NameOfSecret(): ReactNode {
-  return <input hidden readOnly name="username" autoComplete="username" value={`Secret of ${useSite().user?.name ?? ""}`} />;
+/**
+ * Gives password managers the name for a form's secret. Without a name, Bitwarden offers to overwrite the login's password.
+ * It reads only a field that has a `type`, is not read-only, and has had input. So this field reports input with every use of its form.
+ */
+export function NameOfSecret({ isFormer = false }: { isFormer?: boolean }): ReactNode {
+  const name = useNameOfSecret() + (isFormer ? " (former)" : "");
+  return <input ref={reportWithForm} hidden type="text" name="username" autoComplete="username" value={name} onChange={() => undefined} />;
+}
+
+/** The listeners go with the form, which lives as long as its field. */
+function reportWithForm(field: HTMLInputElement | null): void {
+  const report = (): void => void field?.dispatchEvent(new Event("input"));
+  field?.form?.addEventListener("input", report);
+  field?.form?.addEventListener("submit", report, { capture: true });
 }
 
 function Labelled({ label, hint, mistake, children, ...props }: FieldProps & { children: ReactNode }): ReactNode {

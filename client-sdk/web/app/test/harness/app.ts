@@ -5,6 +5,7 @@ import { launchOptions, startBrowser } from "../../../sdk/test/harness/browser.j
 import { APP } from "../../../sdk/test/harness/servers.js";
 import { headersOf } from "../../src/settings/headers.js";
 import { DESKTOP } from "./inspection.js";
+import { PasswordManager } from "./password-manager.js";
 import { BUILT, serveApp, usualSettings } from "./site.js";
 import { Tab } from "./tab.js";
 
@@ -49,6 +50,14 @@ export function useApp(changes: object = {}, adapt = async (options: LaunchOptio
       onTestFinished(() => profile.close());
       await prepare(profile);
       return new Tab(profile.pages()[0]!);
+    },
+
+    /** The same with a password manager, which has these passwords for the app's origin. */
+    async newDeviceWithManager(entries: Record<string, string>): Promise<[Tab, PasswordManager]> {
+      const manager = await PasswordManager.start(launchOptions(site), entries);
+      onTestFinished(() => manager.profile.close());
+      await prepare(manager.profile);
+      return [new Tab(manager.profile.pages()[0]!), manager];
     },
 
     /** Another tab of the same browser. */

@@ -58,8 +58,10 @@ export class Entrance {
     return this.#withSecret(secret, (sdk) => sdk.create(secret, ownKey), true);
   }
 
-  async unlock(secret: string): Promise<void> {
-    return this.#withSecret(secret, (sdk) => sdk.unlock(secret));
+  /** @returns Whether the secret has opened a vault. */
+  async unlock(secret: string): Promise<boolean> {
+    await this.#withSecret(secret, (sdk) => sdk.unlock(secret));
+    return this.#session !== undefined;
   }
 
   /** Goes on with the account that this way unlocks. */

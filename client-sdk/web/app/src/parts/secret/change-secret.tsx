@@ -18,9 +18,12 @@ export function ChangeSecret({ onDone }: { onDone: () => void }): ReactNode {
     await engine().key.confirm(secret);
     setPresent(secret);
   }
-  async function change(secret: string): Promise<void> {
-    setIsFinished(await engine().key.changeSecret(secret));
+  /** Until the change is known to be finished, a password manager must keep the former secret. */
+  async function change(secret: string): Promise<boolean> {
+    const isDone = await engine().key.changeSecret(secret);
+    setIsFinished(isDone);
     setPresent(undefined);
+    return isDone;
   }
   if (isFinished !== undefined) {
     return (
@@ -46,7 +49,7 @@ export function ChangeSecret({ onDone }: { onDone: () => void }): ReactNode {
         label={t.change}
         action={action}
         mistakeOf={(secret) => (isSameSecret(secret, present) ? t.same : undefined)}
-        onChosen={(secret) => action.run(() => change(secret))}
+        onChosen={change}
       />
       {action.problem && action.problem.kind !== "custody.earlierSecret" && <WhichSecret />}
     </>

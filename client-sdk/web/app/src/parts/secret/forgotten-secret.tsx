@@ -19,7 +19,7 @@ export function ForgottenSecret({ canChange, action, onChosen }: ForgottenSecret
   const form = (number?: number): ReactNode => (
     <>
       {number !== 0 && <p>{number ? t.formerStays : t.formerEnds}</p>}
-      <NewSecret label={t.save} action={action} onChosen={(secret) => action.run(() => onChosen(secret, number))} />
+      <NewSecret label={t.save} action={action} onChosen={(secret) => onChosen(secret, number)} />
     </>
   );
   return <Loaded query={useOnce(canChange)}>{(isPossible) => (isPossible ? form() : <FreshStart>{form}</FreshStart>)}</Loaded>;

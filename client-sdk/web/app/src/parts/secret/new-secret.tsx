@@ -3,9 +3,10 @@ import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useLockWhile } from "../../page/guards.js";
 import { useLanguage, useTexts } from "../../page/language.js";
+import { saveSecret, useNameOfSecret } from "../../page/password-manager.js";
 import { type Action, useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
-import { Form, SecretField } from "../../ui/fields.js";
+import { Form, NameOfSecret, SecretField } from "../../ui/fields.js";
 import { Notice } from "../../ui/notice.js";
 import { OldLoginNotice, ProblemNotice } from "../../ui/problem-notice.js";
 import { CustodyProgress } from "../../ui/progress.js";
@@ -15,10 +16,10 @@ import { suggestSecret } from "./suggestion.js";
 interface NewSecretProps {
   /** The words on the last button. */
   readonly label: string;
-  /** Its progress and its problem are shown. */
+  /** It runs {@link onChosen}. Its progress and its problem are shown. */
   readonly action: Action;
-  /** Gets the secret once the person has typed it twice. */
-  readonly onChosen: (secret: string) => void;
+  /** Gets the secret once the person has typed it twice. The password manager gets it afterwards, unless the result is `false`. */
+  readonly onChosen: (secret: string) => Promise<unknown>;
   /** A reason of the caller's not to take this secret. */
   readonly mistakeOf?: (secret: string) => string | undefined;
 }
@@ -28,6 +29,7 @@ export function NewSecret({ label, action, onChosen, mistakeOf }: NewSecretProps
   const t = useTexts().newSecret;
   const words = useTexts().problems;
   const language = useLanguage();
+  const name = useNameOfSecret();
   const [secret, setSecret] = useState("");
   const [repeated, setRepeated] = useState("");
   const [suggestion, setSuggestion] = useState<string>();
@@ -60,12 +62,18 @@ export function NewSecret({ label, action, onChosen, mistakeOf }: NewSecretProps
     if (!isSameSecret(secret, repeated)) {
       setDiffers(true);
     } else if (!mistakeOf?.(secret)) {
-      onChosen(secret);
+      action.run(choose);
+    }
+  }
+  async function choose(): Promise<void> {
+    if ((await onChosen(secret)) !== false) {
+      saveSecret(name, secret);
     }
   }
   const field = { isNew: true, isReadOnly: action.isRunning };
   return (
     <Form onSubmit={() => action.isRunning || checking.run(submit)}>
+      <NameOfSecret />
       <SecretField {...field} label={t.label} hint={t.advice} value={secret} onChange={change} mistake={mistake} />
       <Button icon={Dices} isDisabled={action.isRunning} onPress={() => checking.run(suggest)}>
         {suggestion ? t.another : t.suggest}

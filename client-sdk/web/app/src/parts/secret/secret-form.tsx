@@ -6,7 +6,7 @@ import { useLockWhile } from "../../page/guards.js";
 import { useTexts } from "../../page/language.js";
 import type { Action } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
-import { Form, SecretField } from "../../ui/fields.js";
+import { Form, NameOfSecret, SecretField } from "../../ui/fields.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { CustodyProgress } from "../../ui/progress.js";
@@ -59,6 +59,7 @@ export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onT
   }
   return (
     <Form onSubmit={() => canTry && onSubmit(secret)}>
+      <NameOfSecret />
       <SecretField
         autoFocus
         id={id}

@@ -60,7 +60,7 @@ function AtLevel({ level, onOther }: { level: Level; onOther: (() => void) | und
           </Button>
         </>
       )}
-      {hasSecret && <NewSecret label={t.create} action={action} onChosen={(secret) => action.run(() => engine().entrance.begin(secret))} />}
+      {hasSecret && <NewSecret label={t.create} action={action} onChosen={(secret) => engine().entrance.begin(secret)} />}
       {level === "own" && <NewKeyFile make={() => engine().waysIn.newKeyFile()} onBack={(file) => engine().waysIn.beginWithFile(file)} />}
       {onOther && (
         <Button look="quiet" isDisabled={action.isRunning} onPress={onOther}>

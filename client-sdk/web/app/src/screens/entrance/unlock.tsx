@@ -3,6 +3,7 @@ import { type ReactNode, useState } from "react";
 import type { LockedStage } from "../../bridge/stage.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
+import { saveSecret, useNameOfSecret } from "../../page/password-manager.js";
 import { useNeedsNewLogin, useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
 import { EarlierStarts } from "../../parts/secret/earlier-starts.js";
@@ -20,6 +21,14 @@ export function Unlock({ stage }: { stage: LockedStage }): ReactNode {
   const { vault, levels } = useSite().settings;
   const action = useAction();
   const [way, setWay] = useState<"help" | "keyFile">();
+  const name = useNameOfSecret();
+
+  /** The secret of another key, such as an earlier start's, must not replace the saved secret that opens the vault. */
+  async function unlock(secret: string): Promise<void> {
+    if (await engine().entrance.unlock(secret)) {
+      saveSecret(name, secret);
+    }
+  }
   if (useNeedsNewLogin() && !action.isRunning) {
     return <SignIn />;
   }
@@ -43,7 +52,7 @@ export function Unlock({ stage }: { stage: LockedStage }): ReactNode {
         label={vault ? t.unlock : t.getBack}
         action={action}
         onTyping={() => void engine().entrance.prepare()}
-        onSubmit={(secret) => action.run(() => engine().entrance.unlock(secret))}
+        onSubmit={(secret) => action.run(() => unlock(secret))}
       />
       {action.problem?.kind === "custody.wrongSecret" && <EarlierStarts isLocked />}
       {levels.includes("own") && (

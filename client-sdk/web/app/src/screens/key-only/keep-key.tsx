@@ -16,7 +16,7 @@ export function KeepKey(): ReactNode {
   useLockWhile(file !== undefined);
   return file ? (
     <Gate icon={KeyRound} title={t.secret} lead={t.why}>
-      <NewSecret label={t.keep} action={action} onChosen={(secret) => action.run(() => engine().rescue.keep(file, secret))} />
+      <NewSecret label={t.keep} action={action} onChosen={(secret) => engine().rescue.keep(file, secret)} />
     </Gate>
   ) : (
     <Gate icon={FileKey} title={t.title} lead={t.lead}>

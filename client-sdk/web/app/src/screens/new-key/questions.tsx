@@ -96,7 +96,7 @@ export function GiveUpOthers({ onAgreed, onOtherSecret }: { onAgreed: () => void
 }
 
 /** @param present Empty if the person has no secret yet. */
-export function NewSecretOfWalk({ present, onChosen }: { present: string; onChosen: (secret: string) => void }): ReactNode {
+export function NewSecretOfWalk({ present, onChosen }: { present: string; onChosen: (secret: string) => Promise<false> }): ReactNode {
   const t = useTexts().walkQuestions;
   return (
     <Task title={present ? t.choose : t.chooseFirst} lead={present ? t.why : t.whyFirst}>

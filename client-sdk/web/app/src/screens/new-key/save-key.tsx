@@ -7,7 +7,7 @@ import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
 import { Task } from "../../parts/tasks/task.js";
 import { Button } from "../../ui/button.js";
-import { Checkbox, Form, SecretField } from "../../ui/fields.js";
+import { Checkbox, Form, NameOfSecret, SecretField } from "../../ui/fields.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { CustodyProgress } from "../../ui/progress.js";
 
@@ -77,6 +77,7 @@ function FormerSecret({ onSecret }: { onSecret: (secret: string) => Promise<void
   }
   return (
     <Form onSubmit={() => (isWrong ? undefined : run(() => onSecret(secret)))}>
+      <NameOfSecret isFormer />
       <SecretField autoFocus label={t.formerSecret} hint={t.limited} value={secret} onChange={change} isReadOnly={isRunning} />
       <ProblemNotice problem={problem} />
       {problem?.attemptsLeft !== undefined && <p>{t.attemptsLeft(problem.attemptsLeft)}</p>}

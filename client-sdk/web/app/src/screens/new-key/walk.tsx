@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { Problem } from "../../bridge/problem.js";
 import type { WalkPrompt, WalkStatus, WalkRequest } from "../../bridge/walk.js";
 import { engine, lock, useTopic } from "../../page/engine.js";
+import { saveSecret, useNameOfSecret } from "../../page/password-manager.js";
 import { useAction } from "../../page/work.js";
 import { useForgettingPasskeys } from "../../parts/passkeys/forgetting.js";
 import { DeleteSheets, GiveUpOthers, NewFile, NewSecretOfWalk, PresentSecret, ShowFile, WhoseSecret } from "./questions.js";
@@ -28,7 +29,8 @@ function OneTry({ wish, done, wayOut, onBeginAgain }: WalkProps & { onBeginAgain
   const [status, setStatus] = useState<WalkStatus>({});
   const [secret, setSecret] = useState("");
   const isTheft = wish.goal === "theft";
-  const isAtCustodians = useTopic("level") === "custodians" && !wish.newHolder;
+  const hasSecret = useTopic("level") === "custodians";
+  const isAtCustodians = hasSecret && !wish.newHolder;
   const hadPasskeys = useForgettingPasskeys(prompt?.name === "done" && status.steps?.includes("settle") === true);
 
   const hear = (more: WalkStatus): void => setStatus((before) => ({ ...before, ...more }));
@@ -39,6 +41,11 @@ function OneTry({ wish, done, wayOut, onBeginAgain }: WalkProps & { onBeginAgain
     // After a lock, the worker refuses the call.
     return () => void walk.leave().catch(() => undefined);
   }, []);
+
+  // Until the last step the person may need the former secret, so the password manager gets the new one only then.
+  const name = useNameOfSecret();
+  const isSecretFinal = prompt?.name === "done" && hasSecret && secret !== "";
+  useEffect(() => (isSecretFinal ? saveSecret(name, secret) : undefined), [isSecretFinal, name, secret]);
 
   if (!prompt || action.isRunning || action.problem) {
     // After a step, this tab's key may no longer open the vault. Only a secret leads on without a new unlocking.
@@ -56,6 +63,11 @@ function OneTry({ wish, done, wayOut, onBeginAgain }: WalkProps & { onBeginAgain
     await engine().walk.trySecret(typed);
     setSecret(typed);
     answer(true);
+  }
+  async function chooseSecret(chosen: string): Promise<false> {
+    setSecret(chosen);
+    answer(chosen);
+    return false;
   }
   function deleteSheets(): void {
     hear({ hadSheets: true });
@@ -75,7 +87,7 @@ function OneTry({ wish, done, wayOut, onBeginAgain }: WalkProps & { onBeginAgain
     case "saveKey":
       return <SaveKey {...prompt} isStolen={isTheft} onAnswer={answer} />;
     case "newSecret":
-      return <NewSecretOfWalk present={secret} onChosen={answer} />;
+      return <NewSecretOfWalk present={secret} onChosen={chooseSecret} />;
     case "newFile":
       return <NewFile onBack={answer} />;
     case "done":
