@@ -36,5 +36,5 @@ test.each([
   ["../Jörg  Weiß\u202E.", "vault-key-Acme-Vault-.._Jörg-Weiß_.txt"],
   ["n".repeat(300), `vault-key-Acme-Vault-${"n".repeat(230)}.txt`],
 ])("KeyFileName_OfTheAccount %s_NamesServiceAndAccountSafely", (account, name) => {
-  expect(keyFileName("vault-key", { service: "Acme Vault", account }, ".txt")).toBe(name);
+  expect(keyFileName("vault-key", `Acme Vault ${account}`, ".txt")).toBe(name);
 });

@@ -7,19 +7,14 @@ const UNSAFE = /[\p{C}\p{Zl}\p{Zp}/\\:*?"<>|]/gu;
 const DEVICE_OF_WINDOWS = /^(con|prn|aux|nul|conin\$|conout\$|(com|lpt)[\d¹²³]) *(\.|$)/i;
 const ENDING = /\.[a-z0-9]{1,10}$/i;
 
-export interface KeyOwner {
-  readonly service: string;
-  readonly account: string;
-}
-
 /** An item is saved under the name that the person sees. A file from a dropped folder has its path in that name, and loses it. */
 export function downloadName(card: VaultItem["card"]): string {
   return shortened(card.file !== undefined && `/${card.name}`.endsWith(`/${card.file}`) ? card.file : nameOf(card));
 }
 
 /** People look for a key file years later, perhaps among those of other services and of their family. So its name says whose it is. */
-export function keyFileName(kind: string, { service, account }: KeyOwner, ending: string): string {
-  return shortened(safe(`${kind} ${service} ${account}`).replace(/\s+/g, "-") + ending);
+export function keyFileName(kind: string, owner: string, ending: string): string {
+  return shortened(safe(`${kind} ${owner}`).replace(/\s+/g, "-") + ending);
 }
 
 /** A name that is too long loses its last characters before the ending. */

@@ -2,7 +2,6 @@ import { CustodianAccount } from "@custodian/client/account";
 import { type CallOptions, CustodianClient, ServiceCustody } from "@custodian/client/custody";
 import { OpenIdTokens, type OpenIdUser } from "@custodian/client/login";
 import { IndexedDbVaultStore, type VaultOptions } from "@custodian/client/vault";
-import type { KeyOwner } from "../../bridge/file-names.js";
 import { stepAfter } from "../../bridge/steps.js";
 import type { Publish, Step } from "../../bridge/topics.js";
 import { type Servers, serversOf } from "../../settings/servers.js";
@@ -15,7 +14,8 @@ import { NewKeyFile } from "./key-file.js";
 export class Account {
   readonly servers: Servers;
   readonly device: DeviceStore;
-  readonly owner: KeyOwner;
+  /** The service and the account, for the names of key files. */
+  readonly owner: string;
   /** It takes every step that could lose a key. */
   readonly sdk: CustodianAccount;
   /** Undefined if the app has no vault. */
@@ -48,7 +48,7 @@ export class Account {
     this.servers = serversOf(settings);
     const { login, custodians, service, vault, logKeys } = this.servers;
     this.#person = JSON.stringify([user.issuer, user.subject]);
-    this.owner = { service: settings.name, account: user.name };
+    this.owner = `${settings.name} ${user.name}`;
     this.device = deviceStoreOf(this.#person);
     this.#otherTabs.onmessage = () => publish("keyChanges", ++this.keyChanges);
 

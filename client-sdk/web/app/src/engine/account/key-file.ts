@@ -1,12 +1,12 @@
 import { madeFor, rootInFile } from "@custodian/client/new-key";
-import { keyFileName, type KeyOwner } from "../../bridge/file-names.js";
+import { keyFileName } from "../../bridge/file-names.js";
 import { ProblemError } from "../../bridge/problem.js";
 
 /** More than any custodian takes. A larger file is not read. */
 const LARGEST_KEY = 64 * 1024;
 
 /** Only the keys that a client made are known to be text. The others need an ending too, because the account's name may end in ".com". */
-export function fileOf(key: Uint8Array, owner: KeyOwner, kind = "vault-key"): File {
+export function fileOf(key: Uint8Array, owner: string, kind = "vault-key"): File {
   return new File([key as Uint8Array<ArrayBuffer>], keyFileName(kind, owner, madeFor(key) ? ".txt" : ".key"));
 }
 
@@ -47,7 +47,7 @@ export class NewKeyFile {
     root.fill(0);
   }
 
-  file(owner: KeyOwner): File {
+  file(owner: string): File {
     if (!this.#root) {
       throw ProblemError.of("cancelled");
     }

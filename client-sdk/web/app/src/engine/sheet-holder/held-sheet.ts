@@ -134,7 +134,7 @@ export class HeldSheet {
   /** A sheet knows its owner only by the provider's identifier. */
   keyFile(): File {
     const { key, isOwn, subject } = this.#sheet;
-    return fileOf(key, isOwn && this.signedIn ? this.signedIn.account.owner : { service: this.settings.name, account: subject });
+    return fileOf(key, isOwn && this.signedIn ? this.signedIn.account.owner : `${this.settings.name} ${subject}`);
   }
 
   async canChangeSecret(): Promise<boolean> {

@@ -1,6 +1,6 @@
 import { Download } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { download } from "../../page/download.js";
+import { downloadFile } from "../../page/download.js";
 import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
@@ -15,8 +15,7 @@ export function NewKeyFile({ make, onBack }: { make: () => Promise<File>; onBack
   const [isOffered, setIsOffered] = useState(false);
 
   async function save(): Promise<void> {
-    const file = await make();
-    download(file, file.name);
+    downloadFile(await make());
     setIsOffered(true);
   }
   return (

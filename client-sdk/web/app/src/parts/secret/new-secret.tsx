@@ -62,12 +62,7 @@ export function NewSecret({ label, action, onChosen, mistakeOf }: NewSecretProps
     if (!isSameSecret(secret, repeated)) {
       setDiffers(true);
     } else if (!mistakeOf?.(secret)) {
-      action.run(choose);
-    }
-  }
-  async function choose(): Promise<void> {
-    if ((await onChosen(secret)) !== false) {
-      saveSecret(name, secret);
+      action.run(async () => (await onChosen(secret)) !== false && saveSecret(name, secret));
     }
   }
   const field = { isNew: true, isReadOnly: action.isRunning };

@@ -1,7 +1,7 @@
 import type { KeyToSave } from "@custodian/client/new-key";
 import { Download } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { download } from "../../page/download.js";
+import { downloadFile } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
@@ -24,8 +24,7 @@ export function SaveKey({ which, isRequired, needsSecret, isStolen, onAnswer }: 
   const [isSaved, setIsSaved] = useState(false);
 
   async function save(formerSecret?: string): Promise<void> {
-    const file = await engine().walk.fileToSave(formerSecret);
-    download(file, file.name);
+    downloadFile(await engine().walk.fileToSave(formerSecret));
     setState("offered");
   }
   return (

@@ -3,7 +3,7 @@ import { Download, FileKey, LogIn, UserRoundCheck } from "lucide-react";
 import type { ComponentProps, ReactNode } from "react";
 import type { OwnersLogin } from "../../bridge/held-sheet.js";
 import type { Problem } from "../../bridge/problem.js";
-import { download } from "../../page/download.js";
+import { downloadFile } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { Gate, Points } from "../../ui/gate.js";
@@ -15,8 +15,7 @@ export function SaveKey({
   onSaved,
 }: Pick<ComponentProps<typeof ActionButton>, "look"> & { onSaved?: () => void }): ReactNode {
   async function save(): Promise<void> {
-    const file = await engine().heldSheet.keyFile();
-    download(file, file.name);
+    downloadFile(await engine().heldSheet.keyFile());
     onSaved?.();
   }
   return <ActionButton look={look} icon={Download} label={useTexts().sheetOpened.download} work={save} />;
