@@ -64,10 +64,10 @@ function OneTry({ wish, done, wayOut, onBeginAgain }: WalkProps & { onBeginAgain
     setSecret(typed);
     answer(true);
   }
-  async function chooseSecret(chosen: string): Promise<false> {
+  function chooseSecret(chosen: string): Promise<false> {
     setSecret(chosen);
     answer(chosen);
-    return false;
+    return Promise.resolve(false);
   }
   function deleteSheets(): void {
     hear({ hadSheets: true });
