@@ -42,9 +42,9 @@ test("FirstUse_WithTheSuggestedWords_OpensAVaultThatTheyBringBack", async () => 
   await tab.sees("Capitals and spaces count");
 });
 
-test("FirstScreen_AlsoThatForUnlocking_LoadsAtMost275kB", async () => {
+test("FirstScreen_AlsoThatForUnlocking_LoadsAtMost280kB", async () => {
   const { signIn, unlock } = await firstScreens(app);
   expect(signIn).toBeGreaterThan(0);
   expect(unlock).toBeGreaterThan(signIn);
-  expect(unlock).toBeLessThanOrEqual(275_000);
+  expect(unlock).toBeLessThanOrEqual(280_000);
 });

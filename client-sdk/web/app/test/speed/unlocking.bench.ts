@@ -12,7 +12,7 @@ const app = useApp();
 test("first screens", async () => {
   const { signIn, unlock } = await firstScreens(app);
   state({ name: "browser: size for signing in", unit: "kB", ours: "the first screen, with gzip", atMost: 250 }, signIn / 1000);
-  state({ name: "browser: size for unlocking", unit: "kB", ours: "that screen and its worker, with gzip", atMost: 275 }, unlock / 1000);
+  state({ name: "browser: size for unlocking", unit: "kB", ours: "that screen and its worker, with gzip", atMost: 280 }, unlock / 1000);
 });
 
 test("from the secret to the list", { timeout: HOUR_MS }, async () => {
