@@ -138,6 +138,44 @@ test("IdleLock_DuringAnExport_HidesAllAndSavesIt", async () => {
   expect(Object.keys(await unzip(await (await saved).path()))).toContain("attributes/Scan v1");
 });
 
+test("Uploads_WhoseCallFailsOnceBehindTheLock_AreStillStored", async () => {
+  const person = new Person();
+  const vault = await person.settleIn();
+  const tab = await (await app.newDevice()).enter(person);
+  await tab.control("Add").waitFor();
+  const first = new Promise<Route>((resolve) => void tab.page.context().route("**/Change", resolve, { times: 1 }));
+  await drop(tab, SCANS);
+  const change = await first;
+  await tab.page.context().route("**/Open", (route) => route.abort());
+  await tab.press("Lock");
+  await tab.sees(FINISHING);
+  const failed = tab.page.context().waitForEvent("requestfailed", (request) => request.url().endsWith("/Open"));
+
+  await change.continue();
+  await failed;
+  await tab.page.context().unrouteAll();
+
+  await tab.seesNoMore(FINISHING);
+  expect(Object.keys(await contentsOf(vault)).sort()).toEqual(["a.txt", "b.txt", "c.txt"]);
+});
+
+test("Lock_DuringAChangeOfTheSecret_AsksFirst", async () => {
+  const person = new Person();
+  await person.settleIn();
+  const tab = await (await app.newDevice()).enter(person);
+  await tab.openTopic("Change the secret");
+  await tab.trySecret(SECRET, "Continue");
+  await tab.page.getByLabel("New secret", { exact: true }).waitFor();
+  const release = await hold(tab, "Deposit", () => tab.chooseSecret("quite another long secret 47", "Change my secret"));
+
+  await tab.press("Lock");
+
+  await tab.sees("Something is not finished yet");
+  await tab.press("Cancel");
+  release("fallback");
+  await tab.control("Done").waitFor();
+});
+
 test("Uploads_ThatFailBehindTheLock_AreReportedThereAndNamedAfterwards", async () => {
   const person = new Person();
   await person.settleIn();

@@ -1,4 +1,5 @@
 // Stage: web-rest
+import type { Route } from "playwright-core";
 import { expect, test } from "vitest";
 import { makeRoot } from "../../sdk/src/entries/new-key.js";
 import { VaultClient } from "../../sdk/src/entries/vault.js";
@@ -105,6 +106,23 @@ test("Chromium_InAWalkAfterATheft_SavesTheNewSecretOnlyAtTheEnd", async () => {
   await typeSecret(tab, NEW_SECRET);
   await beginAgain(tab);
   await expectSaved(manager, person, THIRD_SECRET);
+});
+
+test("Chromium_InAWalkThatEndsBehindALock_SavesTheNewSecret", async () => {
+  const { person } = await Owner.at("custodians");
+  const [tab, manager] = await arrive(person, SECRET, "#/protection/stolen");
+  await tab.unlock();
+  await typeSecret(tab, SECRET);
+  await tab.seesHeading("Choose a new secret");
+  const held = new Promise<Route>((resolve) => void tab.page.context().route("**/Change", resolve, { times: 1 }));
+  await tab.chooseSecret(NEW_SECRET, "Replace my key");
+  const change = await held;
+
+  await tab.moveClock(16);
+  await tab.sees("Work from before the lock is still running");
+  await change.continue();
+
+  await expectSaved(manager, person, NEW_SECRET);
 });
 
 test("SecretForms_WhileThePersonTypes_ReportOneNameAsBitwardenNeedsIt", async () => {

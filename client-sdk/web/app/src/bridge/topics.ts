@@ -22,6 +22,8 @@ export interface Topics {
   readonly keyChanges: number;
   /** How many operations are running that the user should not break off. */
   readonly busy: number;
+  /** How many steps with the secret or the key are running that the person has begun. Only their screen can show the outcome. */
+  readonly keyWork?: number;
   /** The person's own recovery sheets. Undefined until the custodians have answered. */
   readonly sheets?: SheetOverview;
   /** A sign-up has found a key already, usually because another tab or device was faster. */
@@ -71,6 +73,8 @@ export interface TransferList {
   readonly numbered: readonly string[];
   /** Why all uploads wait. */
   readonly hold: Problem | undefined;
+  /** How often in a row they have had to wait. */
+  readonly failedTries: number;
 }
 
 export type Publish = <Name extends keyof Topics>(name: Name, value: Topics[Name]) => void;

@@ -2,7 +2,7 @@
 import type { OpenIdUser } from "@custodian/client/login";
 import { type Remote, transfer, wrap } from "comlink";
 import { useSyncExternalStore } from "react";
-import { isAtWork } from "../bridge/at-work.js";
+import { isAtWork, willRetry } from "../bridge/at-work.js";
 import { problemOf } from "../bridge/problem.js";
 import { INITIAL_TOPICS, type Topics } from "../bridge/topics.js";
 import type { Engine } from "../engine/engine.js";
@@ -54,6 +54,7 @@ export function startEngine(settings: Settings, user: OpenIdUser | undefined): v
   const remote = wrap(calling) as unknown as RemoteEngine;
   const { port1: listening, port2: telling } = new MessageChannel();
   let isStopped = false;
+  let ending: ReturnType<typeof setTimeout> | undefined;
   // Topics carry names, so nothing from a locked worker may reach the screen.
   const show = (next: Topics): unknown => running === started && !isStopped && topics.set(next);
   listening.onmessage = ({ data: [name, value] }: MessageEvent<[keyof Topics, unknown]>) => {
@@ -61,7 +62,8 @@ export function startEngine(settings: Settings, user: OpenIdUser | undefined): v
     show({ ...topics.get(), [name]: value });
     if (running !== started) {
       // Work can have several steps, and is not busy for an instant between them.
-      setTimeout(() => isAtWork(started.topics) || started.stop(null), 200);
+      clearTimeout(ending);
+      ending = setTimeout(() => isAtWork(started.topics) || willRetry(started.topics) || started.stop(null), 200);
     }
   };
   const fail = (thrown: unknown): unknown => show({ ...INITIAL_TOPICS, stage: { name: "unknown", problem: problemOf(thrown) } });

@@ -38,6 +38,7 @@ export class Account {
   readonly #person: string;
   readonly #otherTabs = new BroadcastChannel("key");
   #busy = 0;
+  #keyWork = 0;
   #step: Step | undefined;
 
   constructor(
@@ -123,7 +124,13 @@ export class Account {
     });
   }
 
-  /** The same for work that may change what the custodians keep. Afterwards all tabs look again, also after a failure. */
+  /** For a step with the secret or the key that the person has begun. The button "Lock" asks first, because it would hide the outcome. */
+  async watched<T>(work: Promise<T>): Promise<T> {
+    this.publish("keyWork", ++this.#keyWork);
+    return work.finally(() => this.publish("keyWork", --this.#keyWork));
+  }
+
+  /** The same as {@link inTurn}, for work that may change what the custodians keep. Afterwards all tabs look again, also after a failure. */
   async changeKey<T>(work: () => Promise<T>): Promise<T> {
     return this.inTurn(work).finally(() => {
       this.publish("keyChanges", ++this.keyChanges);

@@ -45,7 +45,7 @@ export class HeldKey {
   /** Runs work with the custodians. It may change who holds the key. */
   async change<T>(work: (unlocked: UnlockedAccount) => Promise<T>): Promise<T> {
     try {
-      return await this.account.changeKey(() => work(this.unlocked));
+      return await this.account.watched(this.account.changeKey(() => work(this.unlocked)));
     } catch (thrown) {
       // Enough custodians have answered to unlock, so the person's connection is not to blame.
       const needsMore =

@@ -34,6 +34,7 @@ export class Jobs {
   skipped = 0;
   numbered: string[] = [];
   hold: Problem | undefined;
+  failedTries = 0;
   readonly #open = new Map<number, Job>();
   #lastId = 0;
   #showing: ReturnType<typeof setTimeout> | undefined;
@@ -90,8 +91,8 @@ export class Jobs {
     clearTimeout(this.#showing);
     this.#showing = undefined;
     const open = this.all().map(({ shown, upload }) => ({ ...shown, isUpload: !!upload, isKept: !!upload?.waiting }));
-    const { stored, skipped, numbered, hold } = this;
-    this.session.account.publish("transfers", { open, stored, skipped, numbered, hold });
+    const { stored, skipped, numbered, hold, failedTries } = this;
+    this.session.account.publish("transfers", { open, stored, skipped, numbered, hold, failedTries });
   }
 }
 

@@ -27,13 +27,12 @@ const HOLDING: readonly ProblemKind[] = [
   "notLoaded",
 ];
 
-/** The app locks itself only during a pause. So the longest one lasts a minute, which is how often a hidden tab's timer runs. */
+/** A hidden tab's timer runs only this often. */
 const LONGEST_PAUSE_MS = 60_000;
 
 /** Uploads, one batch after the other, and downloads. They run in the worker, whatever screen the person is on. */
 export class Transfers {
   readonly #jobs: Jobs;
-  #pauses = 0;
   #pause: ReturnType<typeof setTimeout> | undefined;
   #isSending = false;
   #shouldLook = false;
@@ -203,7 +202,7 @@ export class Transfers {
       }
     } catch (thrown) {
       this.#jobs.hold = problemOf(thrown);
-      this.#pause = setTimeout(() => this.#goOn(), Math.min(5000 * 2 ** this.#pauses++, LONGEST_PAUSE_MS));
+      this.#pause = setTimeout(() => this.#goOn(), Math.min(5000 * 2 ** this.#jobs.failedTries++, LONGEST_PAUSE_MS));
     } finally {
       this.#isSending = false;
       this.#jobs.publish();
@@ -308,7 +307,7 @@ export class Transfers {
       }
       stored.forEach((job) => this.#jobs.remove(job));
       this.#jobs.stored += stored.length;
-      this.#pauses = 0;
+      this.#jobs.failedTries = 0;
     }
     await settleAll(failed.map((failure) => this.#fail(...failure)));
   }
@@ -316,7 +315,7 @@ export class Transfers {
   async #compare(): Promise<void> {
     const fresh = await compareAll(this.session, this.#jobs, async (job, thrown) => job.upload && this.#fail(job, job.upload, thrown));
     await this.storeChanged(fresh, "copy");
-    this.#pauses = 0;
+    this.#jobs.failedTries = 0;
   }
 
   /** Throws if the other uploads should wait too. */

@@ -36,11 +36,13 @@ export class Walk {
     this.#try.dialogue.cancel();
     const now = (this.#try = new Try(wish.goal));
     const work = (): Promise<void> => this.#run(wish, now, onStatus).finally(() => end(now));
-    return this.session.account.inTurn(() => now.dialogue.begin(work));
+    const { account } = this.session;
+    return account.watched(account.inTurn(() => now.dialogue.begin(work)));
   }
 
   async answer(name: WalkPrompt["name"], value: boolean | string | Blob): Promise<WalkPrompt> {
-    return this.session.account.inTurn(() => this.#try.dialogue.answer(name, value));
+    const { account } = this.session;
+    return account.watched(account.inTurn(() => this.#try.dialogue.answer(name, value)));
   }
 
   /** Tries the present secret. After a wrong one, the walk still waits for it. */

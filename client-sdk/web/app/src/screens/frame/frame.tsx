@@ -1,7 +1,7 @@
 import { Lock } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { isAtWork } from "../../bridge/at-work.js";
-import { hasUnfinishedWork, lockAllTabs, topics, unkeptFiles } from "../../page/engine.js";
+import { needsPerson } from "../../bridge/at-work.js";
+import { hasUnfinishedWork, lockAllTabs, topics } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
 import { Brand, LanguageChoice } from "../../ui/brand.js";
@@ -45,10 +45,14 @@ export function Frame({ place, children }: { place: Place; children: ReactNode }
   );
 }
 
-/** It asks only about files that wait for the network or for the person, because other work goes on after the lock. */
+/** Running uploads go on after a lock. So it asks only about files that wait for the network or the person, and about work with the key. */
 export function LockButton({ onLock }: { onLock: () => void }): ReactNode {
-  const dropsFiles = (): boolean => !isAtWork(topics.get()) && unkeptFiles(topics.get().transfers).length > 0;
-  return <LeaveButton way="lock" mustAsk={dropsFiles} onLeave={onLock} />;
+  function mustAsk(): boolean {
+    const { keyWork = 0, transfers } = topics.get();
+    const unkept = transfers?.open.filter(({ isUpload, isKept }) => isUpload && !isKept) ?? [];
+    return keyWork > 0 || unkept.some((file) => transfers?.hold ?? needsPerson(file));
+  }
+  return <LeaveButton way="lock" mustAsk={mustAsk} onLeave={onLock} />;
 }
 
 function LeaveButton({ way, mustAsk, onLeave }: { way: "lock" | "signOut"; mustAsk: () => boolean; onLeave: () => unknown }): ReactNode {

@@ -1,5 +1,6 @@
 import { ChevronDown, ChevronUp, X } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react";
+import { needsPerson } from "../../bridge/at-work.js";
 import type { Transfer, TransferList } from "../../bridge/topics.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
@@ -17,7 +18,7 @@ import { ShortName } from "./short-name.js";
 import "./transfers.css";
 
 const MOST_SHOWN = 4;
-const NONE: TransferList = { open: [], stored: 0, skipped: 0, numbered: [], hold: undefined };
+const NONE: TransferList = { open: [], stored: 0, skipped: 0, numbered: [], hold: undefined, failedTries: 0 };
 
 /** The uploads and downloads, in a corner of every screen. */
 export function Transfers(): ReactNode {
@@ -121,10 +122,6 @@ function Line({ id, name, size, state, percent, problem, isUpload }: Transfer): 
 /** The running ones come first, and then those that need the person. A file that has arrived waits for the others of its batch. */
 function rankOf(transfer: Transfer): number {
   return needsPerson(transfer) ? 1 : transfer.state === "queued" ? 3 : transfer.percent === 100 ? 2 : 0;
-}
-
-function needsPerson({ state }: Transfer): boolean {
-  return state === "failed" || state === "changed" || state === "superseded" || state === "removed";
 }
 
 function wake(): void {

@@ -28,6 +28,7 @@ function OneTry({ wish, done, wayOut, onBeginAgain }: WalkProps & { onBeginAgain
   const [prompt, setPrompt] = useState<WalkPrompt>();
   const [status, setStatus] = useState<WalkStatus>({});
   const [secret, setSecret] = useState("");
+  const nameOfSecret = useNameOfSecret();
   const isTheft = wish.goal === "theft";
   const hasSecret = useTopic("level") === "custodians";
   const isAtCustodians = hasSecret && !wish.newHolder;
@@ -42,11 +43,6 @@ function OneTry({ wish, done, wayOut, onBeginAgain }: WalkProps & { onBeginAgain
     return () => void walk.leave().catch(() => undefined);
   }, []);
 
-  // Until the last step the person may need the former secret, so the password manager gets the new one only then.
-  const name = useNameOfSecret();
-  const isSecretFinal = prompt?.name === "done" && hasSecret && secret !== "";
-  useEffect(() => (isSecretFinal ? saveSecret(name, secret) : undefined), [isSecretFinal, name, secret]);
-
   if (!prompt || action.isRunning || action.problem) {
     // After a step, this tab's key may no longer open the vault. Only a secret leads on without a new unlocking.
     const mustLock = status.at !== undefined && status.steps?.[status.at] !== "prepare" && !(isTheft && isAtCustodians);
@@ -57,16 +53,23 @@ function OneTry({ wish, done, wayOut, onBeginAgain }: WalkProps & { onBeginAgain
       </Steps>
     );
   }
-  const answer = (value: boolean | string | Blob): void =>
-    action.run(async () => setPrompt(await engine().walk.answer(prompt.name, value)));
+  const answer = (value: boolean | string | Blob, newest = secret): void =>
+    action.run(async () => {
+      const next = await engine().walk.answer(prompt.name, value);
+      setPrompt(next);
+      // Until the last step the person may need the former secret. By then a lock may have taken this screen away.
+      if (next.name === "done" && newest !== "" && (isAtCustodians || wish.newHolder === "custodians")) {
+        saveSecret(nameOfSecret, newest);
+      }
+    });
   async function trySecret(typed: string): Promise<void> {
     await engine().walk.trySecret(typed);
     setSecret(typed);
-    answer(true);
+    answer(true, typed);
   }
   function chooseSecret(chosen: string): Promise<false> {
     setSecret(chosen);
-    answer(chosen);
+    answer(chosen, chosen);
     return Promise.resolve(false);
   }
   function deleteSheets(): void {

@@ -67,13 +67,14 @@ function LastStep(): ReactNode {
     void signOut(login);
   }
   async function deleteAll(): Promise<void> {
-    const place = location.hash;
-    setLeft(await engine().deletion.run());
+    const [place, worker] = [location.hash, engine()];
+    setLeft(await worker.deletion.run());
     setIsDone(true);
-    // Every other screen would show a vault that is gone.
-    addEventListener("hashchange", leave, { once: true });
+    // Every other screen would show a vault that is gone, unless a lock has replaced the worker.
+    const leaveIfOpen = (): void => (engine() === worker ? leave() : undefined);
+    addEventListener("hashchange", leaveIfOpen, { once: true });
     if (location.hash !== place) {
-      leave();
+      leaveIfOpen();
     }
   }
   return (

@@ -7,7 +7,7 @@ export const frame: typeof english.frame = {
   signOut: "Abmelden",
   unfinished: "Etwas ist noch nicht fertig",
   drops: {
-    lock: "Das Sperren verwirft die wartenden Dateien. Nach dem Entsperren können Sie sie erneut hinzufügen.",
+    lock: "Warten Sie, bis es fertig ist. Nach dem Sperren sehen Sie nicht, wie es ausgeht, und wartende Dateien können verworfen werden.",
     signOut: "Warten Sie, bis es fertig ist. Das Abmelden bricht es ab und verwirft Dateien, die noch nicht gespeichert sind.",
   },
   anyway: { lock: "Trotzdem sperren", signOut: "Trotzdem abmelden" },

@@ -7,7 +7,7 @@ export const frame = {
   signOut: "Sign out",
   unfinished: "Something is not finished yet",
   drops: {
-    lock: "Locking drops the files that are waiting. You can add them again after you unlock.",
+    lock: "Wait until it is done. After a lock you cannot see how it ends, and files that are waiting may be dropped.",
     signOut: "Wait until it is done. Signing out interrupts it, and drops the files that are not stored yet.",
   },
   anyway: { lock: "Lock anyway", signOut: "Sign out anyway" },
