@@ -138,21 +138,26 @@ test("IdleLock_DuringAnExport_HidesAllAndSavesIt", async () => {
   expect(Object.keys(await unzip(await (await saved).path()))).toContain("attributes/Scan v1");
 });
 
-test("Uploads_WhoseCallFailsOnceBehindTheLock_AreStillStored", async () => {
+test("Uploads_ThatMustPauseOnceBehindTheLock_AreStillStored", async () => {
   const person = new Person();
   const vault = await person.settleIn();
-  const tab = await (await app.newDevice()).enter(person);
-  await tab.control("Add").waitFor();
-  const first = new Promise<Route>((resolve) => void tab.page.context().route("**/Change", resolve, { times: 1 }));
-  await drop(tab, SCANS);
-  const change = await first;
-  await tab.page.context().route("**/Open", (route) => route.abort());
+  const tab = await app.newDevice();
+  // A locked page shows nothing of the pause, so the test listens to the worker.
+  await tab.page.addInitScript(() => {
+    window.MessageChannel = class extends MessageChannel {
+      constructor() {
+        super();
+        this.port1.addEventListener("message", ({ data }) => data?.[1]?.hold && Object.assign(window, { hasPaused: true }));
+      }
+    };
+  });
+  await tab.enter(person);
+  const release = await storing(tab);
   await tab.press("Lock");
   await tab.sees(FINISHING);
-  const failed = tab.page.context().waitForEvent("requestfailed", (request) => request.url().endsWith("/Open"));
 
-  await change.continue();
-  await failed;
+  release("abort");
+  await tab.page.waitForFunction(() => "hasPaused" in window);
   await tab.page.context().unrouteAll();
 
   await tab.seesNoMore(FINISHING);
