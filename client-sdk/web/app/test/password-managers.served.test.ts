@@ -64,6 +64,7 @@ test("Chromium_AfterAWrongSecretAndAForgottenOne_SavesOnlyTheNewOne", async () =
   await expectSaved(manager, person, "an outdated secret");
 
   await tab.chooseSecret(NEW_SECRET, "Save the new secret");
+  await tab.sees("Your secret is changed");
   await expectSaved(manager, person, NEW_SECRET);
 });
 

@@ -11,9 +11,11 @@ import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
+import { toast } from "../../ui/toast.js";
 
 export function WithKeyFile({ back }: { back: ReactNode }): ReactNode {
   const t = useTexts().withKeyFile;
+  const ofChange = useTexts().changeSecret;
   const [file, setFile] = useState<File>();
   const action = useAction();
   useLockWhile(file !== undefined);
@@ -26,15 +28,17 @@ export function WithKeyFile({ back }: { back: ReactNode }): ReactNode {
       await engine().waysIn.openWithFile(chosen);
     }
   }
+  async function setSecret(key: File, secret: string, number: number | undefined): Promise<void> {
+    await (number === undefined ? engine().rescue.changeSecret(key, secret) : engine().rescue.keep(key, secret, number));
+    toast(ofChange.changed);
+  }
   return file ? (
     <Gate icon={KeyRound} title={t.secret}>
       {!action.isRunning && <OnlyOpen file={file} />}
       <ForgottenSecret
         canChange={() => engine().rescue.canChangeSecret(file)}
         action={action}
-        onChosen={(secret, number) =>
-          number === undefined ? engine().rescue.changeSecret(file, secret) : engine().rescue.keep(file, secret, number)
-        }
+        onChosen={(secret, number) => setSecret(file, secret, number)}
       />
     </Gate>
   ) : (

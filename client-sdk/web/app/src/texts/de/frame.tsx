@@ -8,7 +8,7 @@ export const frame: typeof english.frame = {
   unfinished: "Etwas ist noch nicht fertig",
   drops: {
     lock: "Warten Sie, bis es fertig ist. Nach dem Sperren sehen Sie nicht, wie es ausgeht, und wartende Dateien können verworfen werden.",
-    signOut: "Warten Sie, bis es fertig ist. Das Abmelden bricht es ab und verwirft Dateien, die noch nicht gespeichert sind.",
+    signOut: "Warten Sie, bis es fertig ist. Das Abmelden bricht es ab und kann Dateien verwerfen, die noch nicht gespeichert sind.",
   },
   anyway: { lock: "Trotzdem sperren", signOut: "Trotzdem abmelden" },
 };
@@ -24,7 +24,7 @@ export const banners: typeof english.banners = {
   notStored: (count: number) => `${count === 1 ? "Eine Datei wurde" : `${count} Dateien wurden`} vielleicht nicht gespeichert`,
   notSaved: "Ihre letzte Eingabe wurde nicht gespeichert",
   notStoredAdvice:
-    "Die App wurde vorher gesperrt, abgemeldet oder neu geladen. Sehen Sie in Ihrer Ablage nach und ergänzen Sie, was fehlt.",
+    "Die App wurde vorher gesperrt, abgemeldet oder neu geladen. Fügen Sie dieselben Dateien oder denselben Ordner erneut hinzu. Was schon gespeichert ist, wird übersprungen.",
   understood: "Verstanden",
   reset: "Jemand will Ihren Tresor zurücksetzen",
   resetAdvice: (date: string) =>

@@ -185,7 +185,7 @@ export const problems: typeof english.problems = {
   ],
   "vault.outdated": [
     "Ein anderes Gerät oder ein anderer Tab hat das geändert",
-    "Es wurde nichts getan. Sehen Sie es sich erst noch einmal an.",
+    "Sehen Sie es sich erst noch einmal an, denn es kann verschoben, umbenannt oder gelöscht sein. Es wurde nichts getan.",
   ],
   "vault.unconfirmed": ["Das müssen Sie erst bestätigen", "Geht es um einen Kontakt, fügen Sie dessen Link unter „Kontakte“ erneut hinzu."],
   "vault.requestRefused": ["Diese Anfrage lässt sich nicht beantworten", "Bitten Sie den Absender um einen neuen Link."],

@@ -8,7 +8,7 @@ export const frame = {
   unfinished: "Something is not finished yet",
   drops: {
     lock: "Wait until it is done. After a lock you cannot see how it ends, and files that are waiting may be dropped.",
-    signOut: "Wait until it is done. Signing out interrupts it, and drops the files that are not stored yet.",
+    signOut: "Wait until it is done. Signing out interrupts it, and may drop the files that are not stored yet.",
   },
   anyway: { lock: "Lock anyway", signOut: "Sign out anyway" },
 };
@@ -22,7 +22,8 @@ export const banners = {
   liarsAdvice: "Your key came back from the other custodians, and is safe. Please tell support.",
   notStored: (count: number) => `${count === 1 ? "One file" : `${count} files`} may not have been stored`,
   notSaved: "What you were typing was not saved",
-  notStoredAdvice: "The app was locked, signed out or reloaded first. Look at your items, and add what is missing.",
+  notStoredAdvice:
+    "The app was locked, signed out or reloaded first. Add the same files or folder again. Those that are already stored are skipped.",
   understood: "Understood",
   reset: "Somebody has asked to reset your vault",
   resetAdvice: (date: string) =>

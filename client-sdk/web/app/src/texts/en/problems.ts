@@ -120,7 +120,10 @@ export const problems: Record<ProblemKind, Pair> = {
   "vault.tooLarge": ["That is too large", "Choose something smaller."],
   "vault.contended": ["Another device is changing your vault", "Wait a moment, and try again."],
   "vault.replaced": ["Your vault was reset", "Another vault has taken its place. Lock and unlock to bring yours back."],
-  "vault.outdated": ["Another device or tab has changed this", "Nothing was done. Look at it again first."],
+  "vault.outdated": [
+    "Another device or tab has changed this",
+    "Look at it again first, because it may have been moved, renamed or deleted. Nothing was done.",
+  ],
   "vault.unconfirmed": ["This needs your confirmation first", "If it is about a contact, add their link again under Contacts."],
   "vault.requestRefused": ["This request cannot be answered", "Ask the sender for a new link."],
   "vault.accountFull": ["Your vault is full", "Delete items or old versions that you no longer need."],
