@@ -23,6 +23,12 @@ export class Safety {
     return this.session.account.device.note({ safetyHidden: Date.now() });
   }
 
+  /** Whoever came in by another way may have forgotten the secret. */
+  isOpenWithoutSecret(): boolean {
+    const { level, unlocked } = this.session.key;
+    return level === "custodians" && !unlocked.isFromHolder;
+  }
+
   async hasSpareKey(): Promise<boolean> {
     return hasSpareKey(await this.session.account.device.read());
   }

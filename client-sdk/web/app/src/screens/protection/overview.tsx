@@ -15,9 +15,10 @@ import {
 import type { ReactNode } from "react";
 import type { SafetyStep } from "../../bridge/safety.js";
 import { bannerOf, isClaimed, liveSheets, needsCare } from "../../bridge/sheets.js";
-import { useTopic } from "../../page/engine.js";
+import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
+import { useOnce } from "../../page/work.js";
 import { useAddresses } from "../../parts/email/use-addresses.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LEVEL_ICONS } from "../../parts/levels/level-texts.js";
@@ -35,6 +36,7 @@ export function Overview(): ReactNode {
   const { settings } = useSite();
   const level = useTopic("level");
   const steps = useSteps();
+  const isOpenWithoutSecret = useOnce(() => engine().safety.isOpenWithoutSecret()).data;
   const mail = useAddresses().data;
   const overview = useTopic("sheets");
   const hasOpenedSheet = overview?.sheets.some((sheet) => bannerOf(sheet, overview.knownUses) === "opened");
@@ -68,7 +70,7 @@ export function Overview(): ReactNode {
           <Rows>
             <Row icon={ShieldAlert} title={t.stolen} href="#/protection/stolen" />
             <Row icon={LogOut} title={lockOut.others} href="#/protection/others" />
-            {(level === "custodians" || steps.some(({ name, isDone }) => name === "passkey" && isDone)) && <RescueRow />}
+            {(isOpenWithoutSecret === true || steps.some(({ name, isDone }) => name === "passkey" && isDone)) && <RescueRow />}
           </Rows>
         </Section>
         <Section title={t.data}>
