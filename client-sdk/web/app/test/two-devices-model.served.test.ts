@@ -28,7 +28,7 @@ class Device {
   readonly items: Items;
   readonly #transfers: Transfers;
   readonly #session: never;
-  #onList = (_: TransferList) => {};
+  #onList: (list: TransferList) => void = () => {};
   /** What its screen shows. */
   listing!: Listing;
 

@@ -17,7 +17,7 @@ const FACT = "text/plain; charset=utf-8";
 const CHANGED = "Another device or tab has changed this";
 
 /** @param paths Each becomes a fact, or a file if its name has a dot. */
-async function twoDevices(paths: string[], editsOf = (_ids: string[]): FolderEdit[] => []) {
+async function twoDevices(paths: string[], editsOf: (ids: string[]) => FolderEdit[] = () => []) {
   const person = new Person();
   const vault = await person.settleIn();
   const folders = await VaultFolders.open(vault);

@@ -141,7 +141,7 @@ class Draft {
   #makeUnique(newcomers: ReadonlySet<string>): void {
     const named = [...this.places.values()].filter((place) => isKept(place) && place.name !== "");
     const free = new FreeNames(named);
-    const used = new Set(named.filter(({ id }) => !newcomers.has(id)).map(FreeNames.keyOf));
+    const used = new Set(named.filter(({ id }) => !newcomers.has(id)).map((place) => FreeNames.keyOf(place)));
     for (const place of named.filter(({ id }) => newcomers.has(id))) {
       if (used.has(FreeNames.keyOf(place))) {
         const name = free.take(place.name, place.folder);

@@ -16,11 +16,11 @@ export class FreeNames {
   readonly #numbers = new Map<string, number>();
 
   constructor(taken: readonly NameInFolder[]) {
-    this.#taken = new Set(taken.map(FreeNames.keyOf));
+    this.#taken = new Set(taken.map((place) => FreeNames.keyOf(place)));
   }
 
   /** It is the same for two names in one folder that look alike. A page shows several spaces as one, and some characters not at all. */
-  static keyOf(this: void, { folder, name }: NameInFolder): string {
+  static keyOf({ folder, name }: NameInFolder): string {
     const visible = name.replace(/\p{Cf}|[\uFE00-\uFE0F]/gu, "").replace(/\s+/g, " ");
     return foldOf(`${folder}\n${visible.trim()}`);
   }

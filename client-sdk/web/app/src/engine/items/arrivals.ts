@@ -24,7 +24,7 @@ export function expectationsOf(arrivals: readonly Arrival[]): FolderEdit[] {
 export function correctionsOf(arrivals: readonly Arrival[], live: readonly FiledItem[]): FolderEdit[] {
   const items = new Map(live.map((item) => [item.id, item]));
   const counts = new Map<string, number>();
-  live.map(FreeNames.keyOf).forEach((key) => counts.set(key, (counts.get(key) ?? 0) + 1));
+  live.map((item) => FreeNames.keyOf(item)).forEach((key) => counts.set(key, (counts.get(key) ?? 0) + 1));
   const edits: FolderEdit[] = [];
   const twins: AttributeId[] = [];
   for (const { id, folder, name } of arrivals) {

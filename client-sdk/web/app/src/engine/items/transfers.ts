@@ -278,7 +278,8 @@ export class Transfers {
   async #send(first: Job, firstUpload: Upload): Promise<void> {
     const { waiting, isSmallAndNew } = firstUpload;
     if (first.goal.folder === undefined && !(await this.#aim(first, firstUpload))) {
-      return this.#jobs.show(first, { state: "removed" });
+      this.#jobs.show(first, { state: "removed" });
+      return;
     }
     const jobs = isSmallAndNew ? this.#queued().filter(({ upload }) => upload?.isSmallAndNew) : [first];
     const sendings = jobs.flatMap((job) => (job.upload ? { job, upload: job.upload, options: this.#jobs.optionsOf(job) } : []));
