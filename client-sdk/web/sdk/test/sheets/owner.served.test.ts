@@ -31,11 +31,13 @@ const tooOld = () => Promise.resolve(new Response(null, { headers: { "content-ty
 
 test("Making_UntilTheLastGroupIsTyped_StoresNothing", async () => {
   const owner = await SheetOwner.withVault();
+  // A new vault has stored its hybrid key in a slot.
+  const slotsOfOpening = owner.line.sent("PutSlot").length;
   const { draft, code, group } = await begun(owner);
 
   await expect(draft.finish(group === "2222" ? "3333" : "2222")).rejects.toMatchObject({ problem: "wrongGroup" });
   await expect(holderOf({ code }).check()).rejects.toMatchObject({ problem: "unknown" });
-  expect([owner.line.sent("Prepare"), owner.line.sent("PutSlot")]).toEqual([[], []]);
+  expect([owner.line.sent("Prepare"), owner.line.sent("PutSlot").slice(slotsOfOpening)]).toEqual([[], []]);
   expect(draft).toMatchObject({ number: 1, waitMs: 7 * DAY_MS, notTelling: ALL });
 
   const made = await draft.finish(` ${group.toLowerCase()} `);
