@@ -8,7 +8,7 @@ lint_python() {
   local files=("$tests/lib/results.py" "$tests/python/check_retirement.py" "$tests/python/custodian_protocol/retiring.py")
   files+=("$tests"/python/{check_consent,check_owner_slot,check_slot,consent_vectors,mail_server,verify_receipt}.py)
   files+=("$tests"/python/{check_sheets,claim_sheet,custodian_protocol/sheets}.py "$tests/stages/mutation.py")
-  files+=("$tests"/python/custodian_vault/{answer,fields,request,slot}.py)
+  files+=("$tests"/python/custodian_vault/{answer,backup,fields,request,slot}.py "$tests"/python/{check,open}_backup.py)
   files+=("$tests/python/at_terminal.py" "$tests/python/web_view.py" "$tests"/stages/networks/*.py "$tests/stages/windows_console.py")
   /usr/bin/black --quiet --check --diff --line-length 140 "${files[@]}"
   /usr/bin/flake8 --max-line-length 140 --extend-ignore E203 "${files[@]}"

@@ -76,4 +76,13 @@ public enum VaultCause
 
     /// <summary>The user must first confirm or withdraw their paused shares. See <see cref="VaultClient.IsPaused"/>.</summary>
     SharingPaused,
+
+    /// <summary>A backup is cut or changed, or the file is no backup. The user needs another copy.</summary>
+    BackupRefused,
+
+    /// <summary>A backup is under another key than this root. The user needs the root that the vault had at that time.</summary>
+    OtherBackupKey,
+
+    /// <summary>A backup would replace a file that is no earlier backup of this account. The user should name another file.</summary>
+    FileNotReplaced,
 }

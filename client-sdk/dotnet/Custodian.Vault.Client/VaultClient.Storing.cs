@@ -154,7 +154,7 @@ public sealed partial class VaultClient
     /// is missing. Else the export ended early: begin it again with a new folder.
     /// </exception>
     public Task ExportAsync(string folder, IProgress<VaultProgress>? progress = null, CancellationToken cancellation = default) =>
-        new ExportFlow(_session, _storing, _sharing, _reading, _history, Receipts).WriteAsync(folder, progress, cancellation);
+        NewExport().WriteAsync(folder, progress, cancellation);
 
     /// <summary>
     /// Writes the plain download, for people: the newest version of each item, in its folder and under its name. It has no earlier versions
@@ -179,5 +179,5 @@ public sealed partial class VaultClient
         string path,
         IProgress<VaultProgress>? progress = null,
         CancellationToken cancellation = default
-    ) => new ImportFlow(_session).RunAsync(path, progress, cancellation);
+    ) => new ImportFlow(_session).RunAsync(() => ExportFiles.Open(path), progress, cancellation);
 }

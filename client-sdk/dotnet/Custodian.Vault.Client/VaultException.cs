@@ -174,6 +174,18 @@ public sealed class VaultException : Exception
     internal static VaultException OfExport(string why) =>
         new(VaultFailure.Refused, $"nothing was imported: {why}") { Cause = VaultCause.ExportRefused };
 
+    internal static VaultException OfBackup(string why) =>
+        new(VaultFailure.Refused, $"the backup does not open: {why}") { Cause = VaultCause.BackupRefused };
+
+    internal static VaultException BackupDamaged() => OfBackup("it is cut short, or was changed");
+
+    internal static VaultException OtherBackupKey() =>
+        new(VaultFailure.WrongRoot, "the backup was made under another key") { Cause = VaultCause.OtherBackupKey };
+
+    /// <summary>A backup must not replace the file that is there.</summary>
+    internal static VaultException NotReplaced(string why) =>
+        new(VaultFailure.Refused, $"the file cannot be replaced, because {why}") { Cause = VaultCause.FileNotReplaced };
+
     /// <summary>The account still has the keys that its root replaces.</summary>
     internal static VaultException FormerKeys() =>
         new(

@@ -33,6 +33,7 @@ public sealed class LayersTests
             "Sheets",
             "Flows",
             "Imports",
+            "Backups",
             "Business",
             "NewKeys",
             "Unlocking"

@@ -25,11 +25,11 @@ internal static class Ciphertext
         }
     }
 
-    /// <summary>Compares the hash of a stored ciphertext with the hash that the owner signed, and only then decrypts it.</summary>
+    /// <summary>Decrypts a stored ciphertext.</summary>
+    /// <param name="whole">From <see cref="ArrivingCiphertext.Read"/>, which has compared its hash with the one that the owner signed.</param>
     /// <exception cref="VaultException">The vault sent another content.</exception>
     internal static async Task DecryptAsync(
-        ArrivingCiphertext ciphertext,
-        ObjectHash expected,
+        Stream whole,
         Stream destination,
         ItemKey key,
         VaultId vault,
@@ -38,7 +38,6 @@ internal static class Ciphertext
         CancellationToken cancellation
     )
     {
-        Stream whole = ciphertext.Read(expected);
         try
         {
             await Content

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Custodian.Vault.Folders;
 
 namespace Custodian.Vault.Flows;
@@ -35,7 +36,19 @@ internal sealed class ExportFlow(
     /// <exception cref="VaultException">Something is missing; the message names it.</exception>
     internal async Task WriteAsync(string path, IProgress<VaultProgress>? progress, CancellationToken cancellation)
     {
-        var folder = new ExportFolder(path);
+        if (await WriteAsync(new ExportFolder(path), progress, cancellation).ConfigureAwait(false) is { } missing)
+        {
+            throw missing;
+        }
+    }
+
+    /// <returns>The failure that names what is missing; null if the export is complete.</returns>
+    internal async Task<VaultException?> WriteAsync(
+        IExportTarget folder,
+        IProgress<VaultProgress>? progress,
+        CancellationToken cancellation
+    )
+    {
         Array.ForEach<string>(
             HasLogin ? [Attributes, Consents, Received, Receipts, GivenReceipts, ReceivedReceipts] : [Attributes, Consents],
             folder.Make
@@ -52,14 +65,8 @@ internal sealed class ExportFlow(
             _list.Contacts.AddRange(keyring?.Contacts.Select(contact => contact.Name) ?? []);
         }
 
-        // The list comes last, so a folder without it is an export that did not end.
-        folder.SyncNames();
-        await folder.WriteAsync(ExportList.Name, _list.ToJson(), cancellation).ConfigureAwait(false);
-        folder.SyncNames();
-        if (_list.Missing.Count > 0)
-        {
-            throw VaultException.OfSome("missing in the folder", _list.Missing);
-        }
+        await folder.EndAsync(Text(_list.ToJson(), cancellation)).ConfigureAwait(false);
+        return _list.Missing.Count > 0 ? VaultException.OfSome($"missing in the {folder.Kind}", _list.Missing) : null;
     }
 
     /// <summary>Writes the plain download. It takes and throws the same as the export.</summary>
@@ -79,7 +86,7 @@ internal sealed class ExportFlow(
         {
             string lines = string.Concat(_list.Missing.Select(failure => $"{failure.Name}: {failure.Reason.Message}\n"));
             string note = $"These could not be read from the vault, and are missing here:\n{lines}";
-            await folder.WriteAsync(paths.OfItem("", "MISSING", "text/plain", null), note, cancellation).ConfigureAwait(false);
+            await folder.WriteAsync(paths.OfItem("", "MISSING", "text/plain", null), Text(note, cancellation)).ConfigureAwait(false);
         }
 
         folder.SyncNames();
@@ -101,6 +108,9 @@ internal sealed class ExportFlow(
         }
     }
 
+    private static Func<Stream, Task> Text(string text, CancellationToken cancellation) =>
+        file => file.WriteAsync(Encoding.UTF8.GetBytes(text), cancellation).AsTask();
+
     private static string DirectoryOf(string folder) => string.Join('/', ExportName.OfFolder(folder).Prepend(Attributes));
 
     private async Task TryAsync(List<(string, VaultException)> failures, string name, Func<Task> write, CancellationToken cancellation)
@@ -118,7 +128,7 @@ internal sealed class ExportFlow(
         }
     }
 
-    private async Task WriteItemsAsync(ExportFolder folder, IProgress<VaultProgress>? progress, CancellationToken cancellation)
+    private async Task WriteItemsAsync(IExportTarget folder, IProgress<VaultProgress>? progress, CancellationToken cancellation)
     {
         var folders = new VaultFolders(session);
         await TryAsync(_list.Missing, Index, () => ReadIndexAsync(folders, cancellation), cancellation).ConfigureAwait(false);
@@ -138,7 +148,7 @@ internal sealed class ExportFlow(
     }
 
     private async Task WriteAsync(
-        ExportFolder folder,
+        IExportTarget folder,
         VaultItem item,
         string name,
         IProgress<VaultProgress>? progress,
@@ -149,16 +159,16 @@ internal sealed class ExportFlow(
         string directory = item.Trashed is null ? DirectoryOf(item.Folder) : Trash;
         string path = $"{directory}/{ExportName.Of(name, id, ExportName.ExtensionOf(item.Card.File))}";
         folder.Make(directory);
-        await folder.WriteAsync(path, file => storing.GetAsync(item, file, progress, cancellation)).ConfigureAwait(false);
+        await storing.GetAsync(item, decrypt => folder.WriteAsync(path, decrypt), progress, cancellation).ConfigureAwait(false);
         _list.Items.Add((item, path, name == item.Card.Name ? null : name));
     }
 
-    private async Task WriteConsentsAsync(ExportFolder folder, CancellationToken cancellation)
+    private async Task WriteConsentsAsync(IExportTarget folder, CancellationToken cancellation)
     {
         foreach (VaultShare share in sharing.List())
         {
             string name = FreeName(Consents, share.Reader, share.Id, ".txt");
-            await folder.WriteAsync(name, ExportText.Of(share, session.State), cancellation).ConfigureAwait(false);
+            await folder.WriteAsync(name, Text(ExportText.Of(share, session.State), cancellation)).ConfigureAwait(false);
             if (HasLogin)
             {
                 await WriteReceiptAsync(folder, FreeName(GivenReceipts, share.Reader, share.Id, ".json"), share.SignedGrant, cancellation)
@@ -168,26 +178,26 @@ internal sealed class ExportFlow(
     }
 
     /// <summary>A reader's proofs. If an owner deletes their account, the vault forgets these.</summary>
-    private async Task WriteReceivedAsync(ExportFolder folder, CancellationToken cancellation)
+    private async Task WriteReceivedAsync(IExportTarget folder, CancellationToken cancellation)
     {
         foreach (SharedItem item in (await reading.ListAsync(cancellation).ConfigureAwait(false)).Items)
         {
             await folder
-                .WriteAsync(FreeName(Received, item.Owner, item.Id, ".txt"), ExportText.Of(item), cancellation)
+                .WriteAsync(FreeName(Received, item.Owner, item.Id, ".txt"), Text(ExportText.Of(item), cancellation))
                 .ConfigureAwait(false);
             await WriteReceiptAsync(folder, FreeName(ReceivedReceipts, item.Owner, item.Id, ".json"), item.SignedGrant, cancellation)
                 .ConfigureAwait(false);
         }
     }
 
-    private Task WriteReceiptAsync(ExportFolder folder, string name, string grant, CancellationToken cancellation) =>
+    private Task WriteReceiptAsync(IExportTarget folder, string name, string grant, CancellationToken cancellation) =>
         TryAsync(
             _list.WithoutReceipt,
             name,
             async () =>
             {
                 VaultReceipt receipt = await receipts.MakeAsync(ObjectHash.Of(grant), cancellation).ConfigureAwait(false);
-                await folder.WriteAsync(name, receipt.ToJson(), cancellation).ConfigureAwait(false);
+                await folder.WriteAsync(name, Text(receipt.ToJson(), cancellation)).ConfigureAwait(false);
             },
             cancellation
         );
@@ -200,10 +210,10 @@ internal sealed class ExportFlow(
             .Select(id => $"{directory}/{ExportName.Of(contact.Name, id, extension)}")
             .First(name => _taken.Add(FolderPath.Fold(name)));
 
-    private async Task WriteHistoryAsync(ExportFolder folder, CancellationToken cancellation)
+    private async Task WriteHistoryAsync(IExportTarget folder, CancellationToken cancellation)
     {
         VaultHistory events = await history.ReadAsync(HistoryFlow.UsualLimit, cancellation).ConfigureAwait(false);
         string text = string.Concat(events.Events.Select(ExportText.Of)) + (events.IsCutOff ? "Older events are left out.\n" : "");
-        await folder.WriteAsync("history.txt", text, cancellation).ConfigureAwait(false);
+        await folder.WriteAsync("history.txt", Text(text, cancellation)).ConfigureAwait(false);
     }
 }

@@ -25,6 +25,13 @@ internal sealed class ExportList
 
     internal string ToJson() => ForeignText.InJson(Encoding.UTF8.GetString(JsonText.Write(Write)));
 
+    /// <summary>What a list says that its export lacks.</summary>
+    internal static (string Name, VaultException Reason)[] ReadMissing(JsonElement list) =>
+        [
+            .. from entry in list.GetProperty("missing").EnumerateArray()
+            select ($"{entry.GetProperty("what")}", new VaultException(VaultFailure.Refused, $"{entry.GetProperty("why")}")),
+        ];
+
     private void Write(Utf8JsonWriter json)
     {
         json.WriteList("items", Items, file => Write(json, file.Item, file.Path, file.Renamed));

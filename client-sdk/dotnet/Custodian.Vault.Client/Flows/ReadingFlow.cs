@@ -72,8 +72,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
             (ItemKey key, Manifest manifest, Card card) = opened!;
             await Ciphertext
                 .DecryptAsync(
-                    ciphertext,
-                    manifest.Content,
+                    ciphertext.Read(manifest.Content),
                     destination,
                     key,
                     session.Account.Vault,

@@ -81,15 +81,26 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
     }
 
     /// <summary>Reads one of the owner's versions.</summary>
-    internal async Task GetAsync(VaultItem item, Stream destination, IProgress<VaultProgress>? progress, CancellationToken cancellation)
+    internal Task GetAsync(VaultItem item, Stream destination, IProgress<VaultProgress>? progress, CancellationToken cancellation) =>
+        GetAsync(item, decrypt => decrypt(destination), progress, cancellation);
+
+    /// <summary>The same, for a destination that must not be opened before the whole content has arrived and was checked.</summary>
+    /// <param name="deliver">Opens the destination, and passes it to the function that it gets.</param>
+    internal async Task GetAsync(
+        VaultItem item,
+        Func<Func<Stream, Task>, Task> deliver,
+        IProgress<VaultProgress>? progress,
+        CancellationToken cancellation
+    )
     {
         using ArrivingCiphertext ciphertext = new(Ciphertext.Create);
         using ItemKey key = await StaleStateRetry
             .UseAsync(session, () => DownloadAsync(item, ciphertext, progress, cancellation), cancellation)
             .ConfigureAwait(false);
-        ObjectHash content = session.State.Held(item.Id, item.Version).Content;
-        await Ciphertext
-            .DecryptAsync(ciphertext, content, destination, key, session.Account.Vault, item.Id, progress, cancellation)
+        Stream whole = ciphertext.Read(session.State.Held(item.Id, item.Version).Content);
+        await deliver(destination =>
+                Ciphertext.DecryptAsync(whole, destination, key, session.Account.Vault, item.Id, progress, cancellation)
+            )
             .ConfigureAwait(false);
     }
 

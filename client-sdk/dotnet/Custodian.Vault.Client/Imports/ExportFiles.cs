@@ -57,6 +57,19 @@ internal sealed class ExportFiles : IDisposable
         }
     }
 
+    /// <summary>The files of a backup.</summary>
+    /// <exception cref="VaultException">Two have the same path.</exception>
+    internal static ExportFiles Of(IEnumerable<ExportFile> all)
+    {
+        var files = new ExportFiles();
+        foreach (ExportFile file in all)
+        {
+            files.Add(file);
+        }
+
+        return files;
+    }
+
     /// <summary>The same text for paths that some system takes for the same.</summary>
     internal static string KeyOf(string path) => FolderPath.Fold(path.Replace('\\', '/'));
 

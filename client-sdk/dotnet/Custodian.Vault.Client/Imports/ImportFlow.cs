@@ -10,12 +10,12 @@ internal sealed class ImportFlow(VaultSession session)
 
     private readonly VaultFolders _folders = new(session);
 
-    internal async Task<VaultImport> RunAsync(string path, IProgress<VaultProgress>? progress, CancellationToken cancellation)
+    internal async Task<VaultImport> RunAsync(Func<ExportFiles> open, IProgress<VaultProgress>? progress, CancellationToken cancellation)
     {
         session.Calls.RequireLogin();
 
         // An export can have 100,000 files, so listing them must not block an app's UI thread.
-        using ExportFiles files = await Task.Run(() => ExportFiles.Open(path), cancellation).ConfigureAwait(false);
+        using ExportFiles files = await Task.Run(open, cancellation).ConfigureAwait(false);
         await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
         await _folders.RefreshAsync(cancellation).ConfigureAwait(false);
         session.RequireWritable();

@@ -119,7 +119,7 @@ internal static class Content
 
     /// <summary>The length of data and padding in a ciphertext of this size, in bytes.</summary>
     /// <exception cref="VaultFormatException">No ciphertext has this size.</exception>
-    private static long PaddedLength(long size)
+    internal static long PaddedLength(long size)
     {
         long segments = (size + SegmentCipher.SegmentSize - 1) / SegmentCipher.SegmentSize;
         long padded = size - SegmentCipher.HeaderSize - (segments * SegmentCipher.TagSize);

@@ -74,6 +74,14 @@ internal sealed class SegmentCipher : IDisposable
         }
     }
 
+    /// <summary>Decrypts the segment with this number, which counts from 0.</summary>
+    /// <exception cref="VaultFormatException">It is not that segment under this key.</exception>
+    internal void DecryptAt(uint number, ReadOnlySpan<byte> segment, Span<byte> plaintext, bool isLast)
+    {
+        _next = number;
+        Decrypt(segment, plaintext, isLast);
+    }
+
     public void Dispose() => _aes.Dispose();
 
     private byte[] NextNonce(bool isLast)

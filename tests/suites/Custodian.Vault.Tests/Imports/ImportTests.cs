@@ -244,7 +244,7 @@ public sealed class ImportTests : VaultUserTests
     }
 
     /// <summary>All that an import keeps of an account.</summary>
-    private static async Task<List<string>> DescribeAsync(VaultClient client)
+    internal static async Task<List<string>> DescribeAsync(VaultClient client)
     {
         VaultFolders folders = await VaultFolders.OpenAsync(client);
         List<string> lines = [.. folders.ListFolders()];
