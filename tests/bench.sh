@@ -31,6 +31,7 @@ takes about an hour, and 3 GB of disk while it runs. Nothing else should run at 
                   business    the time until a waiting business has an answer, and for each of many answers
                   vault       encrypt a large file against age, and open a long list, also on a new device
                   transfer    store a file in a vault and fetch it, against curl and nginx
+                  backup      an encrypted backup against an export, with 10,000 small items and with 1 GB
                   news        a business's call for news with 100,000 stored answers against 1,000
                   replicas    Evaluate over PostgreSQL against SQLite: idle, with 64 callers, and with two replicas
                   s3          a vault's upload and download through S3, against the S3 client alone

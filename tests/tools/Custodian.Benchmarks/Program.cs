@@ -58,6 +58,7 @@ for (int i = 1; isUnderstood && i < args.Length; i += 2)
     ("business", BusinessBenchmark.Run),
     ("vault", VaultBenchmark.Run),
     ("transfer", TransferBenchmark.Run),
+    ("backup", BackupBenchmark.Run),
     ("s3", BucketBenchmark.Run),
     ("news", ReceivedBenchmark.Run),
     ("browser", () => BrowserBenchmark.Run("--exclude=**/distance.bench.ts")),
