@@ -235,6 +235,13 @@ internal static class Objections
         "ask them to publish it again, because a future quantum computer could break classical encryption",
         IsAsked: true, Outcome: NotShared);
 
+    // Backups.
+
+    internal static readonly Objection OtherBackup = new(
+        "other_backup", "{cause}",
+        "keep that file, and name another one; if your vault has lost items, custody vault import FILE first brings them back",
+        Option: null);
+
     // Recovery sheets.
 
     internal static readonly Objection KeyNotRandom = new(

@@ -55,6 +55,8 @@ internal sealed partial class ObjectionCases
         return new("", s_put);
     }
 
+    public async Task<ObjectionCase> OtherBackup() => new("", "vault", "backup", await device.BeginVaultAsync());
+
     public async Task<ObjectionCase> AbandonedKeyFile()
     {
         VaultOptions vault = device.Vault.OptionsFor("anna");

@@ -20,7 +20,8 @@ internal static class FormerKey
         {
             call.Reporter.Warn(
                 $"your custodians keep only the new key now; the former one is in {names}",
-                "keep it while anything needs it, such as encrypted files, or a vault that you use on another device"
+                "keep it while anything needs it, such as encrypted files, a vault that you use on another device, or a vault's backups; "
+                    + "once a vault has the new key, make a new backup with custody vault backup FILE"
             );
         }
         else if (files.Length > 0)

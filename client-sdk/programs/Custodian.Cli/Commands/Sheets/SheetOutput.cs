@@ -28,6 +28,9 @@ internal sealed class SheetOutput
 
     private string ExportPath => Path.Combine(_folder, "vault");
 
+    private string FromBackup =>
+        $"if there is a backup, custody vault export FOLDER --from FILE --root {Wording.Argument(KeyPath)} opens it";
+
     /// <summary>The key comes first. If the vault fails, the same command goes on with the same folder.</summary>
     internal async Task WriteAsync(SheetHolderContext call, OpenedSheet sheet, CancellationToken cancellation)
     {
@@ -129,7 +132,8 @@ internal sealed class SheetOutput
         {
             caller.Reporter.Warn(
                 $"the vault {place.Id} does not open with this sheet",
-                "keep the key: with the owner's login, it may open the vault in the app. Or the owner has no vault, or gave it another key"
+                "keep the key: with the owner's login, it may open the vault in the app. Or the owner has no vault, or gave it another key; "
+                    + FromBackup
             );
             return false;
         }
@@ -148,7 +152,8 @@ internal sealed class SheetOutput
     {
         CommandFailedException failure = Failures.Of(error);
         string code = error is VaultException { ClockAhead: not null } ? "wrong_clock" : failure.Code;
-        return new(failure.ExitCode, code, $"the key is in {KeyPath}, but the vault did not open: {failure.Message}", hint ?? failure.Hint)
+        string next = (hint ?? failure.Hint) is { } first ? $"{first}; {FromBackup}" : FromBackup;
+        return new(failure.ExitCode, code, $"the key is in {KeyPath}, but the vault did not open: {failure.Message}", next)
         {
             Details = [new("key_file", KeyPath)],
         };

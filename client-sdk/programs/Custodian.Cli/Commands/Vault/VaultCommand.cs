@@ -34,6 +34,7 @@ internal static class VaultCommand
             VaultReceiptCommand.Build(environment),
             VaultRequestCommand.Build(environment),
             VaultHistoryCommand.Build(environment),
+            VaultBackupCommand.Build(environment),
             VaultExportCommand.Build(environment),
             VaultImportCommand.Build(environment),
             VaultChangeRootCommand.Build(environment),

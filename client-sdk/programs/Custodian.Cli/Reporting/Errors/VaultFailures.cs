@@ -106,7 +106,20 @@ internal static class VaultFailures
                 ExitCode.Usage,
                 "export_refused",
                 message,
-                "name the folder from custody vault export, or the zip from the app, as it was written"
+                "name the file from custody vault backup, the folder from custody vault export, or the zip from the app, as it was written"
+            ),
+            VaultCause.BackupRefused => new(
+                ExitCode.Usage,
+                "backup_refused",
+                message,
+                "copy the file again from where you keep it, or use another backup; if a later release has written it, update custody"
+            ),
+            VaultCause.OtherBackupKey => new(
+                ExitCode.Usage,
+                "wrong_root",
+                message,
+                "run custody vault export FOLDER --from FILE --root KEY, with the key that your vault had at the time of the backup. "
+                    + "custody recover gets your present key back, and a change of the key has saved the former one as a file"
             ),
             _ => OfRequest(cause, message),
         };

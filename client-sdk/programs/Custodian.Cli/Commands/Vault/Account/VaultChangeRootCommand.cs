@@ -182,6 +182,7 @@ internal static class VaultChangeRootCommand
                 isFormer
                     ? "the change is taken back: only your former private key opens your vault\n"
                     : "only this private key opens your vault now\n"
+                        + "next: custody vault backup FILE, because your earlier backups may open only with the former key\n"
             ) + (isStolen ? "all permissions are ended; custody vault contact shows your new invitation for your contacts\n" + Confirm : "")
         );
 

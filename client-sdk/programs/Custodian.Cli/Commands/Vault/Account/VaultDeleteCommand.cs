@@ -7,7 +7,7 @@ namespace Custodian.Cli.Commands.Vault.Account;
 internal static class VaultDeleteCommand
 {
     private const string Details = """
-        Deletes everything that you stored, at once and for good. custody vault export writes it into a folder before. The vault's backups lose it
+        Deletes everything that you stored, at once and for good. To keep a copy, first run custody vault backup. The operator's backups lose it
         later. Its log keeps that something happened, but not what. For 90 days, those with whom you shared can still fetch what you agreed to.
         """;
 

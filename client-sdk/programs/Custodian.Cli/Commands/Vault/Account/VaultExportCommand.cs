@@ -10,24 +10,44 @@ internal static class VaultExportCommand
     private const string Details = """
         Writes everything that is in your vault, with its folders and the trash, your consents and those that you got from others, their receipts,
         and your history. If something cannot be read, it writes the rest, and then says what is missing. Anybody who gets the folder can read it,
-        without this program. custody vault import stores it in a vault again.
+        without this program. custody vault import stores it in a vault again. For an encrypted copy, use custody vault backup.
 
-        With --json, a failure has rest_is_written if the folder has everything except what the message names.
+        With --json, a failure has rest_is_written if the folder has everything except what the message names. With --from, the result
+        has backup_time.
         """;
 
     internal static Command Build(CommandEnvironment environment)
     {
         Argument<string> folder = FileArgument.Argument<string>("FOLDER", "a new or empty folder");
-        DocumentedCommand command = new("export", "write everything into a folder, not encrypted", Details) { folder };
-        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
+        Option<string> from = new("--from")
         {
-            string path = Path.GetFullPath(call.Parsed.GetRequiredValue(folder));
-            RequireEmpty(path);
-            await WriteAsync(call.Client, call.Reporter, path, cancellation);
-            call.Reporter.Result(
-                new JsonObject { ["folder"] = path },
-                $"everything is in {path}; it is not encrypted, so keep it where only you can read it\n"
-            );
+            Description = "unpack this file from custody vault backup; that needs your key, but not the vault's server",
+            HelpName = "FILE",
+        };
+        DocumentedCommand command = new("export", "write everything into a folder, not encrypted", Details) { folder, from };
+        VaultAccess access = new();
+        access.AddTo(command);
+        CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
+        {
+            Caller caller = new(parsed, environment, reporter);
+            string path = NewFolder(parsed.GetRequiredValue(folder));
+            JsonObject result = new() { ["folder"] = path };
+            if (parsed.GetValue(from) is { } file)
+            {
+                result["backup_time"] = await UnpackAsync(caller, access, file, path, cancellation);
+            }
+            else
+            {
+                await VaultCommandRunner.RunAsync(
+                    caller,
+                    access,
+                    root: null,
+                    (call, stop) => WriteAsync(call.Client, reporter, path, stop),
+                    cancellation
+                );
+            }
+
+            reporter.Result(result, $"everything is in {path}; it is not encrypted, so keep it where only you can read it\n");
         });
         return command;
     }
@@ -43,12 +63,56 @@ internal static class VaultExportCommand
 
     /// <summary>Makes the folder, and writes everything into it.</summary>
     /// <exception cref="CommandFailedException">Something is missing.</exception>
-    internal static async Task WriteAsync(VaultClient client, Reporter reporter, string path, CancellationToken cancellation)
+    internal static Task WriteAsync(VaultClient client, Reporter reporter, string path, CancellationToken cancellation) =>
+        WriteAsync(path, () => client.ExportAsync(path, new TransferProgress(reporter), cancellation));
+
+    /// <exception cref="CommandFailedException">It is no new or empty folder.</exception>
+    private static string NewFolder(string typed)
+    {
+        if (typed == KeyOutput.StandardOutput)
+        {
+            throw CommandFailedException.Usage(
+                "an export is a folder, so it cannot go to standard output",
+                "custody vault backup - writes everything there, encrypted"
+            );
+        }
+
+        string path = Path.GetFullPath(typed);
+        RequireEmpty(path);
+        return path;
+    }
+
+    /// <returns>The time of the backup.</returns>
+    private static async Task<DateTime> UnpackAsync(
+        Caller caller,
+        VaultAccess access,
+        string file,
+        string path,
+        CancellationToken cancellation
+    )
+    {
+        if (!BackupInput.IsBackup(file))
+        {
+            throw new CommandFailedException(
+                ExitCode.Usage,
+                "backup_refused",
+                $"{Wording.Line(file)} is no backup of a vault",
+                "name a file from custody vault backup, as it was written"
+            );
+        }
+
+        using VaultRoot root = await access.RootAsync(caller, cancellation);
+        using EncryptedBackup backup = await BackupInput.OpenAsync(caller.Reporter, file, root, cancellation);
+        await WriteAsync(path, () => backup.ExportAsync(path, cancellation));
+        return backup.Time.UtcDateTime;
+    }
+
+    private static async Task WriteAsync(string path, Func<Task> export)
     {
         PrivateFolder.Create(path);
         try
         {
-            await client.ExportAsync(path, new TransferProgress(reporter), cancellation);
+            await export();
         }
         catch (VaultException missing) when (missing.IsPartial)
         {

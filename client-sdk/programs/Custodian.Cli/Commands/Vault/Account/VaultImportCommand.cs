@@ -8,50 +8,79 @@ namespace Custodian.Cli.Commands.Vault.Account;
 internal static class VaultImportCommand
 {
     private const string Details = """
-        Stores the files and facts of an export, with their versions, folders and names. It checks the whole export first. It replaces nothing,
-        and leaves out what your vault has already. So if it is interrupted, run it again. Contacts and permissions are not imported.
+        Stores the files and facts of a backup or an export, with their versions, folders and names. It checks all of it first, and begins a vault
+        if you have none. It replaces nothing, and leaves out what your vault has already. So if it is interrupted, run it again. Contacts and
+        permissions are not imported.
 
         It skips a file that was added to the export, or whose size has changed, and then exits with 11. With --json, the result has the
         numbers stored and known; skipped, with name and why for each; and numbered, the new names of items whose names were taken. A damaged
-        or unsafe export fails with export_refused, and nothing is stored.
+        or unsafe export fails with export_refused, a damaged backup with backup_refused, and nothing is stored.
         """;
 
     private const int MostWarnings = 20;
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string> export = FileArgument.Argument<string>("EXPORT", "the folder from custody vault export, or the zip from the app");
-        DocumentedCommand command = new("import", "store all that an export has", Details) { export };
-        VaultCommandRunner.Attach(command, environment, new VaultAccess { MayBegin = _ => true }, async (call, cancellation) =>
+        Argument<string> export = FileArgument.Argument<string>(
+            "EXPORT",
+            "the file from custody vault backup, the folder from custody vault export, or the zip from the app"
+        );
+        DocumentedCommand command = new("import", "store all that a backup or an export has", Details) { export };
+        VaultAccess access = new() { MayBegin = _ => true };
+        access.AddTo(command);
+        CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
-            VaultImport done = await ImportAsync(call, call.Parsed.GetRequiredValue(export), cancellation);
-            Warn(call.Reporter, done);
-            call.Reporter.Result(
-                new JsonObject
-                {
-                    ["stored"] = done.Stored,
-                    ["known"] = done.Known,
-                    ["numbered"] = new JsonArray([.. done.Numbered.Select(name => JsonValue.Create(name))]),
-                    ["skipped"] = VaultReport.List(done.Skipped, left =>
-                        new() { ["name"] = left.Name, ["why"] = NodeReport.Name(left.Reason) }
-                    ),
-                },
-                $"imported {Wording.Count(done.Stored, "item")}{(done.Known == 0 ? "" : $"; your vault had {done.Known} already")}\n"
+            (Caller caller, string path) = (new(parsed, environment, reporter), parsed.GetRequiredValue(export));
+
+            // A backup is opened first, so that no vault is begun under a key that does not open it.
+            using VaultRoot? root = BackupInput.IsBackup(path) ? await access.RootAsync(caller, cancellation) : null;
+            using EncryptedBackup? backup = root is null ? null : await BackupInput.OpenAsync(reporter, path, root, cancellation);
+            await VaultCommandRunner.RunAsync(
+                caller,
+                access,
+                root,
+                async (call, stop) => Report(reporter, await ImportAsync(call, path, backup, stop)),
+                cancellation
             );
         });
         return command;
     }
 
-    private static async Task<VaultImport> ImportAsync(VaultCommandContext call, string path, CancellationToken cancellation)
+    private static void Report(Reporter reporter, VaultImport done)
+    {
+        Warn(reporter, done);
+        reporter.Result(
+            new JsonObject
+            {
+                ["stored"] = done.Stored,
+                ["known"] = done.Known,
+                ["numbered"] = new JsonArray([.. done.Numbered.Select(name => JsonValue.Create(name))]),
+                ["skipped"] = VaultReport.List(done.Skipped, left =>
+                    new() { ["name"] = left.Name, ["why"] = NodeReport.Name(left.Reason) }
+                ),
+            },
+            $"imported {Wording.Count(done.Stored, "item")}{(done.Known == 0 ? "" : $"; your vault had {done.Known} already")}\n"
+        );
+    }
+
+    private static async Task<VaultImport> ImportAsync(
+        VaultCommandContext call,
+        string path,
+        EncryptedBackup? backup,
+        CancellationToken cancellation
+    )
     {
         const string Again = "run the same command again: it stores only what is still missing";
         try
         {
-            return await call.Client.ImportAsync(path, new TransferProgress(call.Reporter), cancellation);
+            TransferProgress progress = new(call.Reporter);
+            return backup is null
+                ? await call.Client.ImportAsync(path, progress, cancellation)
+                : await call.Client.ImportBackupAsync(backup, progress, cancellation);
         }
         catch (Exception error) when (error is (IOException or UnauthorizedAccessException) and not TemporaryFileException)
         {
-            throw CommandFailedException.Usage($"cannot read {Wording.Line(path)}: {Wording.OfFile(error)}");
+            throw BackupInput.Unreadable(path, error);
         }
         catch (Exception broken)
             when (broken

@@ -7,7 +7,7 @@ using Custodian.Vault;
 namespace Custodian.Cli.Commands.Vault.Opening;
 
 /// <summary>Lets the vault's commands recover the root from the custodians, and check that the custodians keep a given root.</summary>
-internal sealed class RootCustody(ClientOptions custodians, Caller caller, VaultPlace place)
+internal sealed class RootCustody(ClientOptions custodians, Caller caller, VaultPlace? place)
 {
     private bool IsSetUp => custodians.NamesSet(caller.Parsed) || SavedSetup.Find(caller.Environment) is not null;
 
@@ -209,7 +209,11 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         ClientInput input = await custodians.ReadAsync(caller, isLoginNeeded: false, cancellation);
         try
         {
-            SavedVault.RefuseCustodian(input.Set, input.Login, place);
+            if (place is not null)
+            {
+                SavedVault.RefuseCustodian(input.Set, input.Login, place);
+            }
+
             return input;
         }
         catch (CommandFailedException)

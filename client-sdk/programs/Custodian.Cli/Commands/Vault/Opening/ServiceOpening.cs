@@ -80,7 +80,8 @@ internal static class ServiceOpening
         return new ServiceCustody(service.Set, options);
     }
 
-    private static async Task<RecoverResult> RecoverAsync(
+    /// <exception cref="CommandFailedException">The service gives no key.</exception>
+    internal static async Task<RecoverResult> RecoverAsync(
         Caller caller,
         ClientInput service,
         string subjectClaim,

@@ -137,9 +137,10 @@ internal sealed class VaultAccess
     }
 
     /// <summary>Opens the account.</summary>
+    /// <param name="known">The root, if the caller has it from <see cref="RootAsync"/>.</param>
     /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root cannot be had.</exception>
     /// <exception cref="VaultException">The vault does not open.</exception>
-    internal async Task<VaultClient> OpenAsync(Caller caller, TokenSource tokens, CancellationToken cancellation)
+    internal async Task<VaultClient> OpenAsync(Caller caller, TokenSource tokens, VaultRoot? known, CancellationToken cancellation)
     {
         VaultOptions options = Options(caller, tokens);
         if (NamesService(caller.Parsed))
@@ -155,7 +156,8 @@ internal sealed class VaultAccess
             );
         }
 
-        using VaultRoot root = await RootAsync(caller, cancellation);
+        using VaultRoot? asked = known is null ? await RootAsync(caller, cancellation) : null;
+        VaultRoot root = known ?? asked!;
         VaultOpening opening = new(caller, options, root);
         VaultClient client = await tokens.AtVaultAsync(
             options.Vault,
@@ -196,17 +198,34 @@ internal sealed class VaultAccess
     internal ClientInput ReadService(Caller caller) =>
         ServiceSet.Read(caller, caller.Parsed.GetRequiredValue(_service), Custodians.FindTokens(caller), Vault(caller).Place);
 
-    /// <summary>The root, from its file or from the custodians, for the caller to dispose.</summary>
-    /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root cannot be had.</exception>
-    internal async Task<VaultRoot> RootAsync(Caller caller, CancellationToken cancellation) =>
-        (caller.Parsed.GetValue(_root) ?? SavedRootPath(caller)) is { } path
+    /// <summary>
+    /// The root, from its file, the custodians or the service, for the caller to dispose. This does not ask the vault, which may be gone.
+    /// </summary>
+    /// <exception cref="CommandFailedException">The root cannot be had.</exception>
+    internal async Task<VaultRoot> RootAsync(Caller caller, CancellationToken cancellation)
+    {
+        if (NamesService(caller.Parsed))
+        {
+            await using TokenSource tokens = Tokens(caller);
+            await using ClientInput service = ReadService(caller);
+            using RecoverResult kept = await ServiceOpening.RecoverAsync(
+                caller,
+                service,
+                Options(caller, tokens).SubjectClaim,
+                cancellation
+            );
+            return VaultRoot.Of("the key that the service keeps", kept.PrivateKey);
+        }
+
+        return (caller.Parsed.GetValue(_root) ?? SavedRootPath(caller)) is { } path
             ? VaultRoot.Read(path)
             : await Custody(caller).GetAsync(cancellation);
+    }
 
     /// <summary>Version 1.4 and earlier also saved paths that do not last.</summary>
     private string? SavedRootPath(Caller caller)
     {
-        string? path = Vault(caller).RootPath;
+        string? path = FindVault(caller)?.RootPath;
         if (path is not null && LastingPath.Of(path) is null)
         {
             caller.Reporter.Warn(
@@ -219,7 +238,7 @@ internal sealed class VaultAccess
     }
 
     /// <summary>The custodians that the command line or <c>custody setup</c> names.</summary>
-    internal RootCustody Custody(Caller caller) => new(Custodians, caller, Vault(caller).Place);
+    internal RootCustody Custody(Caller caller) => new(Custodians, caller, FindVault(caller)?.Place);
 
     /// <summary>The tokens of the vault: from where the command line says, or from the login of this device.</summary>
     /// <exception cref="CommandFailedException">Nobody is logged in.</exception>
@@ -242,21 +261,27 @@ internal sealed class VaultAccess
         return SavedLogin.Find(environment, login?.With(NodeId.Parse(place.Id.Value), place.Login), reporter);
     }
 
-    /// <summary>The vault of the command. Its file is read once: it may be a pipe.</summary>
-    internal SavedVault Vault(Caller caller)
+    /// <summary>The vault of the command.</summary>
+    /// <exception cref="CommandFailedException">Nothing says where the vault is.</exception>
+    internal SavedVault Vault(Caller caller) =>
+        FindVault(caller)
+        ?? throw CommandFailedException.Usage(
+            "this device has no vault yet",
+            "custody setup takes it, with the newest fingerprint from a custodian; if you got a file for the vault, "
+                + "run custody vault setup FILE, or name it with --vault"
+        );
+
+    /// <summary>The same; null if there is none. Its file is read once: it may be a pipe.</summary>
+    private SavedVault? FindVault(Caller caller)
     {
         if (_read is null)
         {
             SavedVault? saved = Default ?? SavedVault.Find(caller.Environment);
-            _read = caller.Parsed.GetValue(_vault) is { } path
-                ? SavedVault.Load(path, saved?.RootPath)
-                : saved
-                    ?? throw CommandFailedException.Usage(
-                        "this device has no vault yet",
-                        "custody setup takes it, with the newest fingerprint from a custodian; if you got a file for the vault, "
-                            + "run custody vault setup FILE, or name it with --vault"
-                    );
-            SavedVault.RefuseCustodian(caller.Environment, _read.Place);
+            _read = caller.Parsed.GetValue(_vault) is { } path ? SavedVault.Load(path, saved?.RootPath) : saved;
+            if (_read is not null)
+            {
+                SavedVault.RefuseCustodian(caller.Environment, _read.Place);
+            }
         }
 
         return _read;

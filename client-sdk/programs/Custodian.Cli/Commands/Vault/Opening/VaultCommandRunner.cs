@@ -17,29 +17,40 @@ internal static class VaultCommandRunner
     internal static void Attach(Command command, CommandEnvironment environment, VaultAccess access, Work work)
     {
         access.AddTo(command);
-        CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
-        {
-            Caller caller = new(parsed, environment, reporter);
-            await using TokenSource tokens = access.Tokens(caller);
-            using VaultClient client = await access.OpenAsync(caller, tokens, cancellation);
-            ServiceOpening.Warn(reporter, client);
-            WarnOfReset(reporter, client.ResetTime);
-            WarnOfClock(reporter, client.Now, environment.Time.GetUtcNow());
-            RestoredVault.WarnOfFormerKey(reporter, client);
-            RestoredVault.WarnOfLoss(reporter, client);
-            if (client.StoreError is { } full)
-            {
-                reporter.Warn(
-                    $"this device cannot save what it knows of your vault: {Wording.OfFile(full)}",
-                    "your vault itself is in order; make room on the disk"
-                );
-            }
+        CommandBody.Attach(command, environment, (parsed, reporter, cancellation) =>
+            RunAsync(new Caller(parsed, environment, reporter), access, root: null, work, cancellation)
+        );
+    }
 
-            var call = new VaultCommandContext(parsed, environment, reporter, client, await VaultFolders.OpenAsync(client, cancellation));
-            WarnOfIndex(reporter, call.Folders.State);
-            RestoredVault.WarnOfShares(call);
-            await work(call, cancellation);
-        });
+    /// <param name="root">The root, if the command has got it already.</param>
+    internal static async Task RunAsync(Caller caller, VaultAccess access, VaultRoot? root, Work work, CancellationToken cancellation)
+    {
+        Reporter reporter = caller.Reporter;
+        await using TokenSource tokens = access.Tokens(caller);
+        using VaultClient client = await access.OpenAsync(caller, tokens, root, cancellation);
+        ServiceOpening.Warn(reporter, client);
+        WarnOfReset(reporter, client.ResetTime);
+        WarnOfClock(reporter, client.Now, caller.Environment.Time.GetUtcNow());
+        RestoredVault.WarnOfFormerKey(reporter, client);
+        RestoredVault.WarnOfLoss(reporter, client);
+        if (client.StoreError is { } full)
+        {
+            reporter.Warn(
+                $"this device cannot save what it knows of your vault: {Wording.OfFile(full)}",
+                "your vault itself is in order; make room on the disk"
+            );
+        }
+
+        var call = new VaultCommandContext(
+            caller.Parsed,
+            caller.Environment,
+            reporter,
+            client,
+            await VaultFolders.OpenAsync(client, cancellation)
+        );
+        WarnOfIndex(reporter, call.Folders.State);
+        RestoredVault.WarnOfShares(call);
+        await work(call, cancellation);
     }
 
     /// <summary>The user must know: the vault's time goes into what they sign, and the vault may be the one that is wrong.</summary>
