@@ -52,6 +52,30 @@ public sealed partial class VaultClient
         return _storing.PutAsync(id, data, card, progress, cancellation);
     }
 
+    /// <summary>Stores a new item under an id from <see cref="AttributeId.Draw"/>, which <see cref="FolderEdit.Expect"/> may have filed.</summary>
+    /// <inheritdoc cref="PutVersionAsync"/>
+    public Task<VaultItem> PutNewAsync(
+        AttributeId id,
+        Stream data,
+        VaultCard card,
+        IProgress<VaultProgress>? progress = null,
+        CancellationToken cancellation = default
+    ) => _storing.PutAsync(id, data, card, progress, cancellation);
+
+    /// <summary>
+    /// Stores all of these contents or none, with one Change. For small files, batches of about 100 are much faster than a call for each.
+    /// An interrupted batch cannot be resumed.
+    /// </summary>
+    /// <param name="contents">
+    /// Each has another id: that of an item for its next version, or one from <see cref="AttributeId.Draw"/> for a new item. Each stream is
+    /// read to its end before the next is requested.
+    /// </param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task PutAllAsync(
+        IAsyncEnumerable<(AttributeId Id, Stream Data, VaultCard Card)> contents,
+        CancellationToken cancellation = default
+    ) => new BatchUpload(_session).StoreAsync(contents, cancellation);
+
     /// <summary>
     /// The uploads that broke off, the oldest first. Leaves out those that are being sent now. Needs
     /// <see cref="VaultOptions.UploadFolder"/>. Does not ask the vault.
@@ -162,7 +186,19 @@ public sealed partial class VaultClient
     /// </summary>
     /// <inheritdoc cref="ExportAsync"/>
     public Task ExportPlainAsync(string folder, IProgress<VaultProgress>? progress = null, CancellationToken cancellation = default) =>
-        new ExportFlow(_session, _storing, _sharing, _reading, _history, Receipts).WritePlainAsync(folder, progress, cancellation);
+        ExportPlainFolderAsync("", folder, progress, cancellation);
+
+    /// <summary>Writes the plain download of one folder of the vault, with its subfolders. See <see cref="ExportPlainAsync"/>.</summary>
+    /// <param name="source">A path from <see cref="VaultFolders.ListFolders"/>; empty for the whole vault.</param>
+    /// <param name="folder">A new or empty folder on the disk. Its files are not encrypted.</param>
+    /// <param name="progress">Gets the progress of each content.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task ExportPlainFolderAsync(
+        string source,
+        string folder,
+        IProgress<VaultProgress>? progress = null,
+        CancellationToken cancellation = default
+    ) => new PlainDownload(_session, _storing, source).WriteAsync(folder, progress, cancellation);
 
     /// <summary>
     /// Stores the items of an export, with their versions, folders and names. It leaves out what the account has already, so after a

@@ -49,6 +49,13 @@ public sealed class VaultFolders
     /// <summary>The same for the items in the trash.</summary>
     public IReadOnlyList<VaultItem> ListTrash() => [.. Filed(_known, _session.State).Where(item => item.Trashed is not null)];
 
+    /// <summary>The folder in which a waiting upload will arrive. Empty for the top. Does not ask the vault.</summary>
+    public string FolderOf(WaitingUpload upload)
+    {
+        ArgumentNullException.ThrowIfNull(upload);
+        return new FolderLayout(_known.Index, _session.State.List()).FolderOf(upload.Attribute);
+    }
+
     /// <summary>
     /// Applies edits in their order, and stores all or none. Each call sends the whole index, so pass many edits at once. Grants end before
     /// the index is stored, so they may have ended although the call fails.

@@ -16,6 +16,8 @@ internal sealed class ExportFlow(
     ReceiptFlow receipts
 )
 {
+    internal const string Index = "your folders, names and trash";
+
     private const string Attributes = "attributes";
     private const string Trash = "trash";
     private const string Consents = "consents";
@@ -23,7 +25,6 @@ internal sealed class ExportFlow(
     private const string Receipts = "receipts";
     private const string GivenReceipts = $"{Receipts}/given";
     private const string ReceivedReceipts = $"{Receipts}/received";
-    private const string Index = "your folders, names and trash";
 
     private readonly ExportList _list = new();
     private readonly HashSet<string> _taken = [];
@@ -69,34 +70,7 @@ internal sealed class ExportFlow(
         return _list.Missing.Count > 0 ? VaultException.OfSome($"missing in the {folder.Kind}", _list.Missing) : null;
     }
 
-    /// <summary>Writes the plain download. It takes and throws the same as the export.</summary>
-    internal async Task WritePlainAsync(string path, IProgress<VaultProgress>? progress, CancellationToken cancellation)
-    {
-        (ExportFolder folder, PlainPaths paths, VaultFolders folders) = (new(path), new(), new(session));
-        await TryAsync(_list.Missing, Index, () => ReadIndexAsync(folders, cancellation), cancellation).ConfigureAwait(false);
-        Array.ForEach([.. folders.ListFolders().Order(StringComparer.Ordinal).Prepend("").Select(paths.OfFolder)], folder.Make);
-        foreach (VaultItem item in folders.List().OrderBy(one => one.Changed).ThenBy(one => one.Id.ToString(), StringComparer.Ordinal))
-        {
-            string name = paths.OfItem(item.Folder, item.Card.Name, item.Card.Type, item.Card.File);
-            Task WriteItemAsync() => folder.WriteAsync(name, file => storing.GetAsync(item, file, progress, cancellation));
-            await TryAsync(_list.Missing, name, WriteItemAsync, cancellation).ConfigureAwait(false);
-        }
-
-        if (_list.Missing.Count > 0)
-        {
-            string lines = string.Concat(_list.Missing.Select(failure => $"{failure.Name}: {failure.Reason.Message}\n"));
-            string note = $"These could not be read from the vault, and are missing here:\n{lines}";
-            await folder.WriteAsync(paths.OfItem("", "MISSING", "text/plain", null), Text(note, cancellation)).ConfigureAwait(false);
-        }
-
-        folder.SyncNames();
-        if (_list.Missing.Count > 0)
-        {
-            throw VaultException.OfSome("missing in the folder", _list.Missing);
-        }
-    }
-
-    private static async Task ReadIndexAsync(VaultFolders folders, CancellationToken cancellation)
+    internal static async Task ReadIndexAsync(VaultFolders folders, CancellationToken cancellation)
     {
         await folders.RefreshAsync(cancellation).ConfigureAwait(false);
         if (folders.State is FoldersState.Damaged or FoldersState.Newer)
@@ -108,7 +82,7 @@ internal sealed class ExportFlow(
         }
     }
 
-    private static Func<Stream, Task> Text(string text, CancellationToken cancellation) =>
+    internal static Func<Stream, Task> Text(string text, CancellationToken cancellation) =>
         file => file.WriteAsync(Encoding.UTF8.GetBytes(text), cancellation).AsTask();
 
     private static string DirectoryOf(string folder) => string.Join('/', ExportName.OfFolder(folder).Prepend(Attributes));

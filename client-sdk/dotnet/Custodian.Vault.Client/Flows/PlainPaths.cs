@@ -8,11 +8,12 @@ namespace Custodian.Vault.Flows;
 /// Gives out the paths of one plain download (export.md, section 6). No two are the same on Windows, macOS or Linux: of two equal names,
 /// the later one gets a number.
 /// </summary>
-internal sealed partial class PlainPaths
+/// <param name="top">The vault's folder that is downloaded; empty for the whole vault.</param>
+internal sealed partial class PlainPaths(string top = "")
 {
     /// <summary>Each path that is taken, with the last number tried for it. macOS drops the first when it unpacks a zip.</summary>
     private readonly Dictionary<string, int> _taken = new() { ["__MACOSX"] = 1, [Fold(ExportFolder.Unfinished)] = 1 };
-    private readonly Dictionary<string, string> _directories = new() { [""] = "" };
+    private readonly Dictionary<string, string> _directories = new() { [top] = "" };
 
     /// <summary>Ends with a slash, and is empty for the top. A folder that lies too deep gets the directory of the one above.</summary>
     internal string OfFolder(string folder)

@@ -29,6 +29,18 @@ public sealed class FolderEdit
         return new((layout, _) => layout.Move(ids, folder));
     }
 
+    /// <summary>
+    /// Files a new item before it is uploaded, so that it arrives in its folder even if the upload is resumed after a crash. This holds for
+    /// 30 days. It makes the folders that are missing.
+    /// </summary>
+    /// <param name="item">An id from <see cref="AttributeId.Draw"/>, for <see cref="VaultClient.PutNewAsync"/>.</param>
+    /// <param name="folder">The path of a folder.</param>
+    public static FolderEdit Expect(AttributeId item, string folder)
+    {
+        FolderPath.Require(folder, nameof(folder));
+        return new((layout, nowMs) => layout.Expect(item, folder, nowMs + (30 * TimeSpan.MillisecondsPerDay)));
+    }
+
     /// <summary>Gives an item another name, of 1 to 1000 characters. Readers go on seeing the name on its card.</summary>
     public static FolderEdit Rename(AttributeId item, string name) =>
         name is { Length: > 0 and <= Card.MaxNameLength } && FolderPath.IsUnicode(name)

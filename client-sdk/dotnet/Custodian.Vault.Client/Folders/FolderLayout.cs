@@ -146,6 +146,17 @@ internal sealed class FolderLayout
         Change(Choose(items, place => place.IsKept), place => place with { Folder = folder });
     }
 
+    internal void Expect(AttributeId item, string folder, long untilMs)
+    {
+        if (!_places.ContainsKey(item))
+        {
+            _expected[item] = (Make(folder, nameof(folder)), untilMs);
+        }
+    }
+
+    /// <summary>The folder of an item, or the one in which it is expected. Empty for the top.</summary>
+    internal string FolderOf(AttributeId item) => _places.GetValueOrDefault(item)?.Folder ?? _expected.GetValueOrDefault(item).Folder ?? "";
+
     internal void Rename(AttributeId item, string name) => Change(Choose([item], _ => true), place => place with { Name = name });
 
     /// <summary>What lies in the trash follows its folder, so that it comes back to its neighbours.</summary>
