@@ -12,6 +12,9 @@ internal sealed record CommandEnvironment
     /// <summary>Standard input.</summary>
     internal required Stream Input { get; init; }
 
+    /// <summary>Whether a person types standard input at a terminal.</summary>
+    internal bool IsInputTyped { get; init; }
+
     /// <summary>Standard output: results only.</summary>
     internal required Stream Output { get; init; }
 
@@ -61,6 +64,7 @@ internal sealed record CommandEnvironment
         new()
         {
             Input = TypedInput.OpenStandardInput(),
+            IsInputTyped = !Console.IsInputRedirected,
             Output = OperatingSystem.IsWindows() ? Console.OpenStandardOutput() : new StandardOutput(),
             IsOutputRedirected = Console.IsOutputRedirected,
             Messages = new LossyWriter(Console.Error),

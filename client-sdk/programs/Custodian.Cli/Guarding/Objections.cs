@@ -201,7 +201,26 @@ internal static class Objections
         "wait until the program that writes it has finished, and run the same command again");
 
     internal static readonly Objection NameUnclear = new(
-        "name_unclear", "{count} items are called {name}", "add --name with the id of one: {items}", Option: null);
+        "name_unclear", "{count} items are called {name}", "add --name with the id of one: {items}",
+        Option: null, ExitStatus: ExitCode.NameUnclear);
+
+    internal static readonly Objection NameInOtherSpelling = new(
+        "near_match", "{name} is spelled {path} in your vault",
+        "use that spelling to store a new version, or choose a name that differs in more than letter case and spaces", Option: null);
+
+    internal static readonly Objection NameInFolder = new(
+        "near_match", "{name} names no folder, but your vault has {paths}",
+        "add --name with the whole path to store a new version, or --folder / for a new item at the top",
+        Condition: "if you mean a new item at the top");
+
+    internal static readonly Objection NameWithSlash = new(
+        "near_match", "an item only looks like {path}, because its own name has a slash",
+        "move it to that path with custody vault rename {id} {path}, and run the same command again", Option: null);
+
+    internal static readonly Objection NameOfFileTaken = new(
+        "name_taken", "{path} is in your vault already, and may be another file of the same name",
+        "to keep both, add another --name or --folder",
+        Condition: "if the file is a new version", IsAsked: true, Outcome: "nothing was stored");
 
     internal static readonly Objection OwnInvitation = new("own_invitation", "this is your own invitation", "ask your contact for theirs");
 

@@ -42,6 +42,9 @@ internal static class ExitCode
     /// <summary>The command has done only a part of its work. Its result says which, and its warnings say what is missing.</summary>
     internal const int Partial = 11;
 
+    /// <summary>A name could mean several items of the vault.</summary>
+    internal const int NameUnclear = 12;
+
     /// <summary>Interrupted from the keyboard or by SIGTERM; the number is the shell's for SIGINT.</summary>
     internal const int Interrupted = 130;
 
@@ -60,6 +63,7 @@ internal static class ExitCode
             9  the output file exists or cannot be written; nothing was changed, and the key is still kept
            10  custody status --check: you should do something; the warnings say what
            11  only a part of the work is done; the result says which, and the warnings say what is missing
+           12  the name could mean several items of the vault; the hint has their paths and ids
           130  interrupted
         """;
 }

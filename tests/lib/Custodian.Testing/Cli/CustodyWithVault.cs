@@ -39,6 +39,9 @@ internal sealed class CustodyWithVault : IDisposable
     /// <summary>Whether the output goes to a file or a program.</summary>
     internal bool IsOutputRedirected { get; set; }
 
+    /// <summary>Whether standard input is the terminal.</summary>
+    internal bool IsInputTyped { get; set; }
+
     /// <summary>Tells the device where the vault serves now.</summary>
     internal void Locate(Uri address) =>
         Folder.Write(
@@ -83,6 +86,7 @@ internal sealed class CustodyWithVault : IDisposable
             ) with
             {
                 IsOutputRedirected = IsOutputRedirected,
+                IsInputTyped = IsInputTyped,
             }
         );
         return (status, console.Output, console.Messages);

@@ -95,6 +95,34 @@ internal sealed partial class ObjectionCases
         return new("", s_put);
     }
 
+    public async Task<ObjectionCase> NameInOtherSpelling()
+    {
+        await MeetAsync();
+        await StoreAsync("BORN");
+        return new("", s_put);
+    }
+
+    public async Task<ObjectionCase> NameInFolder()
+    {
+        await MeetAsync();
+        await device.DoAsync("", [.. s_put, "--folder", "Ben"]);
+        return new("", s_put);
+    }
+
+    public async Task<ObjectionCase> NameWithSlash()
+    {
+        await MeetAsync();
+        await StoreAsync("Ben/Born");
+        return new("", [.. s_put, "--folder", "Ben"]);
+    }
+
+    public async Task<ObjectionCase> NameOfFileTaken()
+    {
+        await MeetAsync();
+        await StoreAsync();
+        return new("", "vault", "put", device.Folder.Write("Born", "1991"));
+    }
+
     public async Task<ObjectionCase> OwnInvitation()
     {
         await MeetAsync();
@@ -161,7 +189,8 @@ internal sealed partial class ObjectionCases
         await _anna.AddContactAsync("Bank", _bank.Invitation);
     }
 
-    private Task<VaultItem> StoreAsync() => _anna.PutAsync(new MemoryStream("1990"u8.ToArray()), new VaultCard("Born", "text/plain"));
+    private Task<VaultItem> StoreAsync(string name = "Born") =>
+        _anna.PutAsync(new MemoryStream("1990"u8.ToArray()), new VaultCard(name, "text/plain"));
 
     private async Task ShareAsync() =>
         await _anna.ShareAsync((await StoreAsync()).Id, _anna.Contacts[0], new("a test", "Bank", "I agree"), _anna.Now.AddDays(30));

@@ -48,8 +48,8 @@ public sealed class VaultCommandsTests : CustodyVaultTests
         using PseudoTerminal terminal = new();
         _anna.TerminalPath = terminal.Path;
         Task<(int Status, string Output, string Messages)> putting = _anna.SayAsync(["put", scan]);
-        await terminal.SeeAsync("type yes or no: ");
-        terminal.Type("Yes\n");
+        await terminal.SeeAsync("to go on: ");
+        terminal.Type("anyway\n");
 
         Assert.Equal(8, status);
         Assert.Contains("nothing was stored", messages, StringComparison.Ordinal);

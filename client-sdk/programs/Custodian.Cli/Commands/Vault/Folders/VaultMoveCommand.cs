@@ -8,7 +8,8 @@ namespace Custodian.Cli.Commands.Vault.Folders;
 internal static class VaultMoveCommand
 {
     private const string Details = """
-        Makes the folder if it is missing. Nothing is uploaded, and contacts can read the same as before. They see no folder.
+        Makes the folder if it is missing, and refuses if a name is taken there. Nothing is uploaded, and contacts can read the same as before.
+        They see no folder.
           custody vault move Passport "Date of birth" --to Personal/Identity
         """;
 
@@ -24,12 +25,10 @@ internal static class VaultMoveCommand
         DocumentedCommand command = new("move", "put items into a folder", Details) { names, to };
         VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
-            AttributeId[] ids = [.. call.Parsed.GetRequiredValue(names).Select(name => call.Find(name).Id)];
-            await FolderEditReport.EditAsync(
-                call,
-                [FolderEdit.Move(ids, ItemNames.Folder(call.Parsed.GetRequiredValue(to)))],
-                cancellation
-            );
+            string folder = ItemNames.Folder(call.Parsed.GetRequiredValue(to));
+            VaultItem[] moved = [.. call.Parsed.GetRequiredValue(names).Select(name => call.Find(name) with { Folder = folder })];
+            AttributeId[] ids = [.. moved.Select(item => item.Id)];
+            await FolderEditReport.EditAsync(call, [FolderEdit.Move(ids, folder)], moved, cancellation);
             FolderEditReport.Write(call, ids, item => $"is {ItemNames.Where(item)}");
         });
         return command;

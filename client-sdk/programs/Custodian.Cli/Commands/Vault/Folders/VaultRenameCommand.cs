@@ -8,8 +8,9 @@ internal static class VaultRenameCommand
 {
     private const string Details = """
         Nothing is uploaded, and contacts can read the same as before. They see the former name until you store and share a new version.
+        A NEW_NAME with a slash is a whole path, so the item moves too. A path that is taken is refused.
 
-        With --folder it renames or moves a folder. If a folder has the new path already, the two become one:
+        With --folder it renames or moves a folder. If a folder has the new path already, the two become one, unless a name is in both:
           custody vault rename --folder Taxes/2025 Archive/Taxes/2025
         """;
 
@@ -29,28 +30,24 @@ internal static class VaultRenameCommand
 
     private static async Task RenameAsync(VaultCommandContext call, string former, string typed, CancellationToken cancellation)
     {
-        (VaultItem item, string name) = (call.Find(former), VaultCommandContext.Plain(typed));
-        if (
-            call.List()
-                .Any(other => other.Id != item.Id && other.Folder == item.Folder && VaultCommandContext.IsName(other.Card.Name, name))
-        )
-        {
-            throw new CommandFailedException(
-                ExitCode.Conflict,
-                "name_taken",
-                $"nothing was renamed: {Wording.Line(name)} is {ItemNames.Where(item)} already",
-                "choose another name"
-            );
-        }
-
-        await FolderEditReport.EditAsync(call, [FolderEdit.Rename(item.Id, name)], cancellation);
-        FolderEditReport.Write(call, [item.Id], _ => $"is the new name of {Wording.Line(item.Card.Name)}");
+        VaultItem item = call.Find(former);
+        (string folder, string name) = ItemNames.Split(typed);
+        bool isMoved = typed.Contains('/', StringComparison.Ordinal);
+        VaultItem renamed = item with { Folder = isMoved ? folder : item.Folder, Card = item.Card with { Name = name } };
+        FolderEdit[] move = isMoved ? [FolderEdit.Move([item.Id], folder)] : [];
+        await FolderEditReport.EditAsync(call, [.. move, FolderEdit.Rename(item.Id, name)], [renamed], cancellation);
+        FolderEditReport.Write(call, [item.Id], now =>
+            $"{(isMoved ? $"{ItemNames.Where(now)} " : "")}is the new name of {Wording.Line(item.Card.Name)}"
+        );
     }
 
     private static async Task RenameFolderAsync(VaultCommandContext call, string former, string typed, CancellationToken cancellation)
     {
         (string path, string to) = (call.FindFolder(former), ItemNames.Folder(typed));
-        await FolderEditReport.EditAsync(call, [FolderEdit.MoveFolder(path, to)], cancellation);
+        IEnumerable<VaultItem> moved = call.List()
+            .Where(item => $"{item.Folder}/".StartsWith($"{path}/", StringComparison.Ordinal))
+            .Select(item => item with { Folder = to + item.Folder[path.Length..] });
+        await FolderEditReport.EditAsync(call, [FolderEdit.MoveFolder(path, to)], [.. moved], cancellation);
         call.Reporter.Result(new JsonObject { ["folder"] = to }, $"the folder {Wording.Line(path)} is now {Wording.Line(to)}\n");
     }
 }

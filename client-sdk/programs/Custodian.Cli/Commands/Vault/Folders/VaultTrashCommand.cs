@@ -11,7 +11,7 @@ internal static class VaultTrashCommand
 {
     private const string Details = """
         Contacts can no longer read what goes into the trash, also if you take it out again. It stays there, and takes room, until you empty the
-        trash. custody vault list --trash shows it.
+        trash. custody vault list --trash shows it. --undo refuses if another item has the path by now.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -41,7 +41,7 @@ internal static class VaultTrashCommand
         {
             string[] named = call.Parsed.GetValue(names) ?? [];
             return call.Parsed.GetValue(empty) ? EmptyAsync(call, call.Parsed.GetValue(yes), cancellation)
-                : call.Parsed.GetValue(undo) ? RestoreAsync(call, [.. named.Select(name => call.FindInTrash(name).Id)], cancellation)
+                : call.Parsed.GetValue(undo) ? RestoreAsync(call, [.. named.Select(call.FindInTrash)], cancellation)
                 : call.Parsed.GetValue(folder) ? TrashFoldersAsync(call, [.. named.Select(call.FindFolder)], cancellation)
                 : TrashAsync(call, [FolderEdit.Trash(named.Select(name => call.Find(name).Id))], end: "", cancellation);
         });
@@ -62,7 +62,7 @@ internal static class VaultTrashCommand
         ILookup<AttributeId, string> readers = VaultWithdrawCommand
             .Open(call)
             .ToLookup(share => share.Attribute, share => Wording.Line(share.Reader.Name));
-        FolderReport report = await FolderEditReport.EditAsync(call, edits, cancellation);
+        FolderReport report = await FolderEditReport.EditAsync(call, edits, arriving: [], cancellation);
         FolderEditReport.Write(
             call,
             report.Changes.Select(change => change.After.Id),
@@ -73,9 +73,10 @@ internal static class VaultTrashCommand
         );
     }
 
-    private static async Task RestoreAsync(VaultCommandContext call, AttributeId[] ids, CancellationToken cancellation)
+    private static async Task RestoreAsync(VaultCommandContext call, VaultItem[] items, CancellationToken cancellation)
     {
-        await FolderEditReport.EditAsync(call, [FolderEdit.Restore(ids)], cancellation);
+        AttributeId[] ids = [.. items.Select(item => item.Id)];
+        await FolderEditReport.EditAsync(call, [FolderEdit.Restore(ids)], items, cancellation);
         FolderEditReport.Write(call, ids, item => $"is {ItemNames.Where(item)} again");
     }
 

@@ -1,3 +1,6 @@
+using System.Security.Cryptography;
+using Custodian.Cli.Secrets;
+
 namespace Custodian.Cli.Commands.Vault.Items;
 
 /// <summary>
@@ -18,6 +21,20 @@ internal sealed class PutInput : IAsyncDisposable
 
     /// <summary>The data. The last read can throw a <see cref="CommandFailedException"/>.</summary>
     internal Stream Content { get; }
+
+    /// <summary>The line that a person has typed, which is zeroed at the end; null for other data.</summary>
+    private byte[]? Typed { get; init; }
+
+    /// <summary>Asks twice at the terminal for a line, without showing it. The line's end is no part of the data.</summary>
+    /// <exception cref="CommandFailedException">It is empty, or the two lines differ.</exception>
+    internal static async Task<PutInput> AskAsync(string question, Caller caller, CancellationToken cancellation)
+    {
+        SecretInput terminal = new(caller.Environment, fromStandardInput: false) { AllowsWeak = true };
+        using SecretText line = await terminal.AskNewAsync(question, cancellation);
+        byte[] typed = GC.AllocateArray<byte>(Encoding.UTF8.GetByteCount(line.Span), pinned: true);
+        Encoding.UTF8.GetBytes(line.Span, typed);
+        return new PutInput(new MemoryStream(typed), watch: null, CommandEnvironment.InputName, caller) { Typed = typed };
+    }
 
     /// <summary>Standard input, which may be redirected to a file.</summary>
     internal static PutInput OfStandardInput(CommandEnvironment environment, Caller caller)
@@ -41,6 +58,7 @@ internal sealed class PutInput : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        CryptographicOperations.ZeroMemory(Typed);
         _watch?.Dispose();
         await _source.DisposeAsync();
     }

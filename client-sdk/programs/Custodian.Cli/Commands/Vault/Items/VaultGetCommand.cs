@@ -10,11 +10,21 @@ internal static class VaultGetCommand
     private const string Details = """
         Without --out it shows a text, or writes the file as it is if you redirect the output. With --from it reads what a contact lets you read.
         The vault notes that, and your contact sees it.
+
+        NAME is a path, such as prod/token, or /token for the item at the top. A name alone reads the item at the top, or else the only item of
+        that name. If it could mean several, also counting the trash, the exit status is 12.
+
+        If NAME is a folder, or / for the whole vault, --out names a new or empty folder. It gets the newest version of each item, in
+        subfolders and under plain names, but not the trash. If an item cannot be read, MISSING.txt names it, and the exit status is 11.
         """;
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string?> name = FileArgument.Argument<string?>("NAME", "what you stored, by its name", ArgumentArity.ZeroOrOne);
+        Argument<string?> name = FileArgument.Argument<string?>(
+            "NAME",
+            "an item or a folder, by its name or path",
+            ArgumentArity.ZeroOrOne
+        );
         Option<uint?> version = OldVersions.Option("an older version of what you stored, such as 1");
         Option<string> from = new("--from") { Description = "read what this contact shares with you", HelpName = "CONTACT" };
         Option<string> grant = new("--grant") { Description = "which of the items that the contact shares", HelpName = "ID" };
@@ -43,6 +53,12 @@ internal static class VaultGetCommand
         );
         VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
+            if (call.Parsed.GetValue(name) is { } typed && FolderDownload.IsMeant(call, typed))
+            {
+                await FolderDownload.RunAsync(call, typed, call.Parsed.GetValue(output), call.Parsed.GetValue(version), cancellation);
+                return;
+            }
+
             SharedItem? shared = call.Parsed.GetValue(from) is { } contact
                 ? await FindSharedAsync(call, contact, call.Parsed.GetValue(grant), cancellation)
                 : null;

@@ -12,7 +12,8 @@ internal static class VaultResumeCommand
         command sends the rest. If the vault refuses one file, it still stores the others, and then says so.
         If you have stored the item again since, or removed it, its upload is held back. Name the upload to store it anyway, or to drop it.
 
-        A resumed upload lands in no folder. If an upload is held back, the exit status is 11, and --json lists it in waiting.
+        A resumed upload arrives in the folder that it was meant for. If an upload is held back, the exit status is 11, and --json lists it in
+        waiting.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -26,6 +27,10 @@ internal static class VaultResumeCommand
             "say which upload; custody vault list shows them"
         );
         command.RefuseIf(result => result.GetValue(drop) && result.GetValue(name) is not null, "--drop and --name exclude each other");
+        command.RefuseIf(
+            result => result.GetValue(name)?.Contains('/', StringComparison.Ordinal) == true,
+            "an upload keeps its folder, so --name takes no slash; custody vault move changes the folder afterwards"
+        );
         VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             if (call.Parsed.GetValue(upload) is not { } named)
@@ -39,7 +44,7 @@ internal static class VaultResumeCommand
             }
             else
             {
-                WaitingUpload chosen = Rename(call, WaitingUploads.Find(call, named).Upload, call.Parsed.GetValue(name));
+                WaitingUpload chosen = Rename(call, WaitingUploads.Find(call, named), call.Parsed.GetValue(name));
                 await ResumeAsync(call, [chosen], cancellation);
             }
         });
@@ -55,42 +60,47 @@ internal static class VaultResumeCommand
 
     private static async Task ResumeAsync(VaultCommandContext call, IEnumerable<WaitingUpload> uploads, CancellationToken cancellation)
     {
-        IReadOnlyList<VaultItem> stored = await call.Client.ResumeUploadsAsync(uploads, new TransferProgress(call.Reporter), cancellation);
+        IReadOnlyList<VaultItem> sent = await call.Client.ResumeUploadsAsync(uploads, new TransferProgress(call.Reporter), cancellation);
+
+        // A version counts as new too: it can take its item out of the trash, or give it back a former name.
+        VaultItem[] stored = await ItemStoring.SettleAsync(
+            call,
+            [.. sent.DistinctBy(item => item.Id).Select(item => PutTarget.Of(item) with { IsNew = true })],
+            cancellation
+        );
         ListedUpload[] left = WaitingUploads.Of(call);
         WaitingUploads.Warn(call, left);
-        foreach (VaultItem item in call.List().IntersectBy(stored.Select(item => item.Id), item => item.Id))
-        {
-            OutdatedShares.Warn(call, item);
-        }
+        Array.ForEach(stored, item => OutdatedShares.Warn(call, item));
         call.Reporter.Result(
             new JsonObject
             {
                 ["items"] = VaultReport.List(stored, VaultReport.ToJson),
                 ["waiting"] = VaultReport.List(left, WaitingUploads.ToJson),
             },
-            (stored.Count, left.Length) switch
+            (stored.Length, left.Length) switch
             {
                 (0, 0) => "there is no upload to go on with\n",
                 (0, _) => "nothing was stored\n",
-                _ => string.Concat(
-                    stored.Select(item => $"{Wording.Line(item.Card.Name)} is in your vault ({VaultWording.Size(item.Size)})\n")
-                ),
+                _ => string.Concat(stored.Select(ItemStoring.Line)),
             }
         );
     }
 
     /// <summary>The upload is encrypted for an item of its own. So it cannot become a version of another one that has its name.</summary>
     /// <exception cref="CommandFailedException">Two items would have one name.</exception>
-    private static WaitingUpload Rename(VaultCommandContext call, WaitingUpload upload, string? given)
+    private static WaitingUpload Rename(VaultCommandContext call, ListedUpload waiting, string? given)
     {
+        WaitingUpload upload = waiting.Upload;
         string name = given is null ? upload.Card.Name : VaultCommandContext.Plain(given);
+        string path = ItemNames.Join(waiting.Folder, name);
         bool keepsName = given is null && upload.State == UploadState.NextVersion;
         return
-            !keepsName && call.List().Any(item => item.Id != upload.Attribute && VaultCommandContext.IsName(ItemNames.PathOf(item), name))
+            !keepsName
+            && call.List().Any(item => item.Id != upload.Attribute && ItemNames.Loose(ItemNames.PathOf(item)) == ItemNames.Loose(path))
             ? throw new CommandFailedException(
                 ExitCode.Conflict,
                 "name_taken",
-                $"nothing was stored: {Wording.Line(name)} is in your vault already",
+                $"nothing was stored: {Wording.Line(path)} is in your vault already",
                 $"custody vault resume {upload.Id} --name NAME stores it under another name"
             )
             : upload with

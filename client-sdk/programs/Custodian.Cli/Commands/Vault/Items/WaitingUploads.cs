@@ -4,11 +4,14 @@ using Custodian.Vault;
 namespace Custodian.Cli.Commands.Vault.Items;
 
 /// <summary>An upload that broke off.</summary>
+/// <param name="Folder">The folder in which it will arrive.</param>
 /// <param name="Objection">Why it is sent only if the person names it; null if it is simply sent.</param>
-internal sealed record ListedUpload(WaitingUpload Upload, string? Objection)
+internal sealed record ListedUpload(WaitingUpload Upload, string Folder, string? Objection = null)
 {
+    internal string Path => ItemNames.Join(Folder, Upload.Card.Name);
+
     /// <summary>Its name, and what tells it from others of that name.</summary>
-    internal string Text => $"{Wording.Line(Upload.Card.Name)} ({VaultWording.Size(Upload.Size)}, {Wording.Time(Upload.Changed)})";
+    internal string Text => $"{Wording.Line(Path)} ({VaultWording.Size(Upload.Size)}, {Wording.Time(Upload.Changed)})";
 
     /// <summary>The person's next step.</summary>
     internal string Next =>
@@ -23,27 +26,33 @@ internal static class WaitingUploads
     /// <summary>All of them, the oldest first.</summary>
     internal static ListedUpload[] Of(VaultCommandContext call)
     {
-        IReadOnlyList<WaitingUpload> uploads = call.Client.ListWaitingUploads();
-        IReadOnlyList<VaultItem> items = uploads.Count == 0 ? [] : call.List();
-        return [.. uploads.Select((upload, i) => new ListedUpload(upload, FindObjection(upload, uploads.Skip(i + 1), items)))];
+        ListedUpload[] uploads =
+        [
+            .. call.Client.ListWaitingUploads().Select(upload => new ListedUpload(upload, call.Folders.FolderOf(upload))),
+        ];
+        IReadOnlyList<VaultItem> items = uploads.Length == 0 ? [] : call.List();
+        return [.. uploads.Select((waiting, i) => waiting with { Objection = FindObjection(waiting, uploads.Skip(i + 1), items) })];
     }
 
     /// <summary>The upload that a person means.</summary>
-    /// <param name="name">Its name, in any letter case, or its id.</param>
+    /// <param name="name">Its name or path, in any letter case, or its id.</param>
     /// <exception cref="CommandFailedException">There is none, or there are several.</exception>
     internal static ListedUpload Find(VaultCommandContext call, string name)
     {
         ListedUpload[] found =
         [
-            .. Of(call).Where(waiting => waiting.Upload.Id == name || VaultCommandContext.IsName(waiting.Upload.Card.Name, name)),
+            .. Of(call)
+                .Where(waiting =>
+                    waiting.Upload.Id == name
+                    || VaultCommandContext.IsName(waiting.Upload.Card.Name, name)
+                    || ItemNames.Loose(waiting.Path) == ItemNames.Loose(name)
+                ),
         ];
         return found switch
         {
             [var one] => one,
             [] => throw NotFound(name),
-            _ => throw new CommandFailedException(
-                ExitCode.NoRecord,
-                "not_found",
+            _ => throw VaultCommandContext.Unclear(
                 $"{found.Length} uploads are called {name}",
                 $"use the id: {string.Join(", ", found.Select(waiting => $"{waiting.Upload.Id} for {waiting.Text}"))}"
             ),
@@ -99,19 +108,19 @@ internal static class WaitingUploads
 
     /// <summary>
     /// A person knows items by their names. So a later item of the same name takes the place of an upload, as a later version does.
-    /// An upload lands at the top, so an older item in a folder is not in its way.
+    /// An upload that an earlier release began has no folder, so a later namesake in any folder may have taken its place.
     /// </summary>
-    private static string? FindObjection(WaitingUpload upload, IEnumerable<WaitingUpload> later, IEnumerable<VaultItem> items)
+    private static string? FindObjection(ListedUpload waiting, IEnumerable<ListedUpload> later, IEnumerable<VaultItem> items)
     {
-        IEnumerable<VaultCard> cards = items
-            .Where(item => item.Folder.Length == 0 || item.Changed > upload.Changed)
-            .Select(item => item.Card)
-            .Concat(later.Select(other => other.Card));
+        WaitingUpload upload = waiting.Upload;
+        IEnumerable<string> paths = items
+            .Select(item => waiting.Folder is "" && item.Changed > upload.Changed ? item.Card.Name : ItemNames.PathOf(item))
+            .Concat(later.Select(other => other.Path));
         return upload.State switch
         {
             UploadState.Removed => "you have removed it since, or a backup without it was restored",
             UploadState.Superseded => "you have stored a newer version since, or a backup was restored",
-            UploadState.NewAttribute when cards.Any(card => VaultCommandContext.IsName(card.Name, upload.Card.Name)) =>
+            UploadState.NewAttribute when paths.Select(ItemNames.Loose).Contains(ItemNames.Loose(waiting.Path)) =>
                 "you have stored something of this name since",
             _ => null,
         };

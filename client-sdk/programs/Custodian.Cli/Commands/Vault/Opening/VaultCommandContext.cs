@@ -25,16 +25,16 @@ internal sealed record VaultCommandContext(
     internal IReadOnlyList<VaultItem> ListWithTrash() => [.. Folders.List(), .. Folders.ListTrash()];
 
     /// <summary>The newest version of the item that a person means.</summary>
-    /// <param name="name">Its name, in any letter case and with or without its folder, or its id.</param>
-    /// <param name="orInTrash">Whether to look in the trash if nothing else has this name.</param>
+    /// <param name="name">Its path, name or id: see <see cref="ItemNames.Match"/>.</param>
+    /// <param name="orInTrash">Whether an item in the trash will do.</param>
     /// <exception cref="CommandFailedException">There is none, or there are several.</exception>
-    internal VaultItem Find(string name, bool orInTrash = false) =>
-        OnlyOne(ItemNames.Match(List(), name), name)
-        ?? (
-            ItemNames.Match(Folders.ListTrash(), name).Length == 0 ? throw NothingCalled(name)
-            : orInTrash ? FindInTrash(name)
-            : throw Unclear($"{name} is in the trash", "custody vault trash --undo NAME takes it out")
-        );
+    internal VaultItem Find(string name, bool orInTrash = false)
+    {
+        VaultItem[] found = ItemNames.Match(ListWithTrash(), name);
+        return !orInTrash && found.Length > 0 && found.All(item => item.Trashed is not null)
+            ? throw NotFound($"{name} is in the trash", "custody vault trash --undo NAME takes it out")
+            : OnlyOne(found, name) ?? throw NothingCalled(name);
+    }
 
     /// <summary>
     /// The same for a deletion. It prefers no item to its namesakes: a command that is repeated would delete the next one.
@@ -42,16 +42,16 @@ internal sealed record VaultCommandContext(
     internal VaultItem FindToDelete(string name) =>
         OnlyOne([.. ListWithTrash().Where(item => ItemNames.Match([item], name).Length > 0)], name) ?? throw NothingCalled(name);
 
-    /// <summary>The same for an item in the trash.</summary>
+    /// <summary>The same for an item in the trash. The result is the item as it would be outside the trash.</summary>
     internal VaultItem FindInTrash(string name) =>
-        OnlyOne(ItemNames.Match(Folders.ListTrash(), name), name)
-        ?? throw Unclear($"there is nothing called {name} in the trash", "custody vault list --trash shows what is there");
+        OnlyOne(ItemNames.Match([.. Folders.ListTrash().Select(item => item with { Trashed = null })], name), name)
+        ?? throw NotFound($"there is nothing called {name} in the trash", "custody vault list --trash shows what is there");
 
     /// <summary>The path of the folder that a person means.</summary>
     /// <exception cref="CommandFailedException">There is none.</exception>
     internal string FindFolder(string typed) =>
         Folders.ListFolders().FirstOrDefault(path => IsName(path, ItemNames.Folder(typed)))
-        ?? throw Unclear($"there is no folder called {typed} in your vault", "custody vault list shows the folders");
+        ?? throw NotFound($"there is no folder called {typed} in your vault", "custody vault list shows the folders");
 
     /// <summary>
     /// The item under the name on its card, for a consent. A reader keeps the consent, and must not learn a name from the index. This warns
@@ -72,14 +72,9 @@ internal sealed record VaultCommandContext(
     }
 
     /// <summary>Distinguishes an item from others of its name.</summary>
-    internal static string Describe(VaultItem item)
-    {
-        string place =
-            item.Trashed is not null ? ", in the trash"
-            : item.Folder.Length > 0 ? $", {ItemNames.Where(item)}"
-            : "";
-        return $"{item.Id} ({VaultWording.Size(item.Size)}, {Wording.Time(item.Changed)}{place})";
-    }
+    internal static string Describe(VaultItem item) =>
+        $"{item.Id} (/{Wording.Line(ItemNames.PathOf(item))}, {VaultWording.Size(item.Size)}, {Wording.Time(item.Changed)}"
+        + (item.Trashed is null ? ")" : ", in the trash)");
 
     /// <summary>The user's contacts, as they are now.</summary>
     internal ContactNames ReadContacts() => new(Client.Contacts);
@@ -105,16 +100,23 @@ internal sealed record VaultCommandContext(
     internal static string Plain(string name) =>
         string.Join('\uFFFE', name.Trim().Split('\uFFFE').Select(part => part.Normalize(NormalizationForm.FormC)));
 
+    /// <summary>The failure for a name that could mean several things.</summary>
+    internal static CommandFailedException Unclear(string message, string hint) =>
+        new(ExitCode.NameUnclear, Objections.NameUnclear.Name, message, hint);
+
     private static VaultItem? OnlyOne(VaultItem[] found, string name) =>
         found switch
         {
             [] => null,
             [var one] => one,
-            _ => throw Unclear($"{found.Length} items are called {name}", $"use the id: {string.Join(", ", found.Select(Describe))}"),
+            _ => throw Unclear(
+                $"{found.Length} items are called {name}",
+                $"use the id, or a path that only one has: {string.Join(", ", found.Select(Describe))}"
+            ),
         };
 
     private static CommandFailedException NothingCalled(string name) =>
-        Unclear($"there is nothing called {name} in your vault", "custody vault list shows what is there");
+        NotFound($"there is nothing called {name} in your vault", "custody vault list shows what is there");
 
-    private static CommandFailedException Unclear(string message, string hint) => new(ExitCode.NoRecord, "not_found", message, hint);
+    private static CommandFailedException NotFound(string message, string hint) => new(ExitCode.NoRecord, "not_found", message, hint);
 }

@@ -2,6 +2,7 @@ using System.Globalization;
 using Custodian.Cli.Commands.Vault.Items;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Vault;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault.Requests;
 
@@ -49,8 +50,23 @@ internal abstract record ChosenAnswer(string Shown, string Identity)
     private static string FreeName(VaultCommandContext call, string kind)
     {
         string name = RequestKinds.NameOf(kind);
-        HashSet<string> taken = new(call.List().Select(item => item.Card.Name.Trim()), StringComparer.OrdinalIgnoreCase);
-        return Enumerable.Range(2, taken.Count).Select(number => $"{name} {number}").Prepend(name).First(free => !taken.Contains(free));
+        HashSet<string> taken =
+        [
+            .. call.List().SelectMany(item => (string[])[item.Card.Name, ItemNames.PathOf(item)]).Select(ItemNames.Loose),
+        ];
+        return Enumerable
+            .Range(2, taken.Count)
+            .Select(number => $"{name} {number}")
+            .Prepend(name)
+            .First(free => !taken.Contains(ItemNames.Loose(free)));
+    }
+
+    private static async Task<VaultItem> StoreAsync(VaultCommandContext call, VaultCard card, Stream data, CancellationToken cancellation)
+    {
+        PutTarget target = new(AttributeId.Draw(), IsNew: true, Folder: "", card.Name);
+        VaultItem stored = await ItemStoring.UploadAsync(call, target, card, data, cancellation);
+        await ItemStoring.SettleAsync(call, [target], cancellation);
+        return stored;
     }
 
     private sealed record Stored(VaultItem Item, string Shown) : ChosenAnswer(Shown, $"{Item.Id} {Item.Version}")
@@ -64,7 +80,7 @@ internal abstract record ChosenAnswer(string Shown, string Identity)
         internal override async Task<VaultItem> KeepAsync(VaultCommandContext call, string kind, CancellationToken cancellation)
         {
             using MemoryStream content = new(Encoding.UTF8.GetBytes(Text));
-            return await VaultPutCommand.StoreAsync(call, former: null, Fact.Card(FreeName(call, kind)), content, cancellation);
+            return await StoreAsync(call, Fact.Card(FreeName(call, kind)), content, cancellation);
         }
     }
 
@@ -75,7 +91,7 @@ internal abstract record ChosenAnswer(string Shown, string Identity)
         {
             var card = new VaultCard(FreeName(call, kind), MediaTypes.Of(FullPath), Path.GetFileName(FullPath));
             await using PutInput input = PutInput.OfFile(FullPath, call.Caller);
-            return await VaultPutCommand.StoreAsync(call, former: null, card, input.Content, cancellation);
+            return await StoreAsync(call, card, input.Content, cancellation);
         }
     }
 }

@@ -11,13 +11,13 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
     {
         await PutAsync("Return", "first", "Taxes/2025");
         Assert.Equal("Taxes/2026/Return is in your vault (a fact)\n", await PutAsync("Return", "second", " /taxes/ 2026/"));
-        await AssertFailsAsync(7, "2 items are called return", "get", "return");
-        await _anna.DoAsync("put", "--name", "taxes/2026/return", "--text", "third");
+        await AssertFailsAsync(12, "2 items are called return", "get", "return");
+        await _anna.DoAsync("put", "--name", "Taxes/2026/Return", "--text", "third");
         long uploaded = _vault.Script.Uploaded;
 
         await _anna.DoAsync("rename", "Taxes/2025/Return", "Old return");
         Assert.Equal("Old return is in Taxes/2026\n", await SayAsync("move", "old return", "--to", "TAXES/2026"));
-        await AssertFailsAsync(8, "is in Taxes/2026 already", "rename", "Old return", "Return");
+        await AssertFailsAsync(8, "two items would have the path Taxes/2026/Return", "rename", "Old return", "Return");
         await _anna.DoAsync("rename", "--folder", "taxes", "Archive/Taxes");
 
         Assert.Equal(uploaded, _vault.Script.Uploaded);
@@ -68,15 +68,50 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
     {
         await PutAsync("Scan", "a", "A");
         await PutAsync("Scan", "b", "B");
-        await AssertFailsAsync(8, "2 items are called Scan", "put", "--name", "Scan", "--text", "c", "--json");
+        await AssertFailsAsync(8, "your vault has A/Scan and B/Scan", "put", "--name", "Scan", "--text", "c", "--json");
 
         await _anna.DoAsync("move", "A/Scan", "--to", "/");
-        await AssertFailsAsync(7, "2 items are called Scan", "remove", "Scan", "--yes");
+        await AssertFailsAsync(12, "2 items are called Scan", "remove", "Scan", "--yes");
         await _anna.DoAsync("trash", "B/Scan");
-        await AssertFailsAsync(7, "in the trash", "remove", "Scan", "--yes");
+        await AssertFailsAsync(12, "in the trash", "remove", "Scan", "--yes");
 
         Assert.Equal("B/Scan is removed\n", await SayAsync("remove", "B/Scan", "--yes"));
         Assert.Equal("a", (await SayAsync("get", "Scan")).TrimEnd());
+    }
+
+    [Fact]
+    public async Task Edits_ThatWouldGiveTwoItemsOnePath_ChangeNothing()
+    {
+        await PutAsync("k", "trashed", "a");
+        await _anna.DoAsync("trash", "a/k");
+        await PutAsync("k", "1", "a");
+        await PutAsync("K", "2", "b");
+        string before = (await _anna.DoAsync("list")).GetRawText();
+
+        await AssertFailsAsync(8, "two items would have the path b/k", "move", "a/k", "--to", "b");
+        await AssertFailsAsync(8, "two items would have the path c/K", "move", "a/k", "b/K", "--to", "c");
+        await AssertFailsAsync(8, "two items would have the path b/k", "rename", "a/k", "b/k");
+        await AssertFailsAsync(8, "two items would have the path B/k", "rename", "--folder", "a", "B");
+        await AssertFailsAsync(8, "two items would have the path a/k", "trash", "--undo", "a/k");
+
+        Assert.Equal(before, (await _anna.DoAsync("list")).GetRawText());
+        Assert.Equal("k is the new name of K\n", await SayAsync("rename", "b/K", "k"));
+        Assert.Equal("key at the top is the new name of k\n", await SayAsync("rename", "b/k", "/key"));
+    }
+
+    [Fact]
+    public async Task Get_AfterTheItemAtTheTopIsTrashed_GivesNoNamesake()
+    {
+        await PutAsync("token", "TOP", "/");
+        await PutAsync("token", "PROD", "prod");
+        Assert.Equal(("TOP\n", "TOP\n"), (await SayAsync("get", "token"), await SayAsync("get", "/token")));
+
+        await _anna.DoAsync("trash", "token");
+
+        await AssertFailsAsync(12, "\"error\":\"name_unclear\"", "get", "token", "--json");
+        await AssertFailsAsync(12, "2 items are called token", "trash", "token");
+        await AssertFailsAsync(7, "/token is in the trash", "get", "/token");
+        Assert.Equal("PROD\n", await SayAsync("get", "prod/token"));
     }
 
     [Fact]
@@ -87,6 +122,8 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
 
         await AssertFailsAsync(2, "a folder's path must be", "put", "--name", "Other", "--text", "b", "--folder", "A/../B");
         await AssertFailsAsync(2, "a folder's path must be", "move", "Note", "--to", new string('x', 256));
+        await AssertFailsAsync(2, "does not end with a name", "put", "--name", "A/", "--text", "b");
+        await AssertFailsAsync(2, "leave --folder out", "put", "--name", "A/Note", "--text", "b", "--folder", "A");
         await AssertFailsAsync(2, "into itself", "rename", "--folder", "A", "a/B");
         await AssertFailsAsync(2, "1 to 1000 characters", "rename", "Note", " ");
         await AssertFailsAsync(7, "nothing called Other", "trash", "Note", "Other");

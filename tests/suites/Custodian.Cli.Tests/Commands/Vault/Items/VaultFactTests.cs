@@ -7,12 +7,12 @@ public sealed class VaultFactTests : CustodyVaultTests
     public async Task Put_AText_IsShownByGetAndOnlyByAListOnAScreen()
     {
         await _anna.DoAsync("put", "--name", "Date of birth", "--text", "1990-04-18");
-        Assert.Equal(2, (await _anna.DoAsync("put", "--name", "date of birth", "--text", Birth)).GetProperty("version").GetInt32());
+        Assert.Equal(2, (await _anna.DoAsync("put", "--name", "Date of birth ", "--text", Birth)).GetProperty("version").GetInt32());
         await _anna.DoAsync("put", "--name", "Address", "--text", " Mu\u0308hlweg 1\r\nBern\r\n");
         Assert.Equal(0, (await _anna.SayAsync(["put", "-", "--name", "Password"], "piped in")).Status);
 
         string list = (await _anna.SayAsync(["list"])).Output;
-        Assert.Contains($"date of birth  {Birth}\n", list, StringComparison.Ordinal);
+        Assert.Contains($"Date of birth  {Birth}\n", list, StringComparison.Ordinal);
         Assert.Contains("Mühlweg 1, Bern\n", list, StringComparison.Ordinal);
         Assert.DoesNotContain("piped in", list, StringComparison.Ordinal);
         Assert.Equal($"{Birth}\n", (await _anna.SayAsync(["get", "Date of birth"])).Output);
