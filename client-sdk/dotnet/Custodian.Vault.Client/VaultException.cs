@@ -183,8 +183,7 @@ public sealed class VaultException : Exception
         new(VaultFailure.WrongRoot, "the backup was made under another key") { Cause = VaultCause.OtherBackupKey };
 
     /// <summary>A backup must not replace the file that is there.</summary>
-    internal static VaultException NotReplaced(string why) =>
-        new(VaultFailure.Refused, $"the file cannot be replaced, because {why}") { Cause = VaultCause.FileNotReplaced };
+    internal static VaultException NotReplaced(string why) => new(VaultFailure.Refused, why) { Cause = VaultCause.FileNotReplaced };
 
     /// <summary>The account still has the keys that its root replaces.</summary>
     internal static VaultException FormerKeys() =>

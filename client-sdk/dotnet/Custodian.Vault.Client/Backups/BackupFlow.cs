@@ -109,9 +109,7 @@ internal sealed class BackupFlow(VaultSession session, ExportFlow export, IProgr
             change = VaultChange.ReadUnverified(jws).Previous;
         }
 
-        throw VaultException.NotReplaced(
-            "it is a backup of another vault, or of this one before it lost data, so it may hold items that exist nowhere else"
-        );
+        throw VaultException.NotReplaced("the file is a backup of another vault, or of this one before it lost data");
     }
 
     /// <summary>The header of the file that would be replaced; null if the file is empty.</summary>
@@ -124,7 +122,7 @@ internal sealed class BackupFlow(VaultSession session, ExportFlow export, IProgr
         }
         catch (VaultException)
         {
-            throw VaultException.NotReplaced("it is no backup of a vault, or a damaged one");
+            throw VaultException.NotReplaced("the file is no backup of a vault, or a damaged one");
         }
     }
 }

@@ -257,7 +257,7 @@ internal static class Objections
     // Backups.
 
     internal static readonly Objection OtherBackup = new(
-        "other_backup", "{cause}",
+        "other_backup", "{file} is not an earlier backup of this vault, and may be the only copy of its content ({cause})",
         "keep that file, and name another one; if your vault has lost items, custody vault import FILE first brings them back",
         Option: null);
 

@@ -48,7 +48,7 @@ internal static class VaultBackupCommand
         }
         catch (VaultException other) when (other.Cause == VaultCause.FileNotReplaced)
         {
-            throw Objections.OtherBackup.About(Wording.Of(other)).Refusal();
+            throw Objections.OtherBackup.About(path, Wording.Of(other)).Refusal();
         }
         catch (VaultException missing) when (missing.IsPartial)
         {
