@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
+using System.CommandLine.Parsing;
 using System.Runtime.InteropServices;
 
 namespace Custodian.Server.Host;
@@ -36,6 +37,14 @@ internal static class CommandProgram
             return IsGroupAlone(parsed) ? ListCommands(root, parsed) : ReportMistakes(parsed);
         }
 
+        if (parsed.CommandResult.Children.OfType<OptionResult>().FirstOrDefault(IsHyphen) is { Option.Name: var option })
+        {
+            Terminal.Error(
+                $"{option} cannot be -, because it does not work with standard input or output; for a file of that name, write ./-"
+            );
+            return ExitCode.Usage;
+        }
+
         if (parsed.CommandResult.Command.Name != Serve)
         {
             return await parsed.InvokeAsync();
@@ -45,6 +54,9 @@ internal static class CommandProgram
         using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal => signal.Cancel = true);
         return await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = longestCall + CloseTime });
     }
+
+    /// <summary>An operator who types a hyphen expects a pipe, and not a file of that name. A user's subject can be any text.</summary>
+    private static bool IsHyphen(OptionResult given) => given.Option.Name != "--subject" && given.Tokens.Any(token => token.Value == "-");
 
     /// <summary>Whether the command line names a group of commands, such as <c>custodian account</c>, and nothing else.</summary>
     private static bool IsGroupAlone(ParseResult parsed) =>

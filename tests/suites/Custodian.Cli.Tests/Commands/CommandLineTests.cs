@@ -278,11 +278,7 @@ public sealed class CommandLineTests : IDisposable
     public async Task Run_OwnerKeyToStandardOutput_IsRefused(string option, string command, params string[] arguments)
     {
         Assert.Equal(ExitCode.Usage, await _console.RunAsync([command, .. Client, "--secret-stdin", .. arguments]));
-        Assert.StartsWith(
-            $"custody: an owner key cannot go to standard output: {option} names a file",
-            _console.Messages,
-            StringComparison.Ordinal
-        );
+        Assert.StartsWith($"custody: {option} cannot be -", _console.Messages, StringComparison.Ordinal);
     }
 
     [Theory]

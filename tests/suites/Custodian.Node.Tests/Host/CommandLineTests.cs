@@ -14,6 +14,19 @@ public sealed class CommandLineTests
     }
 
     [Theory]
+    [InlineData("backup", "--to")]
+    [InlineData("doctor", "--make-proof")]
+    [InlineData("serve", "--ready-file")]
+    [InlineData("status", "--config")]
+    public async Task Run_HyphenAsAFile_IsRefused(string command, string option)
+    {
+        (int status, string said) = await CommandRun.RunAsync(command, option, "-");
+
+        Assert.Equal(2, status);
+        Assert.StartsWith($"custodian: {option} cannot be -", said, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("serve")]
     [InlineData("show", "account")]
     [InlineData("rotate", "keys")]

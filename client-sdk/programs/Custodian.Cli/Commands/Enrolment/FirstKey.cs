@@ -28,15 +28,14 @@ internal static class FirstKey
     /// <summary>Reserves the path for the new key's file. An existing file is never replaced.</summary>
     /// <exception cref="CommandFailedException">The path exists already, or cannot be written.</exception>
     internal static PrivateFile Claim(string path) =>
-        path == KeyOutput.StandardOutput ? throw CommandFailedException.Usage($"{OptionName} names a file, not standard output")
-        : Path.Exists(path)
+        Path.Exists(path)
             ? throw new CommandFailedException(
                 ExitCode.Output,
                 "output",
                 $"nothing was changed: {path} is there already",
                 $"if it is your key, run custody enroll {Wording.Argument(path)}; else name another file with {OptionName}"
             )
-        : PrivateFile.Claim(path, overwrite: false);
+            : PrivateFile.Claim(path, overwrite: false);
 
     /// <summary>
     /// Refuses to generate a key for a person who has a vault: the new key would not open it, and they would believe that it does. Also

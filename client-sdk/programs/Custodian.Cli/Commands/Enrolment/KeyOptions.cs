@@ -65,7 +65,7 @@ internal sealed class KeyOptions
         command.Add(VaultGuard.NewOption());
         if (_isFirst)
         {
-            FileArgument.AddTo(command, _key, "the private key; the same as --key", mayLackKey);
+            FileArgument.AddTo(command, _key, "the private key; - for standard input; the same as --key", mayLackKey);
         }
     }
 

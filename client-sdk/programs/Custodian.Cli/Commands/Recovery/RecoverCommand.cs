@@ -30,7 +30,7 @@ internal static class RecoverCommand
             HelpName = "FILE",
         };
         DocumentedCommand command = new("recover", "get the key back with your secret", Details) { output, force, ownerKey };
-        FileArgument.AddTo(command, output, "where the key is written; the same as --out");
+        FileArgument.AddTo(command, output, "where the key is written; - for standard output; the same as --out");
         command.RefuseIf(
             result => result.GetValue(output) == KeyOutput.StandardOutput && OutputOptions.IsJson(result),
             "--json and --out - both want standard output"

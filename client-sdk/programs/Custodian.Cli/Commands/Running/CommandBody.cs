@@ -13,6 +13,7 @@ internal static class CommandBody
     internal static void Attach(Command command, CommandEnvironment environment, CommandWork work) =>
         command.SetAction((parsed, cancellation) => RunAsync(OutputOptions.Reporter(parsed, environment), reporter =>
                 {
+                    HyphenRule.Enforce(parsed);
                     environment.UseNetwork(NetworkOptions.Apply(DeviceNetwork.OfProcess, parsed, environment));
                     return work(parsed, reporter, cancellation);
                 }));

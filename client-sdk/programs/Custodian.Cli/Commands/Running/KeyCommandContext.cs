@@ -288,17 +288,9 @@ internal sealed class KeyCommandContext : IAsyncDisposable
     }
 
     /// <summary>Claims the place that an option names for an owner key; null if it names none.</summary>
-    /// <exception cref="CommandFailedException">The place cannot be had, or is standard output.</exception>
+    /// <exception cref="CommandFailedException">The place cannot be had.</exception>
     internal PrivateFile? ClaimForOwnerKey(Option<string> option, bool overwrite) =>
-        Parsed.GetValue(option) switch
-        {
-            null => null,
-            KeyOutput.StandardOutput => throw CommandFailedException.Usage(
-                $"an owner key cannot go to standard output: {option.Name} names a file",
-                $"name a file for {option.Name}"
-            ),
-            { } path => PrivateFile.Claim(path, overwrite),
-        };
+        Parsed.GetValue(option) is { } path ? PrivateFile.Claim(path, overwrite) : null;
 
     /// <summary>Ends a command that has made a new record: writes its owner key, drops the former ones, and reports.</summary>
     /// <param name="cause">Why it was made.</param>

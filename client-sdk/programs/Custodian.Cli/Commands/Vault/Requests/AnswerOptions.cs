@@ -13,7 +13,14 @@ internal sealed class AnswerOptions
 
     private Option<string[]>[] All => [_stored, _text, _file];
 
-    internal void AddTo(Command command) => Array.ForEach(All, command.Add);
+    internal void AddTo(Command command)
+    {
+        Array.ForEach(All, command.Add);
+        command.RefuseIf(
+            result => (result.GetValue(_file) ?? []).Any(answer => answer.Split('=', 2) is [_, "-"]),
+            $"{_file.Name} cannot read standard input; if you mean a file that is called -, write N=./-"
+        );
+    }
 
     /// <summary>
     /// Takes the answers of the command line, and proposes an item for each other question that needs one. An optional question gets no

@@ -48,7 +48,6 @@ internal static class VaultReceiptCommand
             result => result.GetValue(grant) is { } id && !GrantId.TryParse(id.Trim(), out _),
             "--grant needs an id of 22 characters, as custody vault list --json shows it"
         );
-        command.RefuseIf(result => result.GetValue(output) == KeyOutput.StandardOutput, "--out needs the name of a file");
         VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             ParseResult parsed = call.Parsed;
