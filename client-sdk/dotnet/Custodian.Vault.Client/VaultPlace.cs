@@ -123,9 +123,13 @@ public sealed class VaultPlace
                 ? read(document.RootElement)
                 : throw new FormatException("it should be a JSON object");
         }
+        catch (JsonException error) when (error.LineNumber is { } line)
+        {
+            throw new FormatException($"it is not valid JSON: see line {line + 1}{JsonMistake.CauseIn(json)}", error);
+        }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            throw new FormatException($"it should be JSON with distinct names{JsonMistake.CauseIn(json)}", error);
+            throw new FormatException("it should be JSON with distinct names and whole characters", error);
         }
     }
 

@@ -9,6 +9,11 @@ internal static class JsonMistake
     /// <summary>The end of a message about a text that is no JSON, such as "; JSON allows no comments". Empty for other causes.</summary>
     internal static string CauseIn(string text)
     {
+        if (string.IsNullOrWhiteSpace(text))
+        {
+            return "; the file is empty";
+        }
+
         byte[] json = Encoding.UTF8.GetBytes(text);
         long strict = ReadableLength(json, default);
         if (ReadableLength(json, new JsonReaderOptions { AllowTrailingCommas = true }) > strict)

@@ -15,11 +15,12 @@ internal static class TokenText
 
     /// <summary>Finds the token. The client checks that it is one before it is sent.</summary>
     /// <param name="source">Where it comes from, for messages. They never quote the text.</param>
-    /// <exception cref="IOException">The text is JSON and holds no access token.</exception>
+    /// <exception cref="IOException">The text holds no access token, or more than the token.</exception>
     internal static string Read(string text, string source)
     {
         string trimmed = Trim(text);
-        return trimmed is ['{' or '"', ..] ? ReadJson(trimmed, source) : trimmed;
+        string token = trimmed is ['{' or '"', ..] ? ReadJson(trimmed, source) : trimmed;
+        return FindMistake(token) is { } mistake ? throw new IOException($"{source} {mistake}") : token;
     }
 
     /// <summary>Issuer and subject of a token; null if the text is no token. The client checks more before it sends one.</summary>
@@ -43,6 +44,12 @@ internal static class TokenText
 
     /// <summary>Removes what editors add: byte-order marks, blanks and line breaks.</summary>
     internal static string Trim(string text) => text.Replace(ByteOrderMark, "", StringComparison.Ordinal).Trim();
+
+    private static string? FindMistake(string token) =>
+        token.Length == 0 ? "is empty"
+        : token.StartsWith("Bearer ", StringComparison.OrdinalIgnoreCase) ? "begins with \"Bearer\", but should hold only the token"
+        : token.AsSpan().ContainsAny('\r', '\n') ? "has several lines, but a token is one line"
+        : null;
 
     private static string ReadJson(string json, string source)
     {

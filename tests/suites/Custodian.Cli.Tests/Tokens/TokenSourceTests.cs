@@ -77,6 +77,21 @@ public sealed class TokenSourceTests : IDisposable
         Assert.Null(failure.InnerException);
     }
 
+    [Theory]
+    [InlineData(" \r\n", "is empty")]
+    [InlineData("Bearer SECRET.y.J\n", "begins with \"Bearer\", but should hold only the token")]
+    [InlineData("SECRET.\r\ny.J\r\n", "has several lines, but a token is one line")]
+    public async Task FileTokens_NotTheTokenAlone_NamesTheFileAndTheMistake(string content, string expected)
+    {
+        string file = _folder.Write("node-1.eu-west.jwt", content);
+
+        var failure = await Assert.ThrowsAsync<IOException>(() =>
+            new FileTokens(NodeFilePattern.Parse(_folder.Path)).GetAsync(Node, default).AsTask()
+        );
+
+        Assert.Equal($"{file} {expected}", failure.Message);
+    }
+
     [Fact]
     public async Task MapTokens_AnswerOfATokenEndpoint_GivesItsAccessToken()
     {

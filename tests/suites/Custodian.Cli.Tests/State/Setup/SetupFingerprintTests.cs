@@ -138,7 +138,7 @@ public sealed class SetupFingerprintTests : IDisposable
     [InlineData("vault.json", """{ "vault_id": "vault.acme", "adress": "https://127.0.0.1:9" }""", "no field adress")]
     [InlineData("vault.json", """{ "vault_id": "v", "address": "https://127.0.0.1:9", "ca_file": "no.pem" }""", "no.pem is missing")]
     [InlineData("vault.json", """{ "vault_id": "node-1", "address": "https://127.0.0.1:9" }""", "tokens of one of your custodians")]
-    [InlineData("vault.json", "{", "should be JSON")]
+    [InlineData("vault.json", "{", "is not valid JSON")]
     [InlineData("log-keys.json", "", "no keys")]
     [InlineData("vault-keys.json", """{ "vault.acme": ["x"] }""", "vault.acme should have keys")]
     public async Task Read_FileWithAMistake_StopsTheOperatorAndNotThePerson(string name, string text, string why)

@@ -28,6 +28,15 @@ public sealed class VaultPlaceTests
     public void Parse_WrongField_NamesIt(string json, string named) =>
         Assert.Contains(named, Assert.Throws<FormatException>(() => VaultPlace.Parse(json, null)).Message, StringComparison.Ordinal);
 
+    [Theory]
+    [InlineData("\n", "; the file is empty")]
+    [InlineData($"```json\n{Least}\n```", "it is not valid JSON: see line 1")]
+    [InlineData("{\n// ours\n}", "it is not valid JSON: see line 2; JSON allows no comments")]
+    [InlineData("{\n\"vault_id\": \"v\",\n}", "it is not valid JSON: see line 3; JSON allows no comma before } or ]")]
+    [InlineData("""{ "vault_id": "v", "vault_id": "w" }""", "distinct names and whole characters")]
+    public void Parse_NoJson_NamesTheLineAndTheCause(string text, string expected) =>
+        Assert.EndsWith(expected, Assert.Throws<FormatException>(() => VaultPlace.Parse(text, null)).Message, StringComparison.Ordinal);
+
     /// <summary>.NET leaves out the usual port, and writes names in small letters.</summary>
     [Theory]
     [InlineData("https://vault.example:443")]
