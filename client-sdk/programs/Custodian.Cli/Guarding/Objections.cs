@@ -275,7 +275,8 @@ internal static class Objections
 
     internal static readonly Objection SilentSheet = new(
         "silent_sheet", "somebody could claim this sheet unnoticed, because you get no message from {custodians}",
-        "run custody notices add ADDRESS; if these custodians send no mail, have your system run custody status --check every day",
+        "run custody notices add ADDRESS; if these custodians send no mail, log in regularly and run custody status --check, "
+            + "at shorter intervals than the sheet's wait",
         Condition: "if you watch the sheet in that way", IsAsked: true, Outcome: "no sheet was made");
 
     // Sets and deployments.

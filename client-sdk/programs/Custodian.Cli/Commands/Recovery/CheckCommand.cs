@@ -13,7 +13,8 @@ internal static class CheckCommand
         attempt. If a change of the secret was interrupted, this command finishes it, as soon as all custodians answer. If the older version
         may hold another key, it asks you first. If your custodians have changed, it offers to renew the key.
 
-        If you have a vault, it also compares the vault's root with the key that your custodians keep.
+        If you have a vault, it also compares the vault's root with the key that your custodians keep. It warns if the vault's
+        server has lost data that this device has seen.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -42,6 +43,7 @@ internal static class CheckCommand
         call.NoteAndWarn(recovered);
         call.WarnOfKeptRecords(!session.Account.Leftovers.IsEmpty);
         WarnOfBareRoot(call, recovered.PrivateKey);
+        _ = await VaultLossCheck.WarnAsync(call, recovered.PrivateKey, cancellation);
         await SheetPassRepair.AfterAsync(call, sheets, recovered, cancellation);
         await OwnerKeyInVault.KeepAsync(call, recovered.PrivateKey, recovered.Record.Id, recovered.OwnerKey, cancellation);
         using SecretBytes? ownerKey = await LeftoverRemoval.OwnerKeyForAsync(call, recovered, cancellation);

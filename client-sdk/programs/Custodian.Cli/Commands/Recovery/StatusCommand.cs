@@ -17,10 +17,12 @@ internal static class StatusCommand
           a custodian   lacks your key or has left, or so few can be reached that not one more may fail
           their list    has changed, and nobody has confirmed that
           a sheet       is claimed, does not work, is losing custodians, or holds another key
-          your vault    is being reset, or is not known to open with the key that your custodians keep
+          your vault    is being reset, has lost data, or is not known to open with the key that your custodians keep
 
-        Only the vault knows of a reset, so give this command a token for it too. Let your system run this every day:
-        custody status --check --quiet
+        Only the vault knows of a reset, so give this command a token for it too. To notice lost data, it also needs the key's file.
+
+        A job that gets its own tokens with --tokens-command can run this every day. A person's login may end after an hour, so people
+        should get alerts by mail instead: see custody notices.
 
         With --json, the result has renewal_for, exhausted_at, unknown_nodes, vault_answered, vault_reset, and sheets as in custody sheet
         list. For each vault, vault_roots says whether the custodians' key opens it: kept if it does, parted if it once did, apart if it
@@ -73,6 +75,7 @@ internal static class StatusCommand
             SheetWarnings.OfUnreliable(call.Reporter, overview),
             VaultCommandRunner.WarnOfReset(call.Reporter, call.Keyrings?.ResetTime),
             WarnOfVaults(call, account.Record.Id, key),
+            key is not null && call.Keyrings is not null && await VaultLossCheck.WarnAsync(call, key, cancellation),
         ];
         bool hasLeftover = LeftoverReport.Warn(call.Reporter, account.Leftovers);
         Report(call, account, overview);

@@ -12,6 +12,10 @@ internal static class VaultFailures
         "check your items. To change them again, open your vault in the app, or run custody vault change-root --finish FILE with your new "
         + "key's file, and --own-root if you keep it yourself. If this file is from a move that you did not finish, use your former key";
 
+    /// <summary>The ways back from a server that has lost the person's vault.</summary>
+    internal const string AfterLoss =
+        "If the server has lost your vault, ask its operator to restore it, or run custody vault import FILE with your backup";
+
     /// <summary>A thief who began a vault before its owner did can bring it back. The owner's device sees only a vault that is not its own.</summary>
     private const string Foreign =
         "somebody with your login may have put another vault in the place of yours: custody vault reset --help says what to do then";
@@ -186,7 +190,7 @@ internal static class VaultFailures
                 ExitCode.NoRecord,
                 "account_gone",
                 message,
-                "if you deleted it yourself or had it erased, add --restored to begin a new one; else tell the makers of the app"
+                $"if you deleted it yourself or had it erased, add --restored to begin a new one. {AfterLoss}, and add --restored"
             ),
             VaultFailure.WrongRoot => new(
                 ExitCode.Usage,

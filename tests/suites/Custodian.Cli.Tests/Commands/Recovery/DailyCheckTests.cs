@@ -43,6 +43,45 @@ public sealed class DailyCheckTests : DeviceWithSheetsTests
         await AssertSilentAsync();
     }
 
+    [Fact]
+    public async Task Check_ServerHasLostTheVault_FailsUntilTheOwnerAcceptsThat()
+    {
+        await BeginAsync();
+        await Device.DoAsync("", "vault", "put", "--name", "Note", "--text", "kept");
+        await using DeviceWithVault next = await Device.AnotherAsync();
+        await next.DoAsync("", "vault", "setup", next.VaultFile);
+        await next.DoAsync("secret\n", "recover", next.Folder["private.pem"]);
+        await next.DoAsync("", "vault", "delete", "--yes");
+
+        await AssertFailsAsync("the account was deleted");
+        await AssertFailsAsync("the account was deleted", WithSet);
+        AssertSays(ExitCode.Done, "the account was deleted", await Device.ScriptAsync("secret\n", "check"));
+        AssertSays(ExitCode.NoRecord, "custody vault import FILE", await Device.ScriptAsync("", "vault", "list"));
+        var listed = await next.ScriptAsync("", "vault", "list");
+        AssertSays(ExitCode.NoRecord, "has no vault on the server", listed);
+        AssertSays(ExitCode.NoRecord, "ask its operator to restore it, or run custody vault import FILE", listed);
+        Assert.DoesNotContain("warning", await next.DoAsync("secret\n", "check"), StringComparison.Ordinal);
+
+        await Device.DoAsync("", "vault", "put", "--name", "Note", "--text", "again", "--restored");
+        await AssertSilentAsync();
+    }
+
+    [Fact]
+    public async Task Check_AnotherDeviceHasBegunTheLostVaultAgain_Fails()
+    {
+        await BeginAsync();
+        await Device.DoAsync("", "vault", "put", "--name", "Note", "--text", "kept");
+        byte[] root = await File.ReadAllBytesAsync(KeyFile);
+        using (VaultClient former = await VaultClient.OpenAsync(root, Device.Vault.OptionsFor("anna")))
+        {
+            await former.DeleteAccountAsync();
+        }
+
+        (await VaultClient.OpenAsync(root, Device.Vault.OptionsFor("anna"))).Dispose();
+
+        await AssertFailsAsync("run custody vault list");
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

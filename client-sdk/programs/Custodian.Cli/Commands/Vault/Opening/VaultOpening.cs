@@ -35,9 +35,9 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
                 throw new CommandFailedException(
                     ExitCode.NoRecord,
                     "not_found",
-                    $"this login has no vault at {options.Vault}",
-                    "if you have stored something, log in as the same user as then, and see custody vault undo-reset --help; otherwise "
-                        + "custody vault put FILE begins your vault"
+                    $"this login has no vault on the server {options.Vault}",
+                    "if you never had one, custody vault put FILE begins it. If you had one, check that you are logged in as the same user "
+                        + $"as then, and see custody vault undo-reset --help. {VaultFailures.AfterLoss}"
                 );
             }
 
