@@ -14,7 +14,8 @@ internal static class StolenCommand
 
         It then asks for your secret and a new one. It makes a new key, and has your custodians keep it in place of the stolen one. If you
         have a vault, it ends all permissions, and replaces every key in it. It deletes the recovery sheets of the stolen key. It cannot
-        take back what the thief has read.
+        take back what the thief has read. The thief may have read every item, and no history shows that, so change every password and
+        key that is stored in your vault.
 
         The new key goes into new-key.pem and the former one into former-key, beside your key's file or in the present folder. No file is
         replaced. If an app must make your keys, make a new one there, and name it with --key.
@@ -66,7 +67,6 @@ internal static class StolenCommand
         VaultAccess access = new();
         access.AddPlaceTo(command);
         command.RefuseIf(result => key.IsGiven(result) && result.GetResult(newKey) is not null, "use either --key or --new-key");
-        command.RefuseIf(result => result.GetValue(newKey) == KeyOutput.StandardOutput, "--new-key names a file, not standard output");
         KeyCommandRunner.Attach(command, environment, key.Apply, takesSecret: true, Interrupted, async (call, cancellation) =>
         {
             ParseResult parsed = call.Parsed;

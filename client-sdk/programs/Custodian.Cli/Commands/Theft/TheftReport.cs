@@ -12,6 +12,9 @@ internal static class TheftReport
     internal const string CheckAddresses =
         "run custody notices, and remove each mail address that is not yours: the thief may have added one";
 
+    /// <summary>No history can show what the thief has read, because the vault does not log the owner's own reading.</summary>
+    private const string ChangeStored = "change every password and key that is stored in your vault: the thief may have read every item";
+
     private const string SignOut = "change the password of your login, and sign out everywhere, if you have not yet";
 
     /// <summary>Tells the person what to do first, before the command asks any question.</summary>
@@ -108,6 +111,11 @@ internal static class TheftReport
     private static IEnumerable<string> Tasks(TheftFiles files, NewKeyResult done, bool isVaultLeftOut)
     {
         yield return SignOut;
+        if (done.HasVault || isVaultLeftOut)
+        {
+            yield return ChangeStored;
+        }
+
         yield return CheckAddresses;
         yield return done.HasVault
             ? "leave that file where it is; on your other devices, run custody recover FILE, and then custody vault list"

@@ -39,6 +39,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
 
         var ran = await next.PersonAsync(["stolen", "--new-key", next.Folder["new.pem"]], [("secret: ", "secret"), .. NewSecret]);
 
+        AssertSays(ExitCode.Done, "the thief may have read every item", ran);
         AssertSays(ExitCode.Done, "confirm each contact again", ran);
         Assert.DoesNotContain("backup", ran.Output + ran.Messages, StringComparison.Ordinal);
 

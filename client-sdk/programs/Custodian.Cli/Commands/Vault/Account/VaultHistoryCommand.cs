@@ -9,8 +9,11 @@ namespace Custodian.Cli.Commands.Vault.Account;
 internal static class VaultHistoryCommand
 {
     private const string Details = """
-        From the vault's log, which notes each reading before it sends anything. The command checks the vault's signature with the
-        keys that custody setup took, or with those of --keys. Only that shows whether events are missing.
+        From the vault's log, which notes each reading by somebody else before it sends anything. It omits your own reading, so it
+        does not show what a thief has read with your device or your key.
+
+        The command checks the vault's signature with the keys that custody setup took, or with those of --keys. Only that shows whether
+        events are missing.
 
         The last seconds may be missing. With --json, each event has by_sheet, sheet and operator_act: suspended, resumed, shown, destroyed
         or null. The field cut_off says whether older events are left out.
@@ -29,7 +32,7 @@ internal static class VaultHistoryCommand
             HelpName = "N",
             CustomParser = OptionRules.Number(1, int.MaxValue, "--limit must be a number from 1 on"),
         };
-        DocumentedCommand command = new("history", "who read what and when, and everything else that happened", Details) { keys, limit };
+        DocumentedCommand command = new("history", "what others have read and when, and every change", Details) { keys, limit };
         VaultCommandRunner.Attach(command, environment, new VaultAccess { LogKeys = keys }, async (call, cancellation) =>
         {
             VaultHistory history = await ReadAsync(call.Client, call.Parsed.GetValue(limit), cancellation);
