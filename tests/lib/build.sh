@@ -16,7 +16,7 @@ lint_python() {
 
 # The same for shell scripts.
 lint_shell() {
-  local files=("$root/.ci/audit" "$tests"/stages/{branches,custodians-life,fresh-machine,machine,platforms,trimmed-app,upgrade}.sh)
+  local files=("$root/.ci/audit" "$tests"/stages/{branches,custodians-life,fresh-machine,machine,platforms,secrets,trimmed-app,upgrade}.sh)
   files+=("$tests/fuzz.sh" "$root/deploy/manual.sh" "$root/.ci/run" "$tests"/{long,release,lib/{selection,stages}}.sh)
   files+=("$root/deploy/trial-package.sh" "$tests"/lib/{arm64,operators-pages,virtual-machine}.sh)
   /usr/bin/shfmt --diff --indent 2 --case-indent "${files[@]}"

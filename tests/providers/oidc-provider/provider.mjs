@@ -4,6 +4,7 @@
 // CLIENTS, a JSON object { client_id: client_secret } in the environment.
 // People log in at the client "custody" with any name and password, on the provider's own pages. The client "custodian" is all that
 // a bound login needs. With RESOURCE_INDICATORS=off, the provider knows nothing of nodes. SIGNING_KEY may hold its private JWK.
+// With RESOURCE_INDICATORS=names, a token's audience is the server's bare name, and its scope may be vault.
 // The user new-NAME has come from another provider: their claim former_sub is NAME.
 // Behind a proxy, ISSUER is its name. APP is a further redirect address of the client "custodian".
 import { generateKeyPairSync, randomBytes } from 'node:crypto';
@@ -62,6 +63,15 @@ const resourceIndicators = {
 };
 // page: end
 
+const namedAudiences = {
+  enabled: true,
+  getResourceServerInfo: (context, resource) => ({
+    ...resourceIndicators.getResourceServerInfo(context, resource),
+    scope: 'custody vault',
+    audience: resource.slice(NODES.length),
+  }),
+};
+
 const signingKey = () => ({
   ...generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey.export({ format: 'jwk' }),
   use: 'sig',
@@ -86,7 +96,7 @@ server.listen(0, '127.0.0.1', () => {
       deviceFlow: { enabled: true },
       revocation: { enabled: true },
       clientCredentials: { enabled: true },
-      resourceIndicators: process.env.RESOURCE_INDICATORS === 'off' ? { enabled: false } : resourceIndicators,
+      resourceIndicators: { off: { enabled: false }, names: namedAudiences }[process.env.RESOURCE_INDICATORS] ?? resourceIndicators,
     },
   });
   provider.proxy = process.env.ISSUER !== undefined;
