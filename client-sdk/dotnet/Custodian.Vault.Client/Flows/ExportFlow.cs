@@ -58,9 +58,15 @@ internal sealed class ExportFlow(
         await WriteConsentsAsync(folder, cancellation).ConfigureAwait(false);
         if (HasLogin)
         {
-            await TryAsync(_list.Missing, "what others share with you", () => WriteReceivedAsync(folder, cancellation), cancellation)
+            await TryAsync(
+                    session,
+                    _list.Missing,
+                    "what others share with you",
+                    () => WriteReceivedAsync(folder, cancellation),
+                    cancellation
+                )
                 .ConfigureAwait(false);
-            await TryAsync(_list.Missing, "your history", () => WriteHistoryAsync(folder, cancellation), cancellation)
+            await TryAsync(session, _list.Missing, "your history", () => WriteHistoryAsync(folder, cancellation), cancellation)
                 .ConfigureAwait(false);
             using Keyring? keyring = session.FindKeyring();
             _list.Contacts.AddRange(keyring?.Contacts.Select(contact => contact.Name) ?? []);
@@ -87,7 +93,13 @@ internal sealed class ExportFlow(
 
     private static string DirectoryOf(string folder) => string.Join('/', ExportName.OfFolder(folder).Prepend(Attributes));
 
-    private async Task TryAsync(List<(string, VaultException)> failures, string name, Func<Task> write, CancellationToken cancellation)
+    internal static async Task TryAsync(
+        VaultSession session,
+        List<(string, VaultException)> failures,
+        string name,
+        Func<Task> write,
+        CancellationToken cancellation
+    )
     {
         try
         {
@@ -105,7 +117,7 @@ internal sealed class ExportFlow(
     private async Task WriteItemsAsync(IExportTarget folder, IProgress<VaultProgress>? progress, CancellationToken cancellation)
     {
         var folders = new VaultFolders(session);
-        await TryAsync(_list.Missing, Index, () => ReadIndexAsync(folders, cancellation), cancellation).ConfigureAwait(false);
+        await TryAsync(session, _list.Missing, Index, () => ReadIndexAsync(folders, cancellation), cancellation).ConfigureAwait(false);
         _list.Folders.AddRange(folders.ListFolders());
         _list.Folders.ForEach(path => folder.Make(DirectoryOf(path)));
         DeviceState state = session.State;
@@ -116,7 +128,7 @@ internal sealed class ExportFlow(
             VaultItem item = version with { Folder = filed.Folder, Trashed = filed.Trashed };
             string name = filed.Version == item.Version ? filed.Card.Name : item.Card.Name;
             string what = string.Create(CultureInfo.InvariantCulture, $"{name}, version {item.Version}");
-            await TryAsync(_list.Missing, what, () => WriteAsync(folder, item, name, progress, cancellation), cancellation)
+            await TryAsync(session, _list.Missing, what, () => WriteAsync(folder, item, name, progress, cancellation), cancellation)
                 .ConfigureAwait(false);
         }
     }
@@ -166,6 +178,7 @@ internal sealed class ExportFlow(
 
     private Task WriteReceiptAsync(IExportTarget folder, string name, string grant, CancellationToken cancellation) =>
         TryAsync(
+            session,
             _list.WithoutReceipt,
             name,
             async () =>

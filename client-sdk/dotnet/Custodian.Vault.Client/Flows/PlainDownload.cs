@@ -45,18 +45,6 @@ internal sealed class PlainDownload(VaultSession session, StoringFlow storing, s
 
     private bool IsWanted(string folder) => top.Length == 0 || FolderPath.IsWithin(folder, top);
 
-    private async Task TryAsync(string name, Func<Task> write, CancellationToken cancellation)
-    {
-        try
-        {
-            await write().ConfigureAwait(false);
-        }
-        catch (VaultException failure)
-        {
-            _missing.Add((name, failure));
-
-            // Ends the download if nothing else can be read either: the vault cannot be reached, or the login has ended.
-            await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
-        }
-    }
+    private Task TryAsync(string name, Func<Task> write, CancellationToken cancellation) =>
+        ExportFlow.TryAsync(session, _missing, name, write, cancellation);
 }

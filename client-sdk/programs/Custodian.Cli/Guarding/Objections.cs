@@ -200,6 +200,10 @@ internal static class Objections
         "file_changed", "{file} changed while it was read, so the copy may be cut or mixed",
         "wait until the program that writes it has finished, and run the same command again");
 
+    internal static readonly Objection FoldersUnreadable = new(
+        "folders_unreadable", "your folders and trash cannot be read, so a name could lead to another item than you mean",
+        "name the item by its id from custody vault list --json", Condition: "if no two of your items have this name");
+
     internal static readonly Objection NameUnclear = new(
         "name_unclear", "{count} items are called {name}", "add --name with the id of one: {items}",
         Option: null, ExitStatus: ExitCode.NameUnclear);
@@ -260,6 +264,11 @@ internal static class Objections
         "other_backup", "{file} is not an earlier backup of this vault, and may be the only copy of its content ({cause})",
         "keep that file, and name another one; if your vault has lost items, custody vault import FILE first brings them back",
         Option: null);
+
+    internal static readonly Objection FormerKeyBackup = new(
+        "former_key_backup", "a backup under a former key could give your items new versions that a thief has chosen",
+        "look at its items first, with custody vault export FOLDER --from FILE",
+        Condition: "if no thief had both that key and access to the file", IsAsked: true, Outcome: "nothing was imported");
 
     // Recovery sheets.
 

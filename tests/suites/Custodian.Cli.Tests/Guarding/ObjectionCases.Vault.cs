@@ -57,6 +57,24 @@ internal sealed partial class ObjectionCases
 
     public async Task<ObjectionCase> OtherBackup() => new("", "vault", "backup", await device.BeginVaultAsync());
 
+    public async Task<ObjectionCase> FormerKeyBackup()
+    {
+        await device.BeginVaultAsync();
+        string[] backup = ["vault", "backup", device.Folder["backup"]];
+        await device.DoAsync("", s_put);
+        await device.DoAsync("", backup);
+        await device.DoAsync($"secret\n{Good}", "stolen", "--new-key", device.Folder["new.pem"]);
+        return new("", "vault", "import", backup[2], "--root", device.Folder["new.pem"]);
+    }
+
+    public async Task<ObjectionCase> FoldersUnreadable()
+    {
+        await device.BeginVaultAsync();
+        await device.DoAsync("", "vault", "put", "--name", "prod/token", "--text", "secret");
+        device.Vault.Memory.Account(new VaultAccount(device.Vault.Memory.Id, TestTokens.Issuer, "anna")).Folders = "damaged";
+        return new("", "vault", "get", "/token");
+    }
+
     public async Task<ObjectionCase> AbandonedKeyFile()
     {
         VaultOptions vault = device.Vault.OptionsFor("anna");

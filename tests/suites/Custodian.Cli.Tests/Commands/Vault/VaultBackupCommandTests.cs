@@ -1,3 +1,5 @@
+using Custodian.Vault.Protocol;
+
 namespace Custodian.Cli.Tests.Commands.Vault;
 
 /// <summary>The secret and a backup give everything back after the vault's server is lost.</summary>
@@ -73,6 +75,36 @@ public sealed class VaultBackupCommandTests : DeviceWithVaultTests
             "the thief could have forged",
             await Device.ScriptAsync("", "vault", "export", Device.Folder["out"], "--from", Backup, "--root", next)
         );
+    }
+
+    [Fact]
+    public async Task Import_WhenTheFoldersCannotBeRead_BringsThemBack()
+    {
+        await BackUpAsync();
+        await Device.DoAsync("", "vault", "move", "token", "--to", "prod");
+        await Device.DoAsync("", "vault", "backup", Backup);
+        Device.Vault.Memory.Account(new VaultAccount(Device.Vault.Memory.Id, TestTokens.Issuer, "anna")).Folders = "damaged";
+        AssertSays(
+            ExitCode.Conflict,
+            "cannot be read",
+            await Device.ScriptAsync("", "vault", "put", "--name", "/token", "--text", "other")
+        );
+        AssertSays(ExitCode.Failed, "is unchanged", await Device.ScriptAsync("", "vault", "backup", Backup));
+
+        await Device.DoAsync("", "vault", "import", Backup);
+
+        AssertSays(ExitCode.Done, "hunter2", await Device.ScriptAsync("", "vault", "get", "prod/token"));
+    }
+
+    [Fact]
+    public async Task Import_OfAnItemWhosePathIsTaken_NumbersIt_AndDoesNotExitWithZero()
+    {
+        await BackUpAsync();
+        await Device.DoAsync("", "vault", "remove", "token", "--yes");
+        await Device.DoAsync("", "vault", "put", "--name", "token", "--text", "another");
+
+        AssertSays(ExitCode.Partial, "token (2)", await Device.ScriptAsync("", "vault", "import", Backup));
+        AssertSays(ExitCode.Done, "another", await Device.ScriptAsync("", "vault", "get", "token"));
     }
 
     [Fact]

@@ -12,7 +12,8 @@ internal static class VaultImportCommand
         if you have none. It replaces nothing, and leaves out what your vault has already. So if it is interrupted, run it again. Contacts and
         permissions are not imported.
 
-        It skips a file that was added to the export, or whose size has changed, and then exits with 11. With --json, the result has the
+        It skips a file that was added to the export, or whose size has changed. It gives a number to an item whose name is taken. In
+        both cases it exits with 11. With --json, the result has the
         numbers stored and known; skipped, with name and why for each; and numbered, the new names of items whose names were taken. A damaged
         or unsafe export fails with export_refused, a damaged backup with backup_refused, and nothing is stored.
         """;
@@ -70,6 +71,11 @@ internal static class VaultImportCommand
         CancellationToken cancellation
     )
     {
+        if (backup is { IsUnderFormerKey: true } && call.Client.List().Count > 0)
+        {
+            await call.Caller.ObjectAsync([Objections.FormerKeyBackup], cancellation);
+        }
+
         const string Again = "run the same command again: it stores only what is still missing";
         try
         {
@@ -108,7 +114,7 @@ internal static class VaultImportCommand
 
         foreach (string name in done.Numbered.Take(MostWarnings))
         {
-            reporter.Warn(
+            reporter.LeaveUndone(
                 $"a name was taken in its folder, so the imported item is now {Wording.Line(name)}",
                 "custody vault rename gives it another"
             );

@@ -20,6 +20,7 @@ internal sealed class ManyFilesPut(VaultCommandContext call, string? type)
     /// <param name="prefix">The vault's folder with a slash at its end; empty if the person named none.</param>
     internal async Task RunAsync(string[] paths, string prefix, CancellationToken cancellation)
     {
+        call.RequireFolders();
         Array.ForEach(paths, path => Add(path, prefix + Path.GetFileName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)))));
         await CheckAsync(cancellation);
         await ItemStoring.FileAsync(call, _files.Select(file => file.Target), cancellation);
@@ -89,18 +90,6 @@ internal sealed class ManyFilesPut(VaultCommandContext call, string? type)
             .Where(file => file.Size == 0)
             .Select(file => Objections.EmptyInput.About(Wording.Line(file.Path)));
         await call.Caller.ObjectAsync([.. _files.Select(file => file.Target.Objection).OfType<Objection>(), .. empty], cancellation);
-
-        FileIdentity?[] roots =
-        [
-            .. VaultAccess
-                .Inputs(call.Parsed, call.Environment)
-                .Where(input => !input.Use.StartsWith('-'))
-                .Select(root => FileIdentity.Of(root.Path)),
-        ];
-        if (_files.Find(file => FileIdentity.Of(file.Path) is { } identity && roots.Contains(identity)) is { } key)
-        {
-            call.Reporter.Warn($"{Wording.Line(key.Path)} opens your vault, so a copy in the vault cannot replace it if it is lost");
-        }
     }
 
     /// <summary>Stops at the first failure, and returns the files that were stored before it.</summary>

@@ -143,6 +143,7 @@ internal static class VaultPutCommand
             return byId.Name is "" ? byId with { Name = name } : byId;
         }
 
+        call.RequireFolders();
         PutTarget target = new PutTargets(call.List()).Find(prefix + name, isFileName);
         await call.Caller.ObjectAsync(target.Objection is { } objection ? [objection] : [], cancellation);
         return target;

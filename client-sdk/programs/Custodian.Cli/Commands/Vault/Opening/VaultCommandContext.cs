@@ -31,13 +31,23 @@ internal sealed record VaultCommandContext(
     internal VaultItem Find(string name, bool orInTrash = false)
     {
         VaultItem[] found = ItemNames.Match(ListWithTrash(), name);
+        if (!orInTrash && !found.Any(item => item.Id.ToString() == name))
+        {
+            RequireFolders();
+        }
+
         return !orInTrash && found.Length > 0 && found.All(item => item.Trashed is not null)
             ? throw NotFound($"{name} is in the trash", "custody vault trash --undo NAME takes it out")
             : OnlyOne(found, name) ?? throw NothingCalled(name);
     }
 
+    /// <summary>Without the index, every item seems to be live and at the top, so a name could lead to another secret.</summary>
+    /// <exception cref="CommandFailedException">The index cannot be read.</exception>
+    internal void RequireFolders() =>
+        Caller.Object(Folders.State is FoldersState.Damaged or FoldersState.Newer ? [Objections.FoldersUnreadable] : []);
+
     /// <summary>
-    /// The same for a deletion. It prefers no item to its namesakes: a command that is repeated would delete the next one.
+    /// As <see cref="Find"/>, for a deletion. It prefers no item to its namesakes: a command that is repeated would delete the next one.
     /// </summary>
     internal VaultItem FindToDelete(string name) =>
         OnlyOne([.. ListWithTrash().Where(item => ItemNames.Match([item], name).Length > 0)], name) ?? throw NothingCalled(name);

@@ -71,7 +71,9 @@ internal static class VaultCommandRunner
         {
             reporter.Warn(
                 "your folders cannot be read, so everything is shown at the top and under its stored name, also what is in the trash",
-                state == FoldersState.Newer ? "update custody" : "no file is lost; the next move, rename or trash begins the folders again"
+                state == FoldersState.Newer
+                    ? "update custody"
+                    : "no file is lost; custody vault import with a backup brings the folders back, and any other change of them begins them anew"
             );
         }
     }

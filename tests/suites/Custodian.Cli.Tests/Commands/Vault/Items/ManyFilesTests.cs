@@ -68,11 +68,10 @@ public sealed class ManyFilesTests : CustodyVaultTests
         using Socket socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         socket.Bind(new UnixDomainSocketEndPoint(Path.Combine(Certs, "s")));
 
-        (int status, string output, _) = await _anna.SayAsync(["put", Certs, _anna.Folder["root.key"], "--json"]);
+        (int status, string output, _) = await _anna.SayAsync(["put", Certs, Write("note", "a note"), "--json"]);
 
         Assert.Equal(ExitCode.Partial, status);
         Assert.Equal(["link", "loop", "s"], Missing(output));
-        Assert.Contains("root.key opens your vault", output, StringComparison.Ordinal);
         Assert.Equal(2, JsonElement.Parse(output).GetProperty("items").GetArrayLength());
     }
 
