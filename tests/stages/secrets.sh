@@ -31,11 +31,17 @@ run() {
     TMPDIR="$TMPDIR" SSH_AUTH_SOCK="$home/agent" SOPS_DISABLE_VERSION_CHECK=1 setsid --wait bash -euo pipefail -c "$1" </dev/null
 }
 
+# The day that the page's commands get from date.
+set_day() {
+  printf '#!/bin/sh\necho day-%s\n' "$1" >"$home/bin/date"
+  chmod +x "$home/bin/date"
+}
+
 # follow HEADING N: runs a block of the page, with the addresses of this stage.
 follow() {
   echo "$1 $2" >>"$work/followed"
   run "$(block "$page" "$1" "$2" | sed -e "s#https://login.acme.example#$issuer#" -e "s#https://acme.example#$work#" \
-    -e "s#FINGERPRINT#$fingerprint#" -e "s#/mnt/backup#$work/elsewhere#g")"
+    -e "s#FINGERPRINT#$fingerprint#" -e "s#/mnt/backup#$work/elsewhere#g" -e "s#-DATE#-day-1#")"
 }
 
 # fails_with STATUS WORDS COMMAND...
@@ -131,20 +137,22 @@ follow ssh-add 1
 cp "$home"/{data/ledger,app.yaml,app.sops.yaml,deploy.pub} "$work/expected"
 use_secrets
 
-step "it backs up and checks, on two days"
+step "it backs up and checks, twice on one day"
+set_day 1
+backup="$work/elsewhere/secrets-day-1.backup"
 for _ in 1 2; do
   said=$(follow "$daily" 1 2>&1) || fail "the daily job failed: $said"
   [ -z "$said" ] || fail "the daily job is not silent: $said"
 done
-! grep -aE 'AGE-SECRET-KEY|OPENSSH PRIVATE KEY|restic|deploy' "$work/elsewhere/secrets.backup" || fail "the backup shows a name or a key"
-cp "$work/elsewhere/secrets.backup" "$work/expected"
+! grep -aE 'AGE-SECRET-KEY|OPENSSH PRIVATE KEY|restic|deploy' "$backup" || fail "the backup shows a name or a key"
+cp "$backup" "$work/expected/backup"
 
 step "the vault loses its data: the job notices, and keeps its backup"
 destroy_vault
 start_vault --override "listen=${address#https://}"
 fails_with 7 "custody vault import" follow "$daily" 1
 fails_with 10 "custody vault list" run "custody-job status --check --quiet"
-cmp "$work/expected/secrets.backup" "$work/elsewhere/secrets.backup"
+cmp "$work/expected/backup" "$backup"
 
 step "the vault's server and the laptop are destroyed"
 destroy_vault
@@ -163,6 +171,7 @@ run "SOPS_AGE_KEY_FILE='$(echo "$home"/secrets/attributes/prod/age*)' sops decry
 run "ssh-add secrets/attributes/prod/deploy*"
 signs
 rm -r "$home/secrets"
+run "XDG_STATE_HOME=\$HOME/nothing custody vault export secrets --from '$backup' --root job/private.pem && rm -r secrets"
 
 step "it fills a new vault from the backup"
 start_vault
@@ -170,6 +179,9 @@ follow "$account" 1
 fails_with 7 "has no vault on the server" run "custody-job vault list"
 follow "$recovery" 3
 use_secrets
+set_day 1
+fails_with 8 "backup of another vault" follow "$daily" 1
+set_day 2
 follow "$daily" 1
 
 step "after a break-in, it replaces its key and makes a new backup"
