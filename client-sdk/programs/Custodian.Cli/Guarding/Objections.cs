@@ -262,7 +262,7 @@ internal static class Objections
 
     internal static readonly Objection OtherBackup = new(
         "other_backup", "{file} is not an earlier backup of this vault, and may be the only copy of its content ({cause})",
-        "keep that file, and name another one; if your vault has lost items, custody vault import FILE first brings them back",
+        "name another file, or rename this one; keep it until you are sure that your vault has all its items",
         Option: null);
 
     internal static readonly Objection FormerKeyBackup = new(

@@ -24,7 +24,9 @@ internal static class VaultChangeRootCommand
         It does the same without --stolen if it finishes a move that the app began. If a service keeps your key, only the app can change it.
         """;
 
-    private const string Confirm = "the thief may have changed your contacts: before you share, add each one's invitation again\n";
+    private const string Confirm =
+        "the thief may have changed your contacts: before you share, add each one's invitation again\n"
+        + "the thief may have read every item: change every password and key that is stored in your vault\n";
 
     internal static Command Build(CommandEnvironment environment)
     {
