@@ -20,7 +20,7 @@ internal static class BackupBenchmark
         var row = new Comparison($"vault: back up {what}", "ms", "an encrypted file, synced to the disk", "an export", Goal);
         await using Realm realm = await Realm.StartAsync(1);
         await using WitnessedVault vault = await WitnessedVault.CreateAsync(realm, nodesKeys: null);
-        await vault.StartAsync();
+        await vault.StartAsync(settings: Unlimited.Settings);
         VaultClient device = await vault.OpenAsync(new MemoryVaultStore());
         (string folder, string file) = (realm.NewFile("export"), realm.NewFile("backup"));
         await WriteExportAsync(folder, count, size);

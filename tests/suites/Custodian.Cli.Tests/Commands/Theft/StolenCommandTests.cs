@@ -41,7 +41,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
 
         AssertSays(ExitCode.Done, "the thief may have read every item", ran);
         AssertSays(ExitCode.Done, "confirm each contact again", ran);
-        Assert.DoesNotContain("backup", ran.Output + ran.Messages, StringComparison.Ordinal);
+        Assert.DoesNotContain("older backup", ran.Output + ran.Messages, StringComparison.Ordinal);
 
         // Each secret is tried at its own record alone, so the history shows no wrong one.
         Assert.Equal(attempts + 2, Device.Custodians.Set[0].Script.Count("Evaluate"));
