@@ -2,7 +2,6 @@ using System.Buffers.Text;
 using System.IO.Compression;
 using System.Text.Json.Nodes;
 using Custodian.Client.Testing;
-using Custodian.Client.Tests.Cli;
 using Custodian.Vault.Backups;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Tests.Client;
