@@ -77,7 +77,7 @@ tagged web web-lines 5 "the app when answers are lost, files hang, or a portal a
 tagged web web-rest 8 "the other stories in Chromium, and the SDK"
 
 seeded quickstarts 1 "deploy/quickstart.sh and deploy/vault.sh, also with replicas and on TPMs" quickstarts
-fixed secrets 1 "the page on a company's secrets, with restic, sops and ssh-add, through the loss of the vault and the laptop" secrets
+fixed secrets 2 "the page on a company's secrets, with restic, sops and ssh-add, through the loss of the vault and the laptop" secrets
 fixed networks 7 "dead addresses, slow lines and name servers, and proxies, in network namespaces; needs root" networks
 fixed fresh-trials 7 "the quick start and the demo, in a Debian that has only .NET and Node.js; needs root" fresh_machine
 fixed fresh-tests 12 "tests/run.sh in such a Debian; needs root" fresh_machine
