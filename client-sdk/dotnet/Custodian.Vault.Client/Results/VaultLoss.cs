@@ -17,10 +17,15 @@ public sealed record VaultLoss(IReadOnlyList<VaultItem> Items, IReadOnlyList<Los
     internal static VaultLoss? Find(DeviceState before, DeviceState now, byte[][] keys)
     {
         HashSet<ObjectHash> contents = [.. now.Index.Versions.Values.Select(item => item.Content)];
+
+        // An import stores a version again under a new id, with the same card.
+        HashSet<AttributeId> former = [.. before.Cards.Keys.Select(key => key.Attribute)];
+        HashSet<Card> imported = [.. now.Cards.Where(card => !former.Contains(card.Key.Attribute)).Select(card => card.Value)];
         VaultItem[] items =
         [
             .. before
                 .Index.Versions.Values.Where(item => !contents.Contains(item.Content))
+                .Where(item => !imported.Contains(before.Cards[(item.Attribute, item.Version)]))
                 .Select(item => before.Find(item.Attribute, item.Version))
                 .OrderBy(item => item.Card.Name, StringComparer.CurrentCulture)
                 .ThenBy(item => item.Version),

@@ -213,7 +213,7 @@ internal static class Objections
         "use that spelling to store a new version, or choose a name that differs in more than letter case and spaces", Option: null);
 
     internal static readonly Objection NameInFolder = new(
-        "near_match", "{name} names no folder, but your vault has {paths}",
+        "near_match", "there is no {name} at the top of your vault, but there is {paths}",
         "add --name with the whole path to store a new version, or --folder / for a new item at the top",
         Condition: "if you mean a new item at the top");
 

@@ -124,7 +124,8 @@ internal static class TheftReport
         {
             yield return "confirm each contact again, because the thief may have changed them: custody vault contact shows how";
             yield return "send your contacts your new invitation, and share again what they should still read";
-            yield return "make a new backup with custody vault backup FILE, because the thief's key opens the former ones";
+            yield return "run custody vault backup with a new file; keep your former backups for anything that the thief has deleted, but "
+                + "remember that the stolen key opens them";
         }
         else if (isVaultLeftOut)
         {

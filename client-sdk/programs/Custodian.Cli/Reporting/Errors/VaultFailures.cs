@@ -170,7 +170,8 @@ internal static class VaultFailures
                 ExitCode.TooFewNodes,
                 "vault_unavailable",
                 message,
-                "check your connection, and try again in a few minutes; nothing in your vault is lost"
+                "check your connection, and try again in a few minutes; if you have a backup, custody vault export FOLDER --from FILE opens it "
+ + "without the server"
             ),
             VaultFailure.Untrustworthy when error.InnerException is VaultFormatException { Fault.Field: "keys.signing" } => new(
                 ExitCode.Failed,

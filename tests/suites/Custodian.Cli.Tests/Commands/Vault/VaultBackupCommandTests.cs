@@ -100,11 +100,38 @@ public sealed class VaultBackupCommandTests : DeviceWithVaultTests
     public async Task Import_OfAnItemWhosePathIsTaken_NumbersIt_AndDoesNotExitWithZero()
     {
         await BackUpAsync();
+        await Device.DoAsync("", "vault", "move", "token", "--to", "prod");
+        await Device.DoAsync("", "vault", "backup", Backup);
         await Device.DoAsync("", "vault", "remove", "token", "--yes");
-        await Device.DoAsync("", "vault", "put", "--name", "token", "--text", "another");
+        await Device.DoAsync("", "vault", "put", "--name", "prod/token", "--text", "another");
 
-        AssertSays(ExitCode.Partial, "token (2)", await Device.ScriptAsync("", "vault", "import", Backup));
+        AssertSays(ExitCode.Partial, "prod/token (2)", await Device.ScriptAsync("", "vault", "import", Backup));
         AssertSays(ExitCode.Done, "another", await Device.ScriptAsync("", "vault", "get", "token"));
+    }
+
+    [Fact]
+    public async Task AnotherDevice_AfterTheVaultWasFilledAgain_IsToldOnlyWhatTheBackupLacks()
+    {
+        string key = await BackUpAsync();
+        await Device.DoAsync("", "vault", "put", "--name", "later", "--text", "not in the backup");
+        await using DeviceWithVault laptop = await Device.AnotherAsync();
+        await laptop.DoAsync("", "vault", "setup", laptop.VaultFile, "--root", key);
+        await laptop.DoAsync("", "vault", "delete", "--yes");
+        await laptop.DoAsync("", "vault", "import", Backup);
+
+        string messages = await Device.DoAsync("", "vault", "list", "--restored");
+
+        Assert.Contains("no longer has later", messages, StringComparison.Ordinal);
+        Assert.DoesNotContain("token", messages, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task ExportFrom_WhenTheCustodiansGiveNoKey_PointsToTheKeyFile()
+    {
+        await BackUpAsync();
+        await using DeviceWithVault laptop = await Device.AnotherAsync();
+
+        AssertSays(ExitCode.WrongSecret, "--root FILE", await laptop.ScriptAsync("wrong\n", "vault", "export", laptop.Folder["out"], "--from", Backup));
     }
 
     [Fact]

@@ -24,7 +24,7 @@ internal static class BackupInput
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw Unreadable(path, error);
+            throw CommandFailedException.Unreadable(Wording.Line(path), error);
         }
     }
 
@@ -39,7 +39,7 @@ internal static class BackupInput
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw Unreadable(path, error);
+            throw CommandFailedException.Unreadable(Wording.Line(path), error);
         }
 
         reporter.Step($"this backup is from {Wording.Time(backup.Time)}");
@@ -53,7 +53,4 @@ internal static class BackupInput
 
         return backup;
     }
-
-    internal static CommandFailedException Unreadable(string path, Exception error) =>
-        CommandFailedException.Usage($"cannot read {Wording.Line(path)}: {Wording.OfFile(error)}");
 }

@@ -101,10 +101,29 @@ internal static class VaultExportCommand
             );
         }
 
-        using VaultRoot root = await access.RootAsync(caller, cancellation);
+        using VaultRoot root = await RootAsync(caller, access, cancellation);
         using EncryptedBackup backup = await BackupInput.OpenAsync(caller.Reporter, file, root, cancellation);
         await WriteAsync(path, () => backup.ExportAsync(path, cancellation));
         return backup.Time.UtcDateTime;
+    }
+
+    /// <summary>After a disaster, the setup, the login or the custodians may be gone too.</summary>
+    private static async Task<VaultRoot> RootAsync(Caller caller, VaultAccess access, CancellationToken cancellation)
+    {
+        const string WithFile = "if you have your key as a file, --root FILE needs no setup and no server";
+        try
+        {
+            return await access.RootAsync(caller, cancellation);
+        }
+        catch (Exception error) when (caller.Parsed.GetResult(VaultAccess.RootName) is null)
+        {
+            CommandFailedException failure = Failures.Of(error);
+            throw new CommandFailedException(failure.ExitCode, failure.Code, failure.Message, failure.Hint is { } hint ? $"{hint}; {WithFile}" : WithFile)
+            {
+                Nodes = failure.Nodes,
+                Details = failure.Details,
+            };
+        }
     }
 
     private static async Task WriteAsync(string path, Func<Task> export)

@@ -14,7 +14,7 @@ internal static class VaultImportCommand
 
         It skips a file that was added to the export, or whose size has changed. It gives a number to an item whose name is taken. In
         both cases it exits with 11. With --json, the result has the
-        numbers stored and known; skipped, with name and why for each; and numbered, the new names of items whose names were taken. A damaged
+        numbers stored and known; skipped, with name and why for each; and numbered, the new paths of items whose names were taken. A damaged
         or unsafe export fails with export_refused, a damaged backup with backup_refused, and nothing is stored.
         """;
 
@@ -40,22 +40,27 @@ internal static class VaultImportCommand
                 caller,
                 access,
                 root,
-                async (call, stop) => Report(reporter, await ImportAsync(call, path, backup, stop)),
+                (call, stop) => RunAsync(call, path, backup, stop),
                 cancellation
             );
         });
         return command;
     }
 
-    private static void Report(Reporter reporter, VaultImport done)
+    private static async Task RunAsync(VaultCommandContext call, string path, EncryptedBackup? backup, CancellationToken cancellation)
     {
-        Warn(reporter, done);
-        reporter.Result(
+        IReadOnlyList<VaultItem> before = call.List();
+        VaultImport done = await ImportAsync(call, path, backup, cancellation);
+        await call.Folders.RefreshAsync(cancellation);
+        HashSet<string> names = [.. done.Numbered];
+        string[] numbered = [.. call.List().Except(before).Where(item => names.Contains(item.Card.Name)).Select(ItemNames.PathOf)];
+        Warn(call.Reporter, done, numbered);
+        call.Reporter.Result(
             new JsonObject
             {
                 ["stored"] = done.Stored,
                 ["known"] = done.Known,
-                ["numbered"] = new JsonArray([.. done.Numbered.Select(name => JsonValue.Create(name))]),
+                ["numbered"] = new JsonArray([.. numbered.Select(name => JsonValue.Create(name))]),
                 ["skipped"] = VaultReport.List(done.Skipped, left =>
                     new() { ["name"] = left.Name, ["why"] = NodeReport.Name(left.Reason) }
                 ),
@@ -86,7 +91,7 @@ internal static class VaultImportCommand
         }
         catch (Exception error) when (error is (IOException or UnauthorizedAccessException) and not TemporaryFileException)
         {
-            throw BackupInput.Unreadable(path, error);
+            throw CommandFailedException.Unreadable(Wording.Line(path), error);
         }
         catch (Exception broken)
             when (broken
@@ -100,7 +105,7 @@ internal static class VaultImportCommand
         }
     }
 
-    private static void Warn(Reporter reporter, VaultImport done)
+    private static void Warn(Reporter reporter, VaultImport done, string[] numbered)
     {
         foreach (SkippedImport left in done.Skipped.Take(MostWarnings))
         {
@@ -112,11 +117,11 @@ internal static class VaultImportCommand
             reporter.Warn($"{done.Skipped.Count - MostWarnings} more were not imported", "with --json, the same command names all");
         }
 
-        foreach (string name in done.Numbered.Take(MostWarnings))
+        foreach (string name in numbered.Take(MostWarnings))
         {
             reporter.LeaveUndone(
                 $"a name was taken in its folder, so the imported item is now {Wording.Line(name)}",
-                "custody vault rename gives it another"
+                "check which of the two you need; custody vault rename changes a name"
             );
         }
 
