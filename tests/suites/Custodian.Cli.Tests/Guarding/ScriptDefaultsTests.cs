@@ -288,7 +288,7 @@ public sealed class ScriptDefaultsTests : DeviceWithVaultTests
         await Device.DoAsync("", "vault", "remove", "Born", "--yes");
         await Device.DoAsync("", "vault", "put", "--name", "born", "--text", "in York");
 
-        AssertSays(ExitCode.Done, "is now Born (2)", await Device.ScriptAsync("", "vault", "import", Device.Folder["export"]));
+        AssertSays(ExitCode.Partial, "is now Born (2)", await Device.ScriptAsync("", "vault", "import", Device.Folder["export"]));
 
         AssertSays(ExitCode.Done, "in York", await Device.ScriptAsync("", "vault", "get", "born"));
         AssertSays(ExitCode.Done, "1990-04-17", await Device.ScriptAsync("", "vault", "get", "Born (2)"));

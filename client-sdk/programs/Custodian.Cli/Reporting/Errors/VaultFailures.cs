@@ -171,7 +171,7 @@ internal static class VaultFailures
                 "vault_unavailable",
                 message,
                 "check your connection, and try again in a few minutes; if you have a backup, custody vault export FOLDER --from FILE opens it "
- + "without the server"
+                    + "without the server"
             ),
             VaultFailure.Untrustworthy when error.InnerException is VaultFormatException { Fault.Field: "keys.signing" } => new(
                 ExitCode.Failed,

@@ -131,7 +131,11 @@ public sealed class VaultBackupCommandTests : DeviceWithVaultTests
         await BackUpAsync();
         await using DeviceWithVault laptop = await Device.AnotherAsync();
 
-        AssertSays(ExitCode.WrongSecret, "--root FILE", await laptop.ScriptAsync("wrong\n", "vault", "export", laptop.Folder["out"], "--from", Backup));
+        AssertSays(
+            ExitCode.WrongSecret,
+            "--root FILE",
+            await laptop.ScriptAsync("wrong\n", "vault", "export", laptop.Folder["out"], "--from", Backup)
+        );
     }
 
     [Fact]

@@ -118,7 +118,12 @@ internal static class VaultExportCommand
         catch (Exception error) when (caller.Parsed.GetResult(VaultAccess.RootName) is null)
         {
             CommandFailedException failure = Failures.Of(error);
-            throw new CommandFailedException(failure.ExitCode, failure.Code, failure.Message, failure.Hint is { } hint ? $"{hint}; {WithFile}" : WithFile)
+            throw new CommandFailedException(
+                failure.ExitCode,
+                failure.Code,
+                failure.Message,
+                failure.Hint is { } hint ? $"{hint}; {WithFile}" : WithFile
+            )
             {
                 Nodes = failure.Nodes,
                 Details = failure.Details,

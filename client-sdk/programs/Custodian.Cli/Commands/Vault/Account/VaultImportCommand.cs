@@ -36,13 +36,7 @@ internal static class VaultImportCommand
             // A backup is opened first, so that no vault is begun under a key that does not open it.
             using VaultRoot? root = BackupInput.IsBackup(path) ? await access.RootAsync(caller, cancellation) : null;
             using EncryptedBackup? backup = root is null ? null : await BackupInput.OpenAsync(reporter, path, root, cancellation);
-            await VaultCommandRunner.RunAsync(
-                caller,
-                access,
-                root,
-                (call, stop) => RunAsync(call, path, backup, stop),
-                cancellation
-            );
+            await VaultCommandRunner.RunAsync(caller, access, root, (call, stop) => RunAsync(call, path, backup, stop), cancellation);
         });
         return command;
     }

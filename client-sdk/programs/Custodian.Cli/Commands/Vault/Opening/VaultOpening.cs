@@ -36,7 +36,7 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
                     ExitCode.NoRecord,
                     "not_found",
                     $"this login has no vault on the server {options.Vault}",
-                    "if you never had one, custody vault put FILE begins it. If you had one, check that you are logged in as the same user "
+                    "if you never had one, custody vault put FILE begins it. If you had one, log in as the same user "
                         + $"as then, and see custody vault undo-reset --help. {VaultFailures.AfterLoss}"
                 );
             }
