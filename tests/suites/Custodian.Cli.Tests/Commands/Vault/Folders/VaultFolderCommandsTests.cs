@@ -68,7 +68,7 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
     {
         await PutAsync("Scan", "a", "A");
         await PutAsync("Scan", "b", "B");
-        await AssertFailsAsync(8, "your vault has A/Scan and B/Scan", "put", "--name", "Scan", "--text", "c", "--json");
+        await AssertFailsAsync(8, "there is A/Scan and B/Scan", "put", "--name", "Scan", "--text", "c", "--json");
 
         await _anna.DoAsync("move", "A/Scan", "--to", "/");
         await AssertFailsAsync(12, "2 items are called Scan", "remove", "Scan", "--yes");
