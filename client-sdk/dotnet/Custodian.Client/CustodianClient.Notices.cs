@@ -39,16 +39,15 @@ public sealed partial class CustodianClient
 
     /// <summary>Asks all nodes at once, so that one that hangs delays no other.</summary>
     internal Task<ServerNotices[]> AskNoticesAsync(Func<NoticeServer, Task<ServerNotices>> flow, CancellationToken cancellation) =>
-        CallAsync<ServerNotices[]>(progress: null, async told =>
+        CallAsync<ServerNotices[]>(progress: null, async operation =>
         {
-            Operation operation = new(_core, told);
             return [.. (await Task.WhenAll(Custodians.Nodes.Select(AskAsync)).ConfigureAwait(false)).OfType<ServerNotices>()];
 
             async Task<ServerNotices?> AskAsync(CustodianNode node)
             {
                 Task<Reply<Wire.NoticeState>> shown = operation.GetNoticesAsync(node.Id, cancellation);
                 NoticeServer server = new(
-                    new ServerNotices(node.Id.Value, _core.Options.IsOfService ? ServerRole.Service : ServerRole.Custodian),
+                    new ServerNotices(node.Id.Value, _core.IsOfService ? ServerRole.Service : ServerRole.Custodian),
                     () => shown,
                     (addresses, language) => operation.SetAddressesAsync(node.Id, addresses, language, cancellation),
                     () => operation.SendTestMailAsync(node.Id, cancellation)

@@ -1,11 +1,12 @@
-using System.Diagnostics.CodeAnalysis;
-using System.Runtime.CompilerServices;
+using Custodian.Client.Accounts;
 using Custodian.Client.Enrolment;
+using Custodian.Client.Operations;
+using Custodian.Client.Recovery;
 using Custodian.Client.Secrets;
 
 namespace Custodian.Client;
 
-/// <content>The methods that make, change or delete a record at the nodes.</content>
+/// <content>The methods that make or change a record at the nodes.</content>
 public sealed partial class CustodianClient
 {
     /// <summary>Keeps a private key for a user who has none kept by this set.</summary>
@@ -40,24 +41,14 @@ public sealed partial class CustodianClient
     {
         KeyMaterial material = KeyMaterial.CopyNew(key, options);
         SecretBytes utf8 = NormaliseNewOr(material, secret);
-        return CallAsync(progress, told => _flows.EnrolAsync(material, utf8, account: null, told, cancellation));
-    }
+        return CallAsync(progress, EnrolAsync, material, utf8);
 
-    /// <summary>Enrols a key, unless <paramref name="check"/> throws for the user's records. Both share one round of Describes.</summary>
-    internal Task<EnrollResult> CheckAndEnrollAsync(
-        Func<AccountDescription, Task> check,
-        SecretBytes key,
-        ReadOnlyMemory<char> secret,
-        IProgress<CustodyProgress>? progress,
-        CancellationToken cancellation
-    ) => CallAsync(progress, async told =>
+        async Task<EnrollResult> EnrolAsync(Operation operation)
         {
-            ClientFlows.CheckedAccount account = await _flows.CheckAccountAsync(check, told, cancellation).ConfigureAwait(false);
-            KeyMaterial material = KeyMaterial.CopyNew(key.Span, options: null);
-            return await _flows
-                .EnrolAsync(material, NormaliseNewOr(material, secret.Span), account, told, cancellation)
-                .ConfigureAwait(false);
-        });
+            AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
+            return await FirstEnrolment.RunAsync(operation, view, material, utf8, cancellation).ConfigureAwait(false);
+        }
+    }
 
     /// <summary>
     /// Replaces the user's record. Needs the owner key of the present record, and not the secret. Use it if the user forgot the secret, if
@@ -94,7 +85,13 @@ public sealed partial class CustodianClient
         KeyMaterial material = KeyMaterial.CopyNew(key, options);
         SecretBytes utf8 = NormaliseNewOr(material, secret);
         SecretBytes owner = CopyOr(() => new SecretBytes(ownerKey.Span), material, utf8);
-        return CallAsync(progress, told => _flows.ReplaceAsync(owner, material, utf8, told, cancellation));
+        return CallAsync(
+            progress,
+            operation => new OwnerKeyFlow(operation, owner).ReplaceAsync(material, utf8, cancellation),
+            owner,
+            material,
+            utf8
+        );
     }
 
     /// <summary>
@@ -146,19 +143,24 @@ public sealed partial class CustodianClient
             : KeyMaterial.Copy(key, (options ?? new EnrollOptions()).CompletedFrom(chosen.Label, chosen.ContentType));
         material.GivenUp = recovered.Opened;
         SecretBytes utf8 = NormaliseNewOr(material, secret, mayBeKept: true);
-        bool mayBeWeak = _core.Options.AllowWeakSecret || material.Options.IsRenewal;
+        bool mayBeWeak = _core.Options.AllowWeakSecret || material.Options.Renewal is not null;
         UnsupportedSecretException? weakness = mayBeWeak ? null : NewSecret.Weakness(NewSecret.WithoutMark(secret), utf8);
-        OwnerKeyRing owners = CopyOr(recovered.Owners, material, utf8);
-        return CallAsync(progress, told => _flows.ReplaceAsync(recovered, owners, material, utf8, weakness, told, cancellation));
+        return CallAsync(
+            progress,
+            operation => ChangeFlow.RunAsync(operation, recovered, material, utf8, weakness, cancellation),
+            material,
+            utf8
+        );
     }
 
     /// <summary>
-    /// Recovers the key with the old secret, and stores it in a new record under the new secret. Label and content type stay. The limit of
-    /// attempts and the Argon2id cost come from the client's options. With default options, stricter values of the old record are kept.
-    /// Weaker values never are, because somebody who knew the old secret may have chosen them.
+    /// Recovers the key with the old secret, and stores it in a new record under the new secret. The limit of attempts and the Argon2id cost
+    /// come from the client's options. With default options, stricter values of the old record are kept. Weaker values never are, because
+    /// somebody who knew the old secret may have chosen them.
     /// </summary>
     /// <param name="oldSecret">The secret now. Copied before this returns.</param>
     /// <param name="newSecret">The secret from now on. Copied before this returns.</param>
+    /// <param name="options">The record's settings to change, such as the key's label. Null keeps the label and the content type.</param>
     /// <param name="progress">See <see cref="EnrollAsync"/>.</param>
     /// <param name="cancellation">See <see cref="EnrollAsync"/>.</param>
     /// <returns>The new record, for the caller to dispose.</returns>
@@ -169,43 +171,34 @@ public sealed partial class CustodianClient
     /// </exception>
     /// <exception cref="OwnerKeyRejectedException">Another device has replaced the record meanwhile.</exception>
     /// <exception cref="SeveralKeysException">Another record may hold another key: see <see cref="RecoverResult.Leftovers"/>.</exception>
-    public Task<EnrollResult> ChangeSecretAsync(
-        ReadOnlySpan<char> oldSecret,
-        ReadOnlySpan<char> newSecret,
-        IProgress<CustodyProgress>? progress = null,
-        CancellationToken cancellation = default
-    ) => ChangeSecretAsync(oldSecret, newSecret, new EnrollOptions(), progress, cancellation);
-
-    /// <summary>Changes the secret, and the settings of the record that the options give, such as the key's label.</summary>
-    /// <param name="oldSecret">The secret now. Copied before this returns.</param>
-    /// <param name="newSecret">The secret from now on. Copied before this returns.</param>
-    /// <param name="options">The settings to change, such as the key's label. The overload without options says what becomes of the
-    /// others.</param>
-    /// <param name="progress">See <see cref="EnrollAsync"/>.</param>
-    /// <param name="cancellation">See <see cref="EnrollAsync"/>.</param>
-    /// <returns>The new record, for the caller to dispose.</returns>
-    /// <inheritdoc
-    ///   cref="ChangeSecretAsync(ReadOnlySpan{char}, ReadOnlySpan{char}, IProgress{CustodyProgress}, CancellationToken)"
-    ///   path="/exception"/>
     /// <exception cref="ArgumentException">
     /// The label or content type is not valid Unicode, or a number is out of range; thrown at once.
     /// </exception>
     /// <exception cref="KeyTooLargeException">The key is too large with its new label; the record stays as it was.</exception>
-    [OverloadResolutionPriority(-1)] // A third argument that is null means the progress, as it did before there was this method.
-    [SuppressMessage("ApiDesign", "RS0026:Do not add multiple overloads with optional parameters", Justification = "the priority decides")]
     public Task<EnrollResult> ChangeSecretAsync(
         ReadOnlySpan<char> oldSecret,
         ReadOnlySpan<char> newSecret,
-        EnrollOptions options,
+        EnrollOptions? options = null,
         IProgress<CustodyProgress>? progress = null,
         CancellationToken cancellation = default
     )
     {
-        ArgumentNullException.ThrowIfNull(options);
         KeyMaterial.Copy([0], options).Dispose(); // Checks the options at once, with a key of one byte.
         SecretBytes old = Normalise(oldSecret);
         SecretBytes utf8 = NormaliseNewOr(old, newSecret, mayBeKept: newSecret.SequenceEqual(oldSecret));
-        return CallAsync(progress, told => _flows.ChangeSecretAsync(old, utf8, options, told, cancellation));
+        return CallAsync(progress, ChangeAsync, old, utf8);
+
+        async Task<EnrollResult> ChangeAsync(Operation operation)
+        {
+            using RecoverResult recovered = await RecoverAsync(operation, old, awaitsSettlement: true, cancellation).ConfigureAwait(false);
+            using KeyMaterial key = KeyMaterial.Of(recovered, options ?? new());
+            EnrollResult changed = await ChangeFlow
+                .RunAsync(operation, recovered, key, utf8, weakness: null, cancellation)
+                .ConfigureAwait(false);
+            SettlementReport settlement = await recovered.Settlement.ConfigureAwait(false);
+            changed.ForeignAttempts = ForeignAttemptCount.Sum([settlement.ForeignAttempts, changed.ForeignAttempts]);
+            return changed;
+        }
     }
 
     /// <summary>
@@ -236,107 +229,37 @@ public sealed partial class CustodianClient
         ReadOnlySpan<char> secret,
         IProgress<CustodyProgress>? progress = null,
         CancellationToken cancellation = default
-    )
-    {
-        ArgumentNullException.ThrowIfNull(recovered);
-        SecretBytes utf8 = Normalise(secret);
-        KeyMaterial material = CopyOr(
-            () => KeyMaterial.Copy(recovered.PrivateKey.Span, new EnrollOptions().CompletedFrom(recovered.Label, recovered.ContentType)),
-            utf8
-        );
-        OwnerKeyRing owners = CopyOr(recovered.Owners, material, utf8);
-        return CallAsync(progress, told => _flows.RenewAsync(recovered, owners, material, utf8, told, cancellation));
-    }
+    ) => RenewForAsync(RenewalCause.Request, recovered, secret, progress, cancellation);
 
-    /// <summary>
-    /// Destroys records that a change has left beside the present record, with any key in them. Needs no secret, makes no new record, and
-    /// the owner key stays valid. Nothing is destroyed unless enough nodes have the present record in effect: see
-    /// <see cref="LeftoverRecord.CanBeRetired"/>. After a change of the key, recover the new key once before you give up the former one.
-    /// </summary>
-    /// <param name="ownerKey">The owner key of the record that stays, 32 bytes. Copied before this returns.</param>
-    /// <param name="records">The records to destroy. Records that no longer exist are skipped.</param>
-    /// <param name="progress">Told about each node; may be called from any thread.</param>
-    /// <param name="cancellation">Cancels; what was destroyed stays destroyed.</param>
-    /// <exception cref="OwnerKeyRejectedException">The key is not that of a record that the nodes hold.</exception>
-    /// <exception cref="RecordNotFoundException">The user has no record.</exception>
-    /// <exception cref="TooFewNodesException">Too few nodes answered to tell which records the user has.</exception>
-    /// <exception cref="TokenRejectedException">Too few nodes accepted the access tokens.</exception>
-    public Task<RetireResult> RetireAsync(
-        SecretBytes ownerKey,
-        IEnumerable<RecordId> records,
-        IProgress<CustodyProgress>? progress = null,
-        CancellationToken cancellation = default
-    )
-    {
-        ArgumentNullException.ThrowIfNull(ownerKey);
-        ArgumentNullException.ThrowIfNull(records);
-        ImmutableArray<RecordId> givenUp = [.. records];
-        SecretBytes owner = new(ownerKey.Span);
-        return CallAsync(progress, told => _flows.RetireAsync(owner, givenUp, told, cancellation));
-    }
-
-    /// <summary>
-    /// Deletes the user's record everywhere, and every other record of the user with it. As soon as n-t+1 nodes have done so, the secret
-    /// no longer gives the key back.
-    /// </summary>
-    /// <remarks>
-    /// Recovery sheets stay, and still give the key back. So do the copies under <see cref="ForRestart"/>. Only the key can delete a sheet:
-    /// call <see cref="DeleteSheetsAsync"/> first.
-    /// </remarks>
-    /// <param name="ownerKey">The record's owner key, 32 bytes. Copied before this returns.</param>
-    /// <param name="progress">Told about each node; may be called from any thread.</param>
-    /// <param name="cancellation">Cancels; what was deleted stays deleted.</param>
-    /// <exception cref="OwnerKeyRejectedException">The key is not that of any record the nodes show.</exception>
-    /// <exception cref="RecordNotFoundException">The user has no record.</exception>
-    /// <exception cref="TooFewNodesException">Too few nodes answered to tell which records the user has.</exception>
-    /// <exception cref="TokenRejectedException">Too few nodes accepted the access tokens.</exception>
-    public Task<DeleteResult> DeleteAsync(
-        SecretBytes ownerKey,
-        IProgress<CustodyProgress>? progress = null,
-        CancellationToken cancellation = default
-    )
-    {
-        ArgumentNullException.ThrowIfNull(ownerKey);
-        SecretBytes owner = new(ownerKey.Span);
-        return CallAsync(progress, told => _flows.DeleteOwnedAsync(owner, told, cancellation));
-    }
-
-    /// <summary>Recovers with the user's secret, and deletes the record everywhere, and every other record of the user with it.</summary>
-    /// <inheritdoc cref="DeleteAsync(SecretBytes, IProgress{CustodyProgress}?, CancellationToken)" path="/remarks"/>
-    /// <param name="secret">The user's secret. Copied before this returns.</param>
-    /// <param name="progress">Told about each step; may be called from any thread.</param>
-    /// <param name="cancellation">Cancels; what was deleted stays deleted.</param>
-    /// <exception cref="EnrollmentRefusedException">
-    /// A change of the secret was interrupted, and this is the old secret. Nothing was deleted. Try again with the new secret, or with this
-    /// one when all nodes answer.
-    /// </exception>
-    /// <inheritdoc cref="RecoverySession.RecoverAsync(ReadOnlySpan{char}, CancellationToken)" path="/exception"/>
-    public Task<DeleteResult> DeleteAsync(
+    /// <summary>A renewal that the user has not asked for asks the nodes again, and is refused unless the renewal rule allows it.</summary>
+    internal Task<EnrollResult> RenewForAsync(
+        RenewalCause cause,
+        RecoverResult recovered,
         ReadOnlySpan<char> secret,
         IProgress<CustodyProgress>? progress = null,
         CancellationToken cancellation = default
     )
     {
-        SecretBytes utf8 = Normalise(secret);
-        return CallAsync(progress, told => _flows.DeleteAsync(utf8, told, cancellation));
-    }
-
-    /// <summary>
-    /// Deletes a recovered record, and the former ones at nodes that have missed a change. It can be repeated, and leaves a record that has
-    /// replaced this one since the recovery.
-    /// </summary>
-    /// <inheritdoc cref="DeleteAsync(SecretBytes, IProgress{CustodyProgress}?, CancellationToken)" path="/remarks"/>
-    /// <param name="recovered">The result of the recovery, not disposed. Await its <see cref="RecoverResult.Settlement"/> first.</param>
-    /// <param name="progress">Told about each node; may be called from any thread.</param>
-    /// <param name="cancellation">Cancels; what was deleted stays deleted.</param>
-    public Task<DeleteResult> DeleteRecoveredAsync(
-        RecoverResult recovered,
-        IProgress<CustodyProgress>? progress = null,
-        CancellationToken cancellation = default
-    )
-    {
         ArgumentNullException.ThrowIfNull(recovered);
-        return CallAsync(progress, told => _flows.DeleteRecoveredAsync(recovered, told, cancellation));
+        SecretBytes given = Normalise(secret);
+        KeyMaterial key = CopyOr(() => KeyMaterial.Of(recovered, new() { Renewal = cause }), given);
+        return CallAsync(progress, RenewAsync, key, given);
+
+        async Task<EnrollResult> RenewAsync(Operation operation)
+        {
+            if (!await SecretComparison.HasOpenedAsync(operation, recovered, given, cancellation).ConfigureAwait(false))
+            {
+                throw new ArgumentException(
+                    "the secret is not the one that recovered the key; to set another, change the secret",
+                    nameof(secret)
+                );
+            }
+
+            using SecretBytes? unmarked = SecretWithByteOrderMark.WithoutMark(given);
+            return await ChangeFlow
+                .RunAsync(operation, recovered, key, unmarked ?? given, weakness: null, cancellation)
+                .ConfigureAwait(false);
+        }
     }
 
     /// <summary>Refuses the owner key as the key to keep: it would overwrite the user's private key.</summary>
@@ -356,7 +279,7 @@ public sealed partial class CustodianClient
     {
         try
         {
-            return _core.Options.IsOfService ? Normalise(secret) : NewSecret.Normalise(secret, mayBeKept || _core.Options.AllowWeakSecret);
+            return _core.IsOfService ? Normalise(secret) : NewSecret.Normalise(secret, mayBeKept || _core.Options.AllowWeakSecret);
         }
         catch
         {

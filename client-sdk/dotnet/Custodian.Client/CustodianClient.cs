@@ -1,4 +1,6 @@
 using System.Collections.ObjectModel;
+using System.Security.Cryptography;
+using Custodian.Client.History;
 using Custodian.Client.Operations;
 using Custodian.Client.Stretching;
 
@@ -75,7 +77,6 @@ namespace Custodian.Client;
 public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
 {
     private readonly ClientCore _core;
-    private readonly ClientFlows _flows;
 
     /// <summary>Builds a client. Nothing is connected before the first call.</summary>
     /// <param name="custodians">The set.</param>
@@ -86,14 +87,9 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
         ArgumentNullException.ThrowIfNull(custodians);
         ArgumentNullException.ThrowIfNull(options);
         _core = new ClientCore(custodians, options);
-        _flows = new ClientFlows(_core);
     }
 
-    private CustodianClient(ClientCore core)
-    {
-        _core = core;
-        _flows = new ClientFlows(core);
-    }
+    internal CustodianClient(ClientCore core) => _core = core;
 
     /// <summary>The set.</summary>
     public CustodianSet Custodians => _core.Set;
@@ -113,7 +109,7 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
     public Task<RecoverySession> PrepareRecoveryAsync(IProgress<CustodyProgress>? progress = null, CancellationToken cancellation = default)
     {
         _core.ThrowIfDisposed();
-        return CallAsync(progress, told => _flows.PrepareAsync(told, cancellation));
+        return CallAsync(progress, operation => RecoverySession.PrepareAsync(operation, isShown: true, cancellation));
     }
 
     /// <summary>
@@ -131,7 +127,7 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
     )
     {
         SecretBytes utf8 = Normalise(secret);
-        return CallAsync(progress, told => _flows.RecoverAsync(utf8, awaitsSettlement: false, told, cancellation));
+        return CallAsync(progress, operation => RecoverAsync(operation, utf8, awaitsSettlement: false, cancellation), utf8);
     }
 
     /// <summary>
@@ -147,7 +143,7 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
     )
     {
         SecretBytes utf8 = Normalise(secret);
-        return CallAsync(progress, told => _flows.CheckAsync(utf8, told, cancellation));
+        return CallAsync(progress, operation => CheckAsync(operation, utf8, cancellation), utf8);
     }
 
     /// <summary>
@@ -157,7 +153,7 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="TokenRejectedException">The tokens name different users, or none does.</exception>
     public Task<AccountDescription> DescribeAsync(IProgress<CustodyProgress>? progress = null, CancellationToken cancellation = default) =>
-        CallAsync(progress, told => _flows.DescribeAsync(recovered: null, told, cancellation));
+        DescribeAfterAsync(recovered: null, progress, cancellation);
 
     /// <summary>
     /// Reads everything that happened to the user's records from the nodes' audit logs, and checks it. Costs no attempt, and throws nothing
@@ -166,7 +162,7 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
     /// <param name="progress">Told about each node; may be called from any thread.</param>
     /// <param name="cancellation">Cancels.</param>
     public Task<AccountHistory> HistoryAsync(IProgress<CustodyProgress>? progress = null, CancellationToken cancellation = default) =>
-        CallAsync(progress, told => _flows.ReadHistoryAsync(told, cancellation));
+        CallAsync(progress, operation => new HistoryFlow(operation).RunAsync(cancellation));
 
     /// <summary>
     /// Makes a client for a fresh start: the user forgot the secret and has no owner key, but the app still has the private key. It
@@ -179,7 +175,7 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
     /// <exception cref="NotSupportedException">
     /// The set's name has more than 55 characters, or this client is itself one for a fresh start.
     /// </exception>
-    public CustodianClient ForRestart(int number) => new(FreshStartCore(number, _core.Options));
+    public CustodianClient ForRestart(int number) => new(new ClientCore(_core, FreshStartSet(number), _core.Options));
 
     /// <summary>
     /// Asks every node for the accounts of the user's fresh starts. Costs no attempt. Anybody who can log in as the user can
@@ -208,7 +204,7 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
 
         async Task<(int Number, AccountDescription Account)> DescribeAsync(int number)
         {
-            await using CustodianClient client = new(FreshStartCore(number, options));
+            await using CustodianClient client = new(new ClientCore(_core, FreshStartSet(number), options));
             return (number, await client.DescribeAsync(null, cancellation).ConfigureAwait(false));
         }
     }
@@ -225,15 +221,12 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
     /// </summary>
     public void Dispose() => _core.Dispose();
 
-    private ClientCore FreshStartCore(int number, CustodianClientOptions options)
+    private CustodianSet FreshStartSet(int number)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(number, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(number, SetId.MaxFreshStarts);
-        return new ClientCore(
-            _core,
-            _core.Set.FreshStart(number) ?? throw new NotSupportedException($"users of the set {_core.Set.Id} cannot make a fresh start"),
-            options
-        );
+        return _core.Set.FreshStart(number)
+            ?? throw new NotSupportedException($"users of the set {_core.Set.Id} cannot make a fresh start");
     }
 
     /// <exception cref="UnsupportedSecretException">The secret cannot be used.</exception>
@@ -261,10 +254,52 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
         }
     }
 
-    /// <summary>Makes a call that reports to the caller's progress until it returns.</summary>
-    private Task<T> CallAsync<T>(IProgress<CustodyProgress>? progress, Func<GuardedProgress, Task<T>> call)
+    /// <summary>Recovers with a secret that is already typed, so it does not wait for slow nodes once a record can be tried.</summary>
+    private static async Task<RecoverResult> RecoverAsync(
+        Operation operation,
+        SecretBytes utf8,
+        bool awaitsSettlement,
+        CancellationToken cancellation
+    )
+    {
+        using RecoverySession session = await RecoverySession.PrepareAsync(operation, isShown: false, cancellation).ConfigureAwait(false);
+        return await session.RecoverAsync(utf8, awaitsSettlement, cancellation).ConfigureAwait(false);
+    }
+
+    private static async Task<CheckResult> CheckAsync(Operation operation, SecretBytes utf8, CancellationToken cancellation)
+    {
+        using RecoverySession session = await RecoverySession.PrepareAsync(operation, isShown: false, cancellation).ConfigureAwait(false);
+        using RecoverResult recovered = await session.RecoverAsync(utf8, awaitsSettlement: true, cancellation).ConfigureAwait(false);
+        SettlementReport settlement = await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
+        return new CheckResult
+        {
+            Record = recovered.Record,
+            PrivateKeySha256 = SHA256.HashData(recovered.PrivateKey.Span),
+            OtherKeys = [.. recovered.OtherKeys.Select(k => k.Record)],
+            IsOlderRecord = recovered.IsOlderRecord,
+            HasFormerRecord = recovered.HasFormerRecord,
+            HasUnreadableRecord = recovered.HasUnreadableRecord,
+            NewerRecordError = recovered.NewerRecordError,
+            ForeignAttempts = settlement.ForeignAttempts,
+            MissingAt = await session.FindLackingAsync(recovered, cancellation).ConfigureAwait(false),
+            Settlement = settlement,
+        };
+    }
+
+    /// <summary>
+    /// Runs one operation, which reports to the caller's progress until it returns. Then zeroes <paramref name="secrets"/>, whatever
+    /// happened.
+    /// </summary>
+    private async Task<T> CallAsync<T>(IProgress<CustodyProgress>? progress, Func<Operation, Task<T>> call, params IDisposable[] secrets)
     {
         GuardedProgress told = new(progress, _core.Log);
-        return told.DuringAsync(() => call(told));
+        try
+        {
+            return await told.DuringAsync(() => call(new Operation(_core, told))).ConfigureAwait(false);
+        }
+        finally
+        {
+            Array.ForEach(secrets, secret => secret.Dispose());
+        }
     }
 }

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using Custodian.Client.Accounts;
-using Custodian.Client.Stretching;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -124,7 +122,7 @@ public sealed class CustodianClientOptions
 
     /// <summary>
     /// Decides whether to try a secret a second time, with U+FEFF at its start. Text editors write this character at the start of a file,
-    /// and earlier versions took it for a part of the secret. So the client first tries the secret without it. The second try costs another
+    /// and some stored records have it in their secret. So the client first tries the secret without it. The second try costs another
     /// attempt, after any delay. Default null: <see cref="WrongSecretException.AllowsSecondReading"/> decides. If too few attempts are left
     /// for both tries, the client does not ask, and tries once: with the character if the record is from before 2026-12-19.
     /// </summary>
@@ -150,36 +148,6 @@ public sealed class CustodianClientOptions
     /// <summary>Where the client logs. Default nowhere. No secret, token, share or account name is ever logged.</summary>
     public ILoggerFactory LoggerFactory { get; set; } = NullLoggerFactory.Instance;
 
-    /// <summary>Whether the client belongs to a <see cref="ServiceCustody"/>, and so may enrol under the public secret.</summary>
-    internal bool IsOfService { get; set; }
-
-    /// <summary>Whether the client belongs to an account, which makes a record with ceil((n+t)/2) nodes.</summary>
-    internal bool IsOfAccount { get; set; }
-
-    /// <summary>Whether the client makes only a renewal that the rule allows unasked, and at every present node.</summary>
-    internal bool IsUnasked { get; set; }
-
-    /// <summary>For such a renewal: whether this device knows that a node has missed the record.</summary>
-    internal bool SawDepositFail { get; set; }
-
-    /// <summary>Gets each new record before its first Deposit, and the record that it replaces, if any.</summary>
-    internal Action<RecordId, RecordId?>? OnDepositing { get; set; }
-
-    /// <summary>Gets each new record, and the present nodes that have not stored it.</summary>
-    internal Action<RecordId, ImmutableArray<NodeId>>? OnStored { get; set; }
-
-    /// <summary>
-    /// Gets the record that a change replaces, and the nodes that may hold it under a former secret: before the Deposits, and again at the
-    /// end. A renewal names no nodes, because the record's secret stays in use.
-    /// </summary>
-    internal Action<RecordId, IEnumerable<NodeId>>? OnReplacing { get; set; }
-
-    /// <summary>The user whom the tokens of all operations must name; null if each operation may have another.</summary>
-    internal Access.SingleUser? User { get; set; }
-
-    /// <summary>Stretches a secret. Tests exchange it, for a device with little memory.</summary>
-    internal Func<SecretBytes, StretchParameters, CancellationToken, SecretBytes> Stretch { get; set; } = UserSecret.Stretch;
-
     /// <summary>
     /// How the secret of a new record is stretched, given the record that it replaces; null for a first enrolment. Somebody who knew the
     /// former secret may have made that record, with little stretching. So only more than the default is kept.
@@ -198,15 +166,6 @@ public sealed class CustodianClientOptions
     /// </summary>
     internal int MaxAttemptsFor(Header? replaced) =>
         replaced is not null && MaxAttempts == DefaultMaxAttempts ? Math.Min(MaxAttempts, replaced.MaxAttempts) : MaxAttempts;
-
-    /// <summary>How many present nodes must store a new record.</summary>
-    internal int NodesNeeded(CustodianSet set) =>
-        this switch
-        {
-            { IsUnasked: true } => set.Participants.Length,
-            { IsOfAccount: true, AllowPartialEnrolment: false } => Majority.ToRetire(set.Participants.Length, set.Threshold),
-            _ => Majority.ToActivate(set.Participants.Length, set.Threshold, AllowPartialEnrolment),
-        };
 
     /// <summary>A copy for a few calls at once, which asks the app once for the token of each node.</summary>
     internal CustodianClientOptions WithTokensAskedOnce()

@@ -1,3 +1,4 @@
+using Custodian.Client.Operations;
 using Custodian.Client.Secrets;
 
 namespace Custodian.Client;
@@ -25,8 +26,10 @@ public sealed class ServiceCustody : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(service);
         ArgumentNullException.ThrowIfNull(options);
         CustodianClientOptions own = options.Checked();
-        (own.Stretching, own.MaxAttempts, own.TryOlderRecords, own.IsOfService) = (s_cheapest, Limits.MaxAttempts, true, true);
-        _client = new CustodianClient(service, own);
+        own.Stretching = s_cheapest;
+        own.MaxAttempts = Limits.MaxAttempts;
+        own.TryOlderRecords = true;
+        _client = new CustodianClient(new ClientCore(service, own) { IsOfService = true });
     }
 
     /// <summary>Takes over a client that was made from <see cref="Client"/>.</summary>

@@ -32,6 +32,9 @@ public sealed class SheetHolder : IAsyncDisposable, IDisposable
     /// <exception cref="ArgumentException">An option is out of range.</exception>
     /// <exception cref="NotSupportedException">The set's name has more than 55 characters.</exception>
     public SheetHolder(CustodianSet custodians, SheetCode code, CustodianClientOptions? options = null)
+        : this(custodians, code, options, account: null) { }
+
+    internal SheetHolder(CustodianSet custodians, SheetCode code, CustodianClientOptions? options, AccountLink? account)
     {
         ArgumentNullException.ThrowIfNull(custodians);
         ArgumentNullException.ThrowIfNull(code);
@@ -39,7 +42,10 @@ public sealed class SheetHolder : IAsyncDisposable, IDisposable
         _core = new ClientCore(
             custodians.Named(name),
             (options ?? new CustodianClientOptions()).WithTokenOr((_, _) => throw new NoTokenException("the holder has no login"))
-        );
+        )
+        {
+            Account = account,
+        };
         _keys = new SheetKeys(code, custodians.OwnId);
     }
 

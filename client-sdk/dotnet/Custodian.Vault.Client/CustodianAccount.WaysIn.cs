@@ -1,5 +1,4 @@
 using Custodian.Client;
-using Custodian.Client.Access;
 using Custodian.Client.Secrets;
 using Custodian.Vault.Unlocking;
 
@@ -50,10 +49,10 @@ public sealed partial class CustodianAccount
     /// <exception cref="AccountException">The user is not new, or the service must not or cannot keep the key.</exception>
     public async Task<UnlockedAccount> CreateWithServiceAsync(CancellationToken cancellation = default)
     {
-        CallToken.BeginCall();
-        if (_device.OwnSignUp is not null && (await FindAsync(cancellation).ConfigureAwait(false)).Level == RootHolder.Service)
+        using IDisposable call = _device.Tokens.BeginCall();
+        if (_device.Unfinished.SignUp is not null && (await FindAsync(cancellation).ConfigureAwait(false)).Level == RootHolder.Service)
         {
-            return await RecoverAtServiceAsync(isJustEnrolled: false, cancellation).ConfigureAwait(false);
+            return await UnlockAtServiceAsync(cancellation).ConfigureAwait(false);
         }
 
         AccountState state = await RequireNewAsync(cancellation).ConfigureAwait(false);
@@ -63,9 +62,11 @@ public sealed partial class CustodianAccount
         // from a vault that was deleted elsewhere. After a crash, it would then never ask the service for the new record.
         _device.Notes.Change(notes => notes with { Level = RootHolder.Service });
         using SecretBytes root = VaultRoots.Make(RootHolder.Service);
-        Task<EnrollResult> StoreAsync() => _device.Service.EnrollAsync(root.Span, null, cancellation).AtServiceAsync();
-        (await _device.WatchAsync(StoreAsync, _device.NoteSignUp).ConfigureAwait(false)).Dispose();
-        return await RecoverAtServiceAsync(isJustEnrolled: true, cancellation).ConfigureAwait(false);
+        EnrollOptions options = new() { BeforeDeposit = _device.Unfinished.BeginSignUp };
+        Task<EnrollResult> enrolment = _device.Service.Client.EnrollAsync(root.Span, NewSecret.Public, options, null, cancellation);
+        (await enrolment.AtServiceAsync().ConfigureAwait(false)).Dispose();
+        RecoverResult recovered = await RecoverAtServiceAsync(cancellation).ConfigureAwait(false);
+        return await EnterAtServiceAsync(recovered, isSigningUp: true, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -81,10 +82,10 @@ public sealed partial class CustodianAccount
             throw new ArgumentException("the file should have a key that was made for Own, and the account a vault", nameof(file));
         }
 
-        CallToken.BeginCall();
+        using IDisposable call = _device.Tokens.BeginCall();
         await RequireNewAsync(cancellation).ConfigureAwait(false);
-        UnlockedAccount account = new(_device, key, RootHolder.Own, isFromLevel: true) { MayBeginVault = true };
-        return await account.BeginAsync(beginsVault: true, cancellation).ConfigureAwait(false);
+        UnlockedAccount account = new(_device, key, RootHolder.Own, isFromLevel: true) { MayBeginVault = true, IsSigningUp = true };
+        return await account.BeginAsync(cancellation).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -96,10 +97,10 @@ public sealed partial class CustodianAccount
     public Task<UnlockedAccount> UnlockAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
         TypedSecret.UseAsync(secret, async typed =>
         {
-            CallToken.BeginCall();
+            using IDisposable call = _device.Tokens.BeginCall();
             try
             {
-                return await RecoverAsync(typed, isJustEnrolled: false, cancellation).ConfigureAwait(false);
+                return await RecoverAsync(typed, _device.Unfinished.SignUp, cancellation).ConfigureAwait(false);
             }
             catch (CustodyException refusal) when (refusal is WrongSecretException or LockedException)
             {
@@ -115,7 +116,7 @@ public sealed partial class CustodianAccount
     /// </exception>
     public async Task<UnlockedAccount> UnlockWithKeyAsync(SecretBytes key, CancellationToken cancellation = default)
     {
-        CallToken.BeginCall();
+        using IDisposable call = _device.Tokens.BeginCall();
         return await EnterWithKeyAsync(key, isFile: true, cancellation).ConfigureAwait(false);
     }
 
@@ -131,9 +132,9 @@ public sealed partial class CustodianAccount
     public Task<UnlockedAccount> UnlockWithSheetAsync(ReadOnlySpan<char> code, CancellationToken cancellation = default) =>
         TypedSecret.UseAsync(code, async typed =>
         {
-            CallToken.BeginCall();
+            using IDisposable call = _device.Tokens.BeginCall();
             using SheetCode parsed = SheetCode.Parse(typed.Span);
-            using SheetHolder holder = new(_device.Custodians(0).Custodians, parsed, _device.Custodians(0).Options);
+            using SheetHolder holder = _device.Custodians(0).HolderOf(parsed);
             using OpenedSheet sheet = await holder.OpenAsync(cancellation).ConfigureAwait(false);
             bool isOwn = _device.HasVault
                 ? await _device.ServersAt(0).MayBecomeRootAsync(sheet, cancellation).ConfigureAwait(false)
@@ -149,7 +150,7 @@ public sealed partial class CustodianAccount
     /// </exception>
     public async Task<UnlockedAccount> UnlockWithServiceAsync(CancellationToken cancellation = default)
     {
-        CallToken.BeginCall();
+        using IDisposable call = _device.Tokens.BeginCall();
 
         // The servers are asked again, because another device may have switched from the service to custodians or a key file since
         // LookAsync.
@@ -157,12 +158,12 @@ public sealed partial class CustodianAccount
             (await FindAsync(cancellation).ConfigureAwait(false)).Level == RootHolder.Service
             || await IsMoveBrokenOffAsync(cancellation).ConfigureAwait(false);
         AccountException.ThrowIf(!isAtService, AccountProblem.NotAtService);
-        return await RecoverAtServiceAsync(isJustEnrolled: false, cancellation).ConfigureAwait(false);
+        return await UnlockAtServiceAsync(cancellation).ConfigureAwait(false);
     }
 
     private async Task<UnlockedAccount> EnrolAsync(TypedSecret typed, SecretBytes? key, bool isFreshStart, CancellationToken cancellation)
     {
-        CallToken.BeginCall();
+        using IDisposable call = _device.Tokens.BeginCall();
         using SecretBytes root = key is null ? VaultRoots.Make(RootHolder.Custodians) : new(key.Span);
         AccountException.ThrowIf(_device.HasVault && root.Length < Keyring.MinRootSize, AccountProblem.ShortKey);
         if (isFreshStart && key is null && !_device.HasVault && _device.IsKeyRandom)
@@ -178,21 +179,30 @@ public sealed partial class CustodianAccount
         int start = isFreshStart ? await _device.FreeStartAsync(cancellation).ConfigureAwait(false) : _device.Start;
         CustodianClient client = _device.Custodians(start);
         SecretBytes? given = key is null ? null : root;
-        bool wasFinished = _device.OwnSignUp is { } own && await own.FinishAsync(client, typed, given, cancellation).ConfigureAwait(false);
-        if (!wasFinished)
+        UnfinishedWork unfinished = _device.Unfinished;
+        OwnRecord? signUp;
+        if (unfinished.SignUp is { } earlier && await earlier.FinishAsync(client, typed, given, cancellation).ConfigureAwait(false))
         {
-            Task CheckAsync(AccountDescription kept) => RequireMayEnrolAsync(start, kept, root, cancellation);
-            Task<EnrollResult> StoreAsync() => client.CheckAndEnrollAsync(CheckAsync, root, typed.Memory, _device.Progress, cancellation);
-            (await _device.WatchAsync(StoreAsync, Note).ConfigureAwait(false)).Dispose();
+            // The note is read again, because finishing may have renewed the record.
+            signUp = unfinished.SignUp;
+        }
+        else
+        {
+            using EnrollResult enrolled = await client
+                .CheckAndEnrollAsync(CheckAsync, root, typed.Memory, new() { BeforeDeposit = Note }, _device.Progress, cancellation)
+                .ConfigureAwait(false);
+            signUp = new(enrolled.Record.Id);
         }
 
         _device.RememberStart(start);
-        return await RecoverAsync(typed, isJustEnrolled: true, cancellation).ConfigureAwait(false);
+        return await RecoverAsync(typed, signUp, cancellation).ConfigureAwait(false);
+
+        Task CheckAsync(AccountDescription kept) => RequireMayEnrolAsync(start, kept, root, cancellation);
 
         void Note(RecordId record)
         {
-            _device.Unfinished = new([$"{record}"], isFreshStart ? start : null);
-            _device.NoteSignUp(record);
+            unfinished.FailedCall = new(record, isFreshStart ? start : null);
+            unfinished.BeginSignUp(record);
         }
     }
 
@@ -215,41 +225,54 @@ public sealed partial class CustodianAccount
             ? state
             : throw new AccountException(AccountProblem.NotNew);
 
-    private async Task<UnlockedAccount> RecoverAsync(TypedSecret secret, bool isJustEnrolled, CancellationToken cancellation)
+    /// <summary>Recovers the key from the custodians. If it comes from the record <paramref name="signUp"/>, finishes that sign-up.</summary>
+    private async Task<UnlockedAccount> RecoverAsync(TypedSecret secret, OwnRecord? signUp, CancellationToken cancellation)
     {
         int start = _device.Start;
         Recovery recovery = await Recovery
             .RunAsync(_device.Custodians(start), secret, key => _device.FitsVaultAsync(key, cancellation), _device.Progress, cancellation)
             .ConfigureAwait(false);
         _device.RememberStart(start);
-        UnlockedAccount account = new(_device, recovery.Result.PrivateKey, RootHolder.Custodians, isFromLevel: true);
+        UnlockedAccount account = new(_device, recovery.Result.PrivateKey, RootHolder.Custodians, isFromLevel: true)
+        {
+            IsSigningUp = signUp?.Has(recovery.Result.Record.Id) == true,
+        };
         account.Keep(recovery);
-
-        // Only the device that began a sign-up creates the missing vault. On any other device, the vault may have lost the account.
-        bool beginsVault = isJustEnrolled || _device.OwnSignUp?.Has(recovery.Result.Record.Id) == true;
-        account.RenewLater(secret, isNewRecord: beginsVault);
-        await account.BeginAsync(beginsVault, cancellation).ConfigureAwait(false);
+        account.RenewLater(secret);
+        await account.BeginAsync(cancellation).ConfigureAwait(false);
         await account.SpreadSignUpAsync(secret, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return account;
     }
 
-    private async Task<UnlockedAccount> RecoverAtServiceAsync(bool isJustEnrolled, CancellationToken cancellation)
+    private async Task<UnlockedAccount> UnlockAtServiceAsync(CancellationToken cancellation)
+    {
+        RecoverResult recovered = await RecoverAtServiceAsync(cancellation).ConfigureAwait(false);
+
+        // The record of an interrupted sign-up may still be PENDING, so the vault waits until this recovery has put it into effect.
+        bool isOwnRecord = _device.Unfinished.SignUp?.Has(recovered.Record.Id) == true;
+        bool isSigningUp = isOwnRecord && (await recovered.Settlement.ConfigureAwait(false)).IsInEffect;
+        return await EnterAtServiceAsync(recovered, isSigningUp, cancellation).ConfigureAwait(false);
+    }
+
+    private async Task<RecoverResult> RecoverAtServiceAsync(CancellationToken cancellation)
     {
         using TypedSecret secret = new(NewSecret.Public);
-        (RecoverResult recovered, _) = await Recovery
+        Recovery recovery = await Recovery
             .RunAsync(_device.Service.Client, secret, key => _device.FitsVaultAsync(key, cancellation), null, cancellation)
             .AtServiceAsync()
             .ConfigureAwait(false);
+        return recovery.Result;
+    }
 
-        // The record of an interrupted sign-up may still be PENDING, so the vault waits until this recovery has put it into effect.
-        bool isOwnSignUp = _device.OwnSignUp?.Has(recovered.Record.Id) == true;
-        bool beginsVault = isJustEnrolled || (isOwnSignUp && (await recovered.Settlement.ConfigureAwait(false)).IsInEffect);
+    private Task<UnlockedAccount> EnterAtServiceAsync(RecoverResult recovered, bool isSigningUp, CancellationToken cancellation)
+    {
         UnlockedAccount account = new(_device, recovered.PrivateKey, RootHolder.Service, isFromLevel: true)
         {
             MayBeginVault = !VaultRoots.IsBeingReplaced(recovered),
+            IsSigningUp = isSigningUp,
         };
         account.StepQueue.Later(() => _device.RenewAtServiceAsync(recovered));
-        return await account.BeginAsync(beginsVault, cancellation).ConfigureAwait(false);
+        return account.BeginAsync(cancellation);
     }
 
     private async Task<UnlockedAccount> EnterWithKeyAsync(SecretBytes key, bool isFile, CancellationToken cancellation)
@@ -267,7 +290,7 @@ public sealed partial class CustodianAccount
         }
 
         UnlockedAccount account = new(_device, fitting ?? repaired, level, isFromLevel: isFile && level == RootHolder.Own);
-        await account.BeginAsync(beginsVault: false, cancellation).ConfigureAwait(false);
+        await account.BeginAsync(cancellation).ConfigureAwait(false);
 
         // The account stays unlocked if the vault is missing, was reset, or shows untrustworthy data. These errors do not mean that the key
         // is wrong, and the user needs the unlocked account to deal with them.

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Custodian.Client;
-using Custodian.Client.Access;
 using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;
@@ -55,15 +54,14 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     /// </summary>
     public async Task<AccountState> LookAsync(CancellationToken cancellation = default)
     {
-        CallToken.BeginCall();
+        using IDisposable call = _device.Tokens.BeginCall();
         Task<AccountState> found = FindAsync(cancellation);
         Task<ImmutableArray<KeptStart>> starts = StartsToChooseAsync(cancellation);
         await Task.WhenAll(found, starts).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         cancellation.ThrowIfCancellationRequested();
         try
         {
-            // A failure to list the keys that the user enrolled to start over is ignored, so that the user can still unlock their first
-            // key.
+            // A failure to list the user's fresh starts is ignored, so that the user can still unlock their first key.
             ImmutableArray<KeptStart> toChoose = starts.IsCompletedSuccessfully ? await starts.ConfigureAwait(false) : [];
             return await found.ConfigureAwait(false) with { StartsToChoose = toChoose };
         }
@@ -74,19 +72,19 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     }
 
     /// <summary>
-    /// Lists the keys that the custodians keep, by number. The first key has the number 0, and a user who starts over under a new secret
-    /// gets another number. It costs no attempt.
+    /// Lists the keys that the custodians keep, by number. The first key has the number 0, and each fresh start gets another
+    /// number. It costs no attempt.
     /// </summary>
     public async Task<AccountStarts> StartsAsync(CancellationToken cancellation = default)
     {
-        CallToken.BeginCall();
+        using IDisposable call = _device.Tokens.BeginCall();
         return await _device.StartsAsync(cancellation).ConfigureAwait(false);
     }
 
     /// <summary>
-    /// Selects which of the user's enrolments later calls use; null clears the selection. A user who starts over under a new secret gets a
-    /// further enrolment, and is told its number. Never try the secret at numbers that the user did not pick. A thief of the login could
-    /// have enrolled a guessed secret there, and would learn whether the guess was right.
+    /// Selects which of the user's enrolments later calls use; null clears the selection. A fresh start adds an enrolment, and the user
+    /// is told its number. Never try the secret at numbers that the user did not pick. A thief of the login could have enrolled a guessed
+    /// secret there, and would learn whether the guess was right.
     /// </summary>
     public void ChooseStart(int? number) => _device.ChosenStart = number;
 
@@ -171,8 +169,8 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     }
 
     /// <summary>
-    /// Lists the other numbers under which the user has enrolled a key to start over, as a hint after a failed recovery. If the query
-    /// fails, the list is empty, so that the caller still gets the recovery's own error.
+    /// Lists the numbers of the user's other fresh starts, as a hint after a failed recovery. If the query fails, the list is empty, so
+    /// that the caller still gets the recovery's own error.
     /// </summary>
     private async Task<ImmutableArray<int>> OtherStartsAsync(int start, CancellationToken cancellation)
     {
@@ -188,8 +186,7 @@ public sealed partial class CustodianAccount : IAsyncDisposable
     }
 
     /// <summary>
-    /// Lists the keys that the user enrolled to start over, so that they can pick one on a new device. Empty if the device already knows
-    /// which key the user uses.
+    /// Lists the user's fresh starts, so that they can pick one on a new device. Empty if the device already knows which key the user uses.
     /// </summary>
     private async Task<ImmutableArray<KeptStart>> StartsToChooseAsync(CancellationToken cancellation) =>
         _device is { HasCustodians: true, ChosenStart: null }

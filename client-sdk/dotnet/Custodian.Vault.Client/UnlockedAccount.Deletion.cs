@@ -16,7 +16,7 @@ public sealed partial class UnlockedAccount
     /// <summary>
     /// Deletes the recovery sheets, the vault and the key permanently. If custodians keep the key, the user must have typed the secret.
     /// After a failure, call it again on the same object, because the secret may no longer unlock a partly deleted key. If the user has
-    /// ever started over, their enrolments under other numbers stay.
+    /// made a fresh start, their enrolments under other numbers stay.
     /// </summary>
     /// <returns>The recovery sheets that unreachable nodes may still hold. Tell the user to destroy the printed pages.</returns>
     /// <exception cref="AccountException">

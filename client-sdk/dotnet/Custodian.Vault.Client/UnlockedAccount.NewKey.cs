@@ -63,6 +63,7 @@ public sealed partial class UnlockedAccount
                 VaultError = null;
                 _isFromLevel = true;
                 MayBeginVault = false;
+                IsSigningUp = false;
                 IsEndangered = false;
                 if (options.Goal == NewKeyGoal.Theft)
                 {
@@ -70,7 +71,7 @@ public sealed partial class UnlockedAccount
                     Device.Notes.Change(notes => notes with { Stolen = null });
                 }
 
-                await TryOpenAsync(beginsVault: false, cancellation).ConfigureAwait(false);
+                await TryOpenAsync(cancellation).ConfigureAwait(false);
             },
             cancellation
         );

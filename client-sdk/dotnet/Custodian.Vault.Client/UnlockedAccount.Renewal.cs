@@ -15,8 +15,12 @@ public sealed partial class UnlockedAccount
     /// <summary>
     /// Queues a background renewal of the record that was just recovered, if a renewal is due. It keeps a copy of the secret until then.
     /// </summary>
-    internal void RenewLater(TypedSecret secret, bool isNewRecord = false) =>
+    internal void RenewLater(TypedSecret secret)
+    {
+        // The sign-up will have ended when the step runs.
+        bool isNewRecord = IsSigningUp;
         StepQueue.Later(TypedSecret.UseLater(secret.Span, copy => RenewIfDueAsync(copy, isNewRecord)));
+    }
 
     /// <summary>Renews a sign-up's record if too few nodes got it, because a vault needs it in effect at a quorum.</summary>
     internal async Task SpreadSignUpAsync(TypedSecret secret, CancellationToken cancellation)
@@ -53,7 +57,8 @@ public sealed partial class UnlockedAccount
             Device.Notes.Change(notes => notes with { Missed = missed with { IsTried = true } });
         }
 
-        await Custodians.RenewUnaskedAsync(Recovered, secret.Memory, sawDepositFail).ConfigureAwait(false);
+        RenewalCause cause = sawDepositFail ? RenewalCause.FailedDeposit : RenewalCause.Due;
+        (await Custodians.RenewForAsync(cause, Recovered, secret.Span).ConfigureAwait(false)).Dispose();
         _beforeRenewal = settled;
 
         // The renewal has replaced the recovered record, so that recovery is dropped now. If the recovery below fails, a later change asks

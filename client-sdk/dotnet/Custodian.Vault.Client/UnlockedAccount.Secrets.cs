@@ -1,5 +1,6 @@
 using Custodian.Client;
 using Custodian.Client.Enrolment;
+using Custodian.Vault.NewKeys;
 using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;
@@ -61,8 +62,8 @@ public sealed partial class UnlockedAccount
             async typed =>
             {
                 Recovered.ThrowIfChangeMayLoseKey();
-                Task<EnrollResult> StoreAsync() =>
-                    Custodians.ReplaceAsync(Recovered, Key.Span, typed.Span, null, Device.Progress, cancellation);
+                Task<EnrollResult> StoreAsync(EnrollOptions options) =>
+                    Custodians.ReplaceAsync(Recovered, Key.Span, typed.Span, options, Device.Progress, cancellation);
                 await StoreOrFinishAsync(typed, StoreAsync, null, cancellation).ConfigureAwait(false);
                 try
                 {
@@ -125,7 +126,12 @@ public sealed partial class UnlockedAccount
             {
                 AccountException.ThrowIf(!HasSecret, AccountProblem.NoSecret);
                 KeyMaterial.ThrowIfZeros(Key.Span, nameof(Key));
-                bool wasFinished = await StoreOrFinishAsync(typed, () => ChangeAsOwnerAsync(typed, cancellation), null, cancellation)
+                bool wasFinished = await StoreOrFinishAsync(
+                        typed,
+                        options => ChangeAsOwnerAsync(typed, options, cancellation),
+                        null,
+                        cancellation
+                    )
                     .ConfigureAwait(false);
                 if (wasFinished || !Device.HasVault)
                 {
@@ -164,8 +170,8 @@ public sealed partial class UnlockedAccount
                 bool mayBeRight = standing is KeyStanding.Confirmed or KeyStanding.Unconfirmed or KeyStanding.OpensFormerVault;
                 AccountException.ThrowIf(!mayBeRight, AccountProblem.OtherKey);
                 int start = number ?? await Device.FreeStartAsync(cancellation).ConfigureAwait(false);
-                Task<EnrollResult> StoreAsync() =>
-                    Device.Custodians(start).EnrollAsync(Key.Span, typed.Span, null, Device.Progress, cancellation);
+                Task<EnrollResult> StoreAsync(EnrollOptions options) =>
+                    Device.Custodians(start).EnrollAsync(Key.Span, typed.Span, options, Device.Progress, cancellation);
                 await StoreOrFinishAsync(typed, StoreAsync, start, cancellation).ConfigureAwait(false);
                 Device.RememberStart(start);
                 _recovered?.Dispose();
@@ -186,30 +192,41 @@ public sealed partial class UnlockedAccount
     /// Runs <paramref name="store"/>, which keeps the key under a new secret, unless a failed call has left a record to finish. Returns
     /// true in that case. <paramref name="freshStart"/> is the enrolment's number, if it is not the one that the account uses.
     /// </summary>
-    private async Task<bool> StoreOrFinishAsync<T>(TypedSecret secret, Func<Task<T>> store, int? freshStart, CancellationToken cancellation)
+    private async Task<bool> StoreOrFinishAsync<T>(
+        TypedSecret secret,
+        Func<EnrollOptions, Task<T>> store,
+        int? freshStart,
+        CancellationToken cancellation
+    )
         where T : IDisposable?
     {
         CustodianClient client = Device.Custodians(freshStart ?? _start);
-        bool wasFinished = Device.Unfinished is { } own && await own.FinishAsync(client, secret, Key, cancellation).ConfigureAwait(false);
+        UnfinishedWork unfinished = Device.Unfinished;
+        bool wasFinished =
+            unfinished.FailedCall is { } own && await own.FinishAsync(client, secret, Key, cancellation).ConfigureAwait(false);
         if (!wasFinished)
         {
-            (await Device.WatchAsync(store, record => Device.Unfinished = new([$"{record}"], freshStart)).ConfigureAwait(false))?.Dispose();
+            EnrollOptions options = new() { BeforeDeposit = record => unfinished.FailedCall = new(record, freshStart) };
+            (await store(options).ConfigureAwait(false))?.Dispose();
         }
 
-        Device.Unfinished = null;
+        unfinished.FailedCall = null;
         return wasFinished;
     }
 
-    private async Task<EnrollResult?> ChangeAsOwnerAsync(TypedSecret secret, CancellationToken cancellation)
+    private async Task<EnrollResult?> ChangeAsOwnerAsync(TypedSecret secret, EnrollOptions options, CancellationToken cancellation)
     {
         try
         {
             if (!Device.HasVault)
             {
-                return await ChangeWithoutVaultAsync(secret, cancellation).ConfigureAwait(false);
+                return await ChangeWithoutVaultAsync(secret, options, cancellation).ConfigureAwait(false);
             }
 
-            if (await Servers.ChangeForgottenSecretAsync(Key, secret.Memory, cancellation).ConfigureAwait(false) is { } recovered)
+            if (
+                await OwnerKeySlot.ChangeSecretAsync(Servers, Key, secret.Memory, options, cancellation).ConfigureAwait(false) is
+                { } recovered
+            )
             {
                 Keep(new(recovered, IsEndangered: false));
             }
@@ -222,7 +239,7 @@ public sealed partial class UnlockedAccount
         }
     }
 
-    private async Task<EnrollResult> ChangeWithoutVaultAsync(TypedSecret secret, CancellationToken cancellation)
+    private async Task<EnrollResult> ChangeWithoutVaultAsync(TypedSecret secret, EnrollOptions options, CancellationToken cancellation)
     {
         using SecretBytes? ownerKey = await FindOwnerKeyAsync(cancellation).ConfigureAwait(false);
         if (ownerKey is null)
@@ -232,7 +249,7 @@ public sealed partial class UnlockedAccount
         }
 
         return await Custodians
-            .ReplaceAsync(ownerKey, Key.Span, secret.Span, new() { IsSameKey = true }, Device.Progress, cancellation)
+            .ReplaceAsync(ownerKey, Key.Span, secret.Span, options with { IsSameKey = true }, Device.Progress, cancellation)
             .ConfigureAwait(false);
     }
 

@@ -28,6 +28,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     internal UnlockedAccount(AccountDevice device, SecretBytes key, RootHolder level, bool isFromLevel)
     {
         Device = device;
+        StepQueue = new(device.Tokens);
         _start = device.Start;
         Level = level;
         _isFromLevel = isFromLevel;
@@ -65,7 +66,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
         Device.HasCustodians && (Level == RootHolder.Custodians || VaultRoots.MadeFor(Key.Span) == RootHolder.Custodians);
 
     /// <summary>Whether this device's sign-up has not reached the vault yet. <see cref="OpenVaultAsync"/> then finishes it.</summary>
-    public bool IsSigningUp { get; private set; }
+    public bool IsSigningUp { get; internal set; }
 
     /// <summary>Whether <see cref="BelieveVaultAsync"/> would create an empty vault if the user has no vault.</summary>
     public bool MayBeginVault { get; internal set; }
@@ -81,7 +82,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     /// </summary>
     public UserServers Servers => Device.ServersAt(_start);
 
-    internal StepQueue StepQueue { get; } = new();
+    internal StepQueue StepQueue { get; }
 
     internal AccountDevice Device { get; }
 
@@ -101,7 +102,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                 SettlementReport? settled = _recovered is null ? null : await _recovered.Settlement.ConfigureAwait(false);
                 bool asksForKey = Device.HasCustodians && Level != RootHolder.Service;
                 AccountDescription? kept = asksForKey
-                    ? await Custodians.DescribeAfterAsync(_recovered, cancellation).ConfigureAwait(false)
+                    ? await Custodians.DescribeAfterAsync(_recovered, progress: null, cancellation).ConfigureAwait(false)
                     : null;
                 SheetOverview? sheets = Device.HasCustodians
                     ? await Device.ServersAt(0).SheetsAsync(Key, cancellation).ConfigureAwait(false)
@@ -191,11 +192,12 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     /// Opens the vault, as the account's first step. For a new user, it also waits for the background step that stores the owner key.
     /// Without that key, a user who forgets the secret before the next unlocking could not change it.
     /// </summary>
-    internal async Task<UnlockedAccount> BeginAsync(bool beginsVault, CancellationToken cancellation)
+    internal async Task<UnlockedAccount> BeginAsync(CancellationToken cancellation)
     {
+        bool isNewUser = IsSigningUp;
         StepQueue.Later(Device.EndLoginsLateAsync);
-        await StepQueue.TakeAsync(() => TryOpenAsync(beginsVault, cancellation), CancellationToken.None).ConfigureAwait(false);
-        if (beginsVault)
+        await StepQueue.TakeAsync(() => TryOpenAsync(cancellation), CancellationToken.None).ConfigureAwait(false);
+        if (isNewUser)
         {
             await IdleAsync(CancellationToken.None).ConfigureAwait(false);
         }
@@ -211,7 +213,11 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     {
         _recovered?.Dispose();
         _recovered = recovery.Result;
-        Device.Unfinished = Device.Unfinished?.Has(_recovered.Record.Id) == true ? null : Device.Unfinished;
+        if (Device.Unfinished.FailedCall?.Has(_recovered.Record.Id) == true)
+        {
+            Device.Unfinished.FailedCall = null;
+        }
+
         IsEndangered = recovery.IsEndangered;
         Level = RootHolder.Custodians;
         _isFromLevel = true;
@@ -224,20 +230,23 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     /// Opens the vault, and puts a failure into <see cref="VaultError"/> instead of throwing it. The user must get the recovered key even
     /// if the vault does not open.
     /// </summary>
-    private async Task TryOpenAsync(bool beginsVault, CancellationToken cancellation)
+    private async Task TryOpenAsync(CancellationToken cancellation)
     {
         if (!Device.HasVault)
         {
             StepQueue.Later(TidySheetsAsync);
-            Device.Notes.Change(notes => beginsVault ? notes with { SignUp = null } : notes);
+            if (IsSigningUp)
+            {
+                EndSignUp();
+            }
+
             return;
         }
 
         // The vault is created only once a quorum of nodes has the record ACTIVE. A PENDING record can be recovered too, but its enrolment
         // can still delete it, and the vault's key would then be lost.
-        IsSigningUp = beginsVault;
         bool begins =
-            beginsVault && MayBeginVault && (_recovered is null || (await _recovered.Settlement.ConfigureAwait(false)).IsInEffect);
+            IsSigningUp && MayBeginVault && (_recovered is null || (await _recovered.Settlement.ConfigureAwait(false)).IsInEffect);
         await OpenAsync(options => VaultClient.OpenAsync(Key.Memory, options with { CreateAccount = begins }, cancellation))
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
@@ -258,7 +267,6 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
             AccountException.ThrowIf(Key.Length < Keyring.MinRootSize, AccountProblem.ShortKey);
             _vault = await open(options).ConfigureAwait(false);
             VaultError = null;
-            IsSigningUp = false;
         }
         catch (Exception failure)
         {
@@ -269,7 +277,8 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
 
         // The device remembers who keeps the key: the service, custodians or the user. It does not during an unfinished key replacement,
         // which may still be undone.
-        Device.Notes.Change(notes => notes with { SignUp = null, Level = _vault.HasFormerKeys ? notes.Level : Level });
+        Device.Notes.Change(notes => notes with { Level = _vault.HasFormerKeys ? notes.Level : Level });
+        EndSignUp();
         StepQueue.Later(KeepOwnerKeyAsync);
         StepQueue.Later(TidySheetsAsync);
         StepQueue.Later(DestroyAtServiceAsync);
@@ -306,6 +315,12 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
 
             return false;
         }
+    }
+
+    private void EndSignUp()
+    {
+        IsSigningUp = false;
+        Device.Unfinished.EndSignUp();
     }
 
     private Task KeepOwnerKeyAsync()

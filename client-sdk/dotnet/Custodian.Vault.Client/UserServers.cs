@@ -180,7 +180,7 @@ public sealed partial class UserServers
     )
     {
         RequireOwnerKeyServers(root);
-        return OwnerKeySlot.ChangeSecretAsync(this, root, newSecret, cancellation);
+        return OwnerKeySlot.ChangeSecretAsync(this, root, newSecret, new(), cancellation);
     }
 
     /// <summary>

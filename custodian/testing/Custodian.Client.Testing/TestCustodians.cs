@@ -150,12 +150,4 @@ public sealed class TestCustodians : IAsyncDisposable
 
     /// <summary>Stops the nodes and forgets what they stored.</summary>
     public async ValueTask DisposeAsync() => await StopAsync(Nodes.Select(node => node.Scripted)).ConfigureAwait(false);
-
-    /// <summary>A client that may make records under the public secret, as the web app does at a service.</summary>
-    internal CustodianClient NewClientOfService(string user)
-    {
-        CustodianClientOptions options = OptionsFor(user);
-        options.IsOfService = true;
-        return new CustodianClient(Set, options);
-    }
 }

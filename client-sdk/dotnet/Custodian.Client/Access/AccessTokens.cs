@@ -8,7 +8,10 @@ namespace Custodian.Client.Access;
 /// must name the same user: the account's name is made from issuer and subject (protocol.md section 3), and the nodes evaluate the secret
 /// under that name.
 /// </summary>
-internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions options) : INodeTokens
+/// <param name="set">The nodes.</param>
+/// <param name="options">Gives the tokens.</param>
+/// <param name="user">The user whom the tokens must name; null if each operation may have another.</param>
+internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions options, SingleUser? user) : INodeTokens
 {
     private readonly ConcurrentDictionary<NodeId, CachedToken> _tokens = [];
     private readonly Lock _naming = new();
@@ -47,7 +50,7 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
             throw new NoTokenException($"no token: the application's token must have the aud {audience} and no other");
         }
 
-        if (options.User?.Accepts(claims) == false)
+        if (user?.Accepts(claims) == false)
         {
             throw new NoTokenException("no token: this one names another user than before");
         }
@@ -80,7 +83,7 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
         OfCall(node).Forget();
     }
 
-    private CallToken OfCall(NodeId node) => CallToken.For(options.User, node.Value);
+    private CallToken OfCall(NodeId node) => user?.TokenFor(node.Value) ?? new();
 
     [SuppressMessage(
         "Design",

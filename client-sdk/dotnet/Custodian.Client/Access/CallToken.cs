@@ -1,25 +1,11 @@
-using System.Collections.Concurrent;
-
 namespace Custodian.Client.Access;
 
-/// <summary>
-/// The app's token for one server, during one call of an account. All operations of that call share it, also those in the background. The
-/// next call asks again, because the user may log out, or log in again.
-/// </summary>
+/// <summary>The app's token for one server. Operations that need it at the same time ask the app only once.</summary>
 internal sealed class CallToken
 {
-    private static readonly AsyncLocal<ConcurrentDictionary<(SingleUser, string), CallToken>> s_ofCall = new();
-
     private Task<string>? _asked;
 
     internal bool IsKept => _asked is { IsCompletedSuccessfully: true };
-
-    /// <summary>Call it in an async method. It holds for the rest of that method, and for all work that the method starts.</summary>
-    internal static void BeginCall() => s_ofCall.Value = [];
-
-    /// <summary>Outside a call of an account, nobody shares the result.</summary>
-    internal static CallToken For(SingleUser? user, string server) =>
-        user is not null && s_ofCall.Value is { } all ? all.GetOrAdd((user, server), _ => new()) : new();
 
     internal async Task<string> GetAsync(Func<CancellationToken, ValueTask<string>> ask, CancellationToken cancellation)
     {

@@ -4,9 +4,11 @@ namespace Custodian.Client.Access;
 /// The user whom an account's first token has named. The app may log in somebody else later, and this user's secret and key must never go
 /// to that person's account. Thread-safe.
 /// </summary>
-internal sealed class SingleUser
+internal sealed class SingleUser(TokenCache tokens)
 {
     private TokenClaims? _first;
+
+    internal CallToken TokenFor(string server) => tokens.For(this, server);
 
     internal bool Accepts(TokenClaims claims)
     {

@@ -17,15 +17,39 @@ namespace Custodian.Client.Enrolment;
 /// <param name="presentKey">The key that was recovered.</param>
 internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, OwnerKeyRing owners, KeyMaterial key, SecretBytes presentKey)
 {
-    /// <summary>Makes the change, or refuses it.</summary>
-    /// <param name="utf8">The new secret.</param>
-    /// <param name="cancellation">Cancels.</param>
-    internal async Task<EnrollResult> RunAsync(SecretBytes utf8, CancellationToken cancellation)
+    /// <summary>Makes the change under the new secret <paramref name="utf8"/>, or refuses it.</summary>
+    /// <remarks>It throws <paramref name="weakness"/>, unless the secret stays the same.</remarks>
+    internal static async Task<EnrollResult> RunAsync(
+        Operation operation,
+        RecoverResult recovered,
+        KeyMaterial key,
+        SecretBytes utf8,
+        UnsupportedSecretException? weakness,
+        CancellationToken cancellation
+    )
+    {
+        // The keys are copied before the first await, so the caller may dispose the recovery as soon as it has the task.
+        using OwnerKeyRing owners = recovered.Owners();
+        using SecretBytes presentKey = new(recovered.PrivateKey.Span);
+        key.KeptIn = recovered.Find(key.Key)?.KeptIn ?? [];
+        if (weakness is not null && !await SecretComparison.HasOpenedAsync(operation, recovered, utf8, cancellation).ConfigureAwait(false))
+        {
+            throw weakness;
+        }
+
+        // The change waits for the recovery's Confirms, which activate the record where it was PENDING. The owner key of a PENDING record
+        // cannot sign a replacement.
+        await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
+        operation.Core.ThrowIfDisposed();
+        return await new ChangeFlow(operation, recovered, owners, key, presentKey).RunAsync(utf8, cancellation).ConfigureAwait(false);
+    }
+
+    private async Task<EnrollResult> RunAsync(SecretBytes utf8, CancellationToken cancellation)
     {
         try
         {
             (RetirementFacts now, NewSecretTrial proof) = await PermitAsync(utf8, cancellation).ConfigureAwait(false);
-            EnrollResult changed = await Enrolment(now).RunAsync(key, utf8, cancellation).ConfigureAwait(false);
+            EnrollResult changed = await Enrolment(now).RunAsync(utf8, cancellation).ConfigureAwait(false);
             changed.ForeignAttempts = proof.ForeignAttempts;
             return changed;
         }
@@ -44,9 +68,9 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
         using AccountQuery query = AccountQuery.Start(operation);
         AccountView shown = await query.JudgeAsync(cancellation).ConfigureAwait(false);
         RetirementFacts now = Read(await ActivateRecoveredAsync(shown, cancellation).ConfigureAwait(false), recovered.Tries);
-        CustodianClientOptions options = operation.Core.Options;
-        DateTimeOffset time = options.TimeProvider.GetUtcNow();
-        if (options.IsUnasked && RenewalRule.Decide(operation.Set, now, time, options.SawDepositFail).When != RenewalTime.Now)
+        DateTimeOffset time = operation.Core.Options.TimeProvider.GetUtcNow();
+        bool sawDepositFail = key.Options.Renewal == RenewalCause.FailedDeposit;
+        if (key.Options.IsUnasked && RenewalRule.Decide(operation.Set, now, time, sawDepositFail).When != RenewalTime.Now)
         {
             throw Refused(operation, now.View);
         }
@@ -102,9 +126,9 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
     }
 
     private static EnrollmentRefusedException Refused(Operation operation, AccountView view) =>
-        new(operation.Core.Options.NodesNeeded(operation.Set), stored: 0, retryAfter: null, view.Outcomes);
+        new(EnrolmentFlow.NodesNeeded(operation.Core), stored: 0, retryAfter: null, view.Outcomes);
 
-    private EnrolmentFlow Enrolment(RetirementFacts now) => new(operation, now.View, owners, recovered.Header, now);
+    private EnrolmentFlow Enrolment(RetirementFacts now) => new(operation, now.View, key, owners, recovered.Header, now);
 
     /// <exception cref="CustodyException">The recovered record is not held any more.</exception>
     private RetirementFacts Read(AccountView view, ImmutableArray<RecordTry> tries)

@@ -18,6 +18,7 @@ internal sealed class EnrolmentFlow
 {
     private readonly Operation _operation;
     private readonly AccountView _view;
+    private readonly KeyMaterial _key;
     private readonly OwnerKeyRing _owners;
     private readonly Header? _opened;
     private readonly RetirementFacts? _change;
@@ -28,16 +29,25 @@ internal sealed class EnrolmentFlow
 
     /// <param name="operation">Sends the calls to the nodes, for one user.</param>
     /// <param name="view">The account as the nodes show it.</param>
+    /// <param name="key">The key to store, and the options of this call.</param>
     /// <param name="owners">The owner keys that authorise the new record to replace other records.</param>
     /// <param name="opened">
     /// The replaced record, if a secret has opened it. With default options, the new record inherits a lower limit of attempts or a higher
     /// Argon2id cost from it.
     /// </param>
     /// <param name="change">The facts on which <see cref="RetirementRule"/> has allowed the change; null for a first enrolment.</param>
-    internal EnrolmentFlow(Operation operation, AccountView view, OwnerKeyRing owners, Header? opened, RetirementFacts? change)
+    internal EnrolmentFlow(
+        Operation operation,
+        AccountView view,
+        KeyMaterial key,
+        OwnerKeyRing owners,
+        Header? opened,
+        RetirementFacts? change
+    )
     {
         _operation = operation;
         _view = view;
+        _key = key;
         _owners = owners;
         _opened = opened;
         _change = change;
@@ -70,14 +80,25 @@ internal sealed class EnrolmentFlow
     /// </summary>
     internal bool IsKeptOut => _nodes.Count(node => !HasUnknownOwner(node)) < Needed;
 
-    private int Needed => _options.NodesNeeded(_operation.Set);
+    private int Needed => NodesNeeded(_operation.Core, _key.Options.IsUnasked);
+
+    private AccountLink? Account => _operation.Core.Account;
+
+    /// <summary>How many present nodes must store a new record.</summary>
+    internal static int NodesNeeded(ClientCore core, bool isUnasked = false)
+    {
+        (int present, bool isPartial) = (core.Set.Participants.Length, core.Options.AllowPartialEnrolment);
+        return isUnasked ? present
+            : core.IsOfAccount && !isPartial ? Majority.ToRetire(present, core.Set.Threshold)
+            : Majority.ToActivate(present, core.Set.Threshold, isPartial);
+    }
 
     /// <exception cref="CustodyException"><see cref="HasEnoughNodes"/> is false, or the set file is out of date.</exception>
     internal void ThrowIfTooFewNodes()
     {
         if (
             ChangeRule.Hindrance(_operation.Set, _view, Needed) is { } hindrance
-            && (_options.IsOfAccount || hindrance is OutdatedSetException)
+            && (_operation.Core.IsOfAccount || hindrance is OutdatedSetException)
         )
         {
             throw hindrance;
@@ -89,19 +110,24 @@ internal sealed class EnrolmentFlow
     /// <summary>Makes and stores the record, and puts it into effect.</summary>
     /// <exception cref="CustodyException">The enrolment failed. The former record is still there.</exception>
     /// <exception cref="OperationCanceledException">Cancelled before the first Activate. The former record is still there.</exception>
-    internal async Task<EnrollResult> RunAsync(KeyMaterial key, SecretBytes utf8, CancellationToken cancellation)
+    internal async Task<EnrollResult> RunAsync(SecretBytes utf8, CancellationToken cancellation)
     {
-        HeaderFields plan = Plan(key);
+        HeaderFields plan = Plan();
         ImmutableArray<PreparedNode> prepared = await PrepareAsync(plan, utf8, cancellation).ConfigureAwait(false);
         try
         {
-            using NewRecord record = MakeRecord(plan, key);
-            ReportFormerSecret(key, _owners.Replaced?.Participants.Select(p => p.Node) ?? []);
-            _options.OnDepositing?.Invoke(record.Header.RecordId, _change?.Present.RecordId);
+            using NewRecord record = MakeRecord(plan);
+            ReportFormerSecret(_owners.Replaced?.Participants.Select(p => p.Node) ?? []);
+            if (_change is not null)
+            {
+                Account?.NoteSuccessor(_change.Present.RecordId, plan.RecordId);
+            }
+
+            _key.Options.BeforeDeposit?.Invoke(plan.RecordId);
 
             // The task is tracked, so that the client's DisposeAsync waits for a change that has begun to store its record.
             EnrollResult result = await _operation.Core.Track(StoreAsync(record, prepared, cancellation)).ConfigureAwait(false);
-            ReportFormerSecret(key, result.StillHoldingOld);
+            ReportFormerSecret(result.StillHoldingOld);
             return result;
         }
         finally
@@ -118,7 +144,7 @@ internal sealed class EnrolmentFlow
         ThrowIfDisplaced([.. asked.Where(n => active.Contains(n) || _deposits.MayHold(n))]);
         ImmutableArray<NodeId> stored = [.. asked.Where(n => took.Contains(n) || active.Contains(n))];
         Header header = record.Header;
-        _options.OnStored?.Invoke(header.RecordId, _nodes.RemoveRange(stored));
+        Account?.NoteMissedNodes?.Invoke(header.RecordId, _nodes.RemoveRange(stored));
         ClientLog.Enrolled(_operation.Core.Log, header.RecordId.ToString(), header.Generation, stored.Length, active.Length);
         ImmutableArray<NodeId> mayHold = [.. asked.Where(n => stored.Contains(n) || _deposits.MayHold(n))];
         ImmutableArray<NodeId> left = await new ReplacedRecordCleanup(_operation, _view, _owners, _outcomes)
@@ -134,15 +160,15 @@ internal sealed class EnrolmentFlow
         };
     }
 
-    private void ReportFormerSecret(KeyMaterial key, IEnumerable<NodeId> nodes)
+    private void ReportFormerSecret(IEnumerable<NodeId> nodes)
     {
         if (_change is { Goal: RetirementGoal.Change })
         {
-            _options.OnReplacing?.Invoke(_change.Present.RecordId, key.Options.IsRenewal ? [] : nodes);
+            Account?.NoteFormerSecret?.Invoke(_change.Present.RecordId, _key.Options.Renewal is null ? nodes : []);
         }
     }
 
-    private HeaderFields Plan(KeyMaterial key) =>
+    private HeaderFields Plan() =>
         new()
         {
             SetId = _operation.Set.Id,
@@ -150,7 +176,7 @@ internal sealed class EnrolmentFlow
             RecordId = RecordId.Draw(),
             Generation = _view.Generation.Next,
             Threshold = _operation.Set.Threshold,
-            MaxAttempts = key.Options.MaxAttempts ?? _options.MaxAttemptsFor(_opened),
+            MaxAttempts = _key.Options.MaxAttempts ?? _options.MaxAttemptsFor(_opened),
             Participants = [.. _nodes.Select((node, i) => new HeaderParticipant(node, (byte)(i + 1)))],
             Kdf = _options.StretchingFor(_opened).WithSalt(RandomNumberGenerator.GetBytes(Limits.NewSaltSize)),
             CreatedUnixMs = _options.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds(),
@@ -195,9 +221,9 @@ internal sealed class EnrolmentFlow
         return reply;
     }
 
-    private NewRecord MakeRecord(HeaderFields plan, KeyMaterial key)
+    private NewRecord MakeRecord(HeaderFields plan)
     {
-        byte[] payload = key.Serialise(_owners.ToCarry(_view, _operation.Set));
+        byte[] payload = _key.Serialise(_owners.ToCarry(_view, _operation.Set));
         try
         {
             return NewRecord.Create(plan, payload);

@@ -89,6 +89,10 @@ internal sealed class KeyMaterial : IDisposable
         }
     }
 
+    /// <summary>Copies a recovered key. It keeps its label and content type, unless the options name others.</summary>
+    internal static KeyMaterial Of(RecoverResult recovered, EnrollOptions options) =>
+        Copy(recovered.PrivateKey.Span, options.CompletedFrom(recovered.Label, recovered.ContentType));
+
     /// <summary>
     /// Refuses a new key of only zeros. It is a buffer that was wiped or never filled, so the user's real key would not be kept.
     /// </summary>

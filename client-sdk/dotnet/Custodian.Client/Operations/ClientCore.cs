@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Custodian.Client.Stretching;
 using Custodian.Client.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -29,17 +30,30 @@ internal sealed class ClientCore : IAsyncDisposable, IDisposable
         _connections = set.Nodes.ToImmutableDictionary(n => n.Id, n => new NodeConnection(n, Options, Log));
     }
 
-    /// <summary>For the same nodes under another name of the set, over the connections of another core.</summary>
+    /// <summary>For the same nodes and the same account, over the connections of another core. The set may have another name.</summary>
     internal ClientCore(ClientCore connected, CustodianSet set, CustodianClientOptions options)
     {
         connected.ThrowIfDisposed();
         (Set, Options, Log, DeviceAttempts) = (set, options, connected.Log, connected.DeviceAttempts);
         (_connections, _ownsConnections) = (connected._connections, false);
+        (Account, IsOfService, Stretch) = (connected.Account, connected.IsOfService, connected.Stretch);
     }
 
     internal CustodianSet Set { get; }
 
     internal CustodianClientOptions Options { get; }
+
+    /// <summary>Set by <see cref="CustodianClient.ForAccount"/>; null for a client that the app has made.</summary>
+    internal AccountLink? Account { get; init; }
+
+    /// <summary>Set by <see cref="ServiceCustody"/>, whose client may enrol under the public secret.</summary>
+    internal bool IsOfService { get; init; }
+
+    /// <summary>Whether these are an account's custodians. An account makes a record although a few of them are down.</summary>
+    internal bool IsOfAccount => Account is not null && !IsOfService;
+
+    /// <summary>Stretches a secret. Tests exchange it, for a device with little memory.</summary>
+    internal Func<SecretBytes, StretchParameters, CancellationToken, SecretBytes> Stretch { get; init; } = UserSecret.Stretch;
 
     internal ILogger Log { get; }
 

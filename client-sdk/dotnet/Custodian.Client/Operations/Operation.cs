@@ -18,7 +18,7 @@ internal sealed partial class Operation
         Core = core;
         Progress = progress;
         Set = core.Set;
-        _tokens = _login = new AccessTokens(core.Set, core.Options);
+        _tokens = _login = new AccessTokens(core.Set, core.Options, core.Account?.User);
     }
 
     internal ClientCore Core { get; }

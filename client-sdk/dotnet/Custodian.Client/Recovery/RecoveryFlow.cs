@@ -99,7 +99,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
         SecretBytes utf8,
         StretchParameters kdf,
         CancellationToken cancellation
-    ) => Task.Run(() => operation.Core.Options.Stretch(utf8, kdf, cancellation), cancellation);
+    ) => Task.Run(() => operation.Core.Stretch(utf8, kdf, cancellation), cancellation);
 
     private async Task<ImmutableArray<OpenedRecord>> CollectAsync(Func<Task> tries)
     {

@@ -55,8 +55,14 @@ public sealed record EnrollOptions
     /// </summary>
     public bool KeepFormerRecord { get; init; }
 
-    /// <summary>Whether the change keeps both the key and the secret.</summary>
-    internal bool IsRenewal { get; init; }
+    /// <summary>Why the change keeps both the key and the secret; null if it is no renewal.</summary>
+    internal RenewalCause? Renewal { get; init; }
+
+    /// <summary>Whether the user has not asked for this renewal. It then needs the consent of the renewal rule, and every present node.</summary>
+    internal bool IsUnasked => Renewal is RenewalCause.Due or RenewalCause.FailedDeposit;
+
+    /// <summary>Gets the new record before its first Deposit, so that the caller can finish it after a failure.</summary>
+    internal Action<RecordId>? BeforeDeposit { get; init; }
 
     /// <summary>
     /// For a change with an owner key that was decrypted with the key to store, which proves that the replaced record holds this key. If
@@ -71,4 +77,17 @@ public sealed record EnrollOptions
             Label = _isLabelSet ? Label : label,
             ContentType = _isContentTypeSet ? ContentType : contentType,
         };
+}
+
+/// <summary>Why a key is stored again under the same secret.</summary>
+internal enum RenewalCause
+{
+    /// <summary>The user or the app has asked for it.</summary>
+    Request,
+
+    /// <summary>The last recovery has found that it may be due.</summary>
+    Due,
+
+    /// <summary>This device made the present record, and so knows that a node has missed it.</summary>
+    FailedDeposit,
 }

@@ -75,8 +75,7 @@ internal static class OwnerKeySlot
         CustodianSet set = servers.Custodians!.Custodians;
         AccountDescription account = await servers.Custodians.DescribeAsync(servers.Progress, cancellation).ConfigureAwait(false);
         int answered = set.Participants.Count(node => account.Nodes[node.Id].Condition == NodeCondition.Answered);
-        CustodianClientOptions options = servers.Custodians.Options;
-        int needed = options.IsOfAccount ? options.NodesNeeded(set) : set.Participants.Length;
+        int needed = servers.Custodians.IsOfAccount ? servers.Custodians.NodesNeeded : set.Participants.Length;
         if (account.Outdated is { } outdated)
         {
             throw outdated;
@@ -95,6 +94,7 @@ internal static class OwnerKeySlot
         UserServers servers,
         SecretBytes root,
         ReadOnlyMemory<char> secret,
+        EnrollOptions options,
         CancellationToken cancellation
     )
     {
@@ -102,7 +102,7 @@ internal static class OwnerKeySlot
         using SecretBytes ownerKey = await FindAsync(servers, root, cancellation).ConfigureAwait(false)
             ?? throw new OwnerKeyRejectedException(CustodyException.NoNodes);
         using EnrollResult made = await custodians
-            .ReplaceAsync(ownerKey, root.Span, secret.Span, new() { IsSameKey = true }, servers.Progress, cancellation)
+            .ReplaceAsync(ownerKey, root.Span, secret.Span, options with { IsSameKey = true }, servers.Progress, cancellation)
             .ConfigureAwait(false);
         RecoverResult? recovered = null;
         try

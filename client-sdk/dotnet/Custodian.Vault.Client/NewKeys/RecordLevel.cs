@@ -289,7 +289,7 @@ internal sealed class RecordLevel(RootHolder kind, UserServers servers, NewKeyQu
     {
         _newSecret = _presentSecret ?? await SecretAsync(WhichSecret.Present, cancellation).ConfigureAwait(false);
         await _client.RequireSecretOfAsync(Present, _newSecret, cancellation).ConfigureAwait(false);
-        await ReplaceAsync(Present.PrivateKey, (enroll ?? new EnrollOptions()) with { IsRenewal = true }, cancellation)
+        await ReplaceAsync(Present.PrivateKey, (enroll ?? new EnrollOptions()) with { Renewal = RenewalCause.Request }, cancellation)
             .ConfigureAwait(false);
         await RecoverAsync(cancellation).ConfigureAwait(false);
     }

@@ -33,7 +33,7 @@ internal sealed class WalkSurvey(UserServers servers, NewKeyOptions options, IKe
         if (NewLevel == RootHolder.Service && options.Goal != NewKeyGoal.Finish && shortage is null)
         {
             // Devices ignore the service's key if the custodians keep a key for the user. So the custodians are asked for the first key and
-            // for every key that the user enrolled beside it to start over.
+            // for every fresh start.
             AccountDescription[] all = await DescribeAllNumbersAsync(cancellation).ConfigureAwait(false);
             keepKey = all.Any(account => account.Record is not null);
             shortage = DoubtIn(all);

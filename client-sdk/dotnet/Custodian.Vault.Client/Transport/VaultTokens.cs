@@ -8,7 +8,7 @@ namespace Custodian.Vault.Transport;
 /// </summary>
 internal sealed class VaultTokens(VaultOptions options)
 {
-    private readonly SingleUser _user = options.User ?? new();
+    private readonly SingleUser _user = options.User ?? new(new TokenCache());
     private volatile CachedToken? _token;
     private volatile VaultAccount? _account;
     private volatile TokenClaims? _claims;
@@ -19,7 +19,7 @@ internal sealed class VaultTokens(VaultOptions options)
     /// <summary>When the last token expired; null if the device's clock has not reached that time. Only the vault's clock decides.</summary>
     internal DateTimeOffset? Expired => _claims?.Expires is { } end && end <= options.TimeProvider.GetUtcNow() ? end : null;
 
-    private CallToken OfCall => CallToken.For(options.User, options.Vault.Value);
+    private CallToken OfCall => _user.TokenFor(options.Vault.Value);
 
     /// <summary>The account that the token names.</summary>
     internal async ValueTask<VaultAccount> AccountAsync(CancellationToken cancellation)

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Custodian.Client;
 using Custodian.Client.Access;
+using Custodian.Client.Operations;
 using Custodian.Client.Retirement;
 using Custodian.Client.Secrets;
 using Custodian.Vault.Transport;
@@ -12,8 +13,7 @@ namespace Custodian.Vault.Unlocking;
 internal sealed class AccountDevice : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<int, CustodianClient> _clients = [];
-    private readonly SingleUser _user = new();
-    private readonly AsyncLocal<Action<RecordId>?> _onDepositing = new();
+    private readonly AccountLink _link;
     private readonly bool _allowsWeakSecret;
 
     internal AccountDevice(UserServers servers, AccountOptions options)
@@ -30,14 +30,22 @@ internal sealed class AccountDevice : IAsyncDisposable
         IsKeyRandom = options.IsKeyRandom;
         (Notes, _allowsWeakSecret) = (new(options.Store("notes.json")), options.AllowWeakSecret);
         OwnerKeys = servers.Vault is null ? new(options.OwnerKeyStore, options.IsKeyRandom, Notes) : null;
+        Unfinished = new(Notes);
 
         // Each client checks separately that its tokens stay those of one user, because custodians, service and vault may each know the
         // user under another name.
+        _link = new(
+            new SingleUser(Tokens),
+            Unfinished.NoteSuccessor,
+            (record, nodes) => Notes.NoteHolders($"{record}", nodes),
+            NoteMissedNodes
+        );
+        AccountLink atService = new(new SingleUser(Tokens), Unfinished.NoteSuccessor);
         Servers = new()
         {
             Custodians = servers.Custodians,
-            Service = servers.Service is null ? null : new(servers.Service.Client.With(client => Bind(client, new()))),
-            Vault = servers.Vault is null ? null : servers.Vault with { User = new() },
+            Service = servers.Service is null ? null : new(servers.Service.Client.ForAccount(atService, allowsWeakSecret: true)),
+            Vault = servers.Vault is null ? null : servers.Vault with { User = new(Tokens) },
             Progress = servers.Progress,
         };
     }
@@ -46,6 +54,10 @@ internal sealed class AccountDevice : IAsyncDisposable
 
     internal NoteStore Notes { get; }
 
+    internal TokenCache Tokens { get; } = new();
+
+    internal UnfinishedWork Unfinished { get; }
+
     /// <summary>Null if the app has a vault.</summary>
     internal AppOwnerKeys? OwnerKeys { get; }
 
@@ -53,17 +65,12 @@ internal sealed class AccountDevice : IAsyncDisposable
     internal bool IsKeyRandom { get; }
 
     /// <summary>
-    /// The number of the enrolment that the user has picked, if starting over has left several. It is saved on the device only after a
+    /// The number of the enrolment that the user has picked, if fresh starts have left several. It is saved on the device only after a
     /// recovery or enrolment has succeeded under it.
     /// </summary>
     internal int? ChosenStart { get; set; }
 
     internal int Start => ChosenStart ?? Notes.Read().Start ?? 0;
-
-    /// <summary>The record that a failed call of this account may have left.</summary>
-    internal OwnRecord? Unfinished { get; set; }
-
-    internal OwnRecord? OwnSignUp => Notes.Read().SignUp is { } records ? new(records.Split(' ')) : null;
 
     internal bool HasCustodians => Servers.Custodians is not null;
 
@@ -80,7 +87,8 @@ internal sealed class AccountDevice : IAsyncDisposable
 
     internal CustodianClient Custodians(int start) =>
         _clients.GetOrAdd(start, number =>
-            Servers.Custodians?.With(Configure, number) ?? throw new InvalidOperationException("the account has no custodians")
+            Servers.Custodians?.ForAccount(_link, _allowsWeakSecret, number)
+            ?? throw new InvalidOperationException("the account has no custodians")
         );
 
     internal UserServers ServersAt(int start, bool withCustodians = true, bool withService = true) =>
@@ -101,16 +109,6 @@ internal sealed class AccountDevice : IAsyncDisposable
             ChosenStart = start;
             return notes with { Start = start, SecretTyped = Now };
         });
-
-    /// <summary>If the record never arrives at the nodes, the note matches no record, and so has no effect.</summary>
-    internal void NoteSignUp(RecordId record) => Notes.Change(notes => notes with { SignUp = $"{record}" });
-
-    /// <summary>Runs a call that makes a record, and gives that record to <paramref name="note"/> before its first Deposit.</summary>
-    internal async Task<T> WatchAsync<T>(Func<Task<T>> store, Action<RecordId> note)
-    {
-        _onDepositing.Value = note;
-        return await store().ConfigureAwait(false);
-    }
 
     internal void NoteLoginsToEnd(IReadOnlyDictionary<NodeId, LoginsEnded> nodes) =>
         Notes.Change(notes =>
@@ -147,8 +145,9 @@ internal sealed class AccountDevice : IAsyncDisposable
 
     /// <summary>The number for a fresh start: that of an unfinished one, or else the lowest that is free.</summary>
     internal async Task<int> FreeStartAsync(CancellationToken cancellation) =>
-        Unfinished is { FreshStart: int own } && await Unfinished.FindAsync(Custodians(own), cancellation).ConfigureAwait(false) is not null
-            ? own
+        Unfinished.FailedCall is { FreshStart: int start } own
+        && await own.FindAsync(Custodians(start), cancellation).ConfigureAwait(false) is not null
+            ? start
         : (await StartsAsync(cancellation).ConfigureAwait(false)).Free is [int lowest, ..] ? lowest
         : throw new AccountException(AccountProblem.NoFreeStart);
 
@@ -193,7 +192,7 @@ internal sealed class AccountDevice : IAsyncDisposable
         bool isCrowded = 1 + settled.Leftovers.Length >= RenewalRule.MostRecordsForNodeReports;
         if (settled.MayRenewalBeDue && !haveNodesLeft)
         {
-            await Service.Client.RenewUnaskedAsync(owned, NewSecret.Public.AsMemory()).ConfigureAwait(false);
+            (await Service.Client.RenewForAsync(RenewalCause.Due, owned, NewSecret.Public).ConfigureAwait(false)).Dispose();
         }
         else if (haveNodesLeft || (!owned.MissingAt.IsEmpty && !isCrowded))
         {
@@ -224,27 +223,6 @@ internal sealed class AccountDevice : IAsyncDisposable
         await (Servers.Service?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false);
     }
 
-    private void Bind(CustodianClientOptions options, SingleUser user) => (options.User, options.OnDepositing) = (user, NoteDeposit);
-
-    /// <summary>Keeps track of an unfinished call's record when this device replaces it, for example by a renewal.</summary>
-    private void NoteDeposit(RecordId record, RecordId? replaced)
-    {
-        if (OwnSignUp?.Has(replaced) == true)
-        {
-            Notes.Change(notes => notes with { SignUp = $"{replaced} {record}" });
-        }
-
-        Unfinished = Unfinished?.Has(replaced) == true ? Unfinished with { Ids = [$"{replaced}", $"{record}"] } : Unfinished;
-        _onDepositing.Value?.Invoke(record);
-    }
-
-    private void Configure(CustodianClientOptions options)
-    {
-        options.IsOfAccount = true;
-        options.AllowWeakSecret = _allowsWeakSecret;
-        Bind(options, _user);
-        options.OnReplacing = (record, nodes) => Notes.NoteHolders($"{record}", nodes);
-        options.OnStored = (record, missed) =>
-            Notes.Change(notes => notes with { Missed = missed.IsEmpty ? null : new($"{record}", [.. missed.Select(node => node.Value)]) });
-    }
+    private void NoteMissedNodes(RecordId record, ImmutableArray<NodeId> missed) =>
+        Notes.Change(notes => notes with { Missed = missed.IsEmpty ? null : new($"{record}", [.. missed.Select(node => node.Value)]) });
 }

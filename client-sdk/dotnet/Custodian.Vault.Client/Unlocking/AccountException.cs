@@ -35,7 +35,7 @@ public enum AccountProblem
     /// </summary>
     NeedsFreshStart,
 
-    /// <summary>The user cannot start over again, because all numbers for further enrolments are taken.</summary>
+    /// <summary>The user cannot make another fresh start, because all numbers for further enrolments are taken.</summary>
     NoFreeStart,
 
     /// <summary>Some custodians do not answer, and a deletion needs all of them.</summary>

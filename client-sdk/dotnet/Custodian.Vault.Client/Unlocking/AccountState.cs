@@ -29,7 +29,7 @@ public enum KeyLoss
 /// <summary>The result of <see cref="CustodianAccount.LookAsync"/>.</summary>
 /// <param name="Status">Whether the user is new.</param>
 /// <param name="Level">If locked: who keeps the key. So the user needs their secret, only their login, or their key file.</param>
-/// <param name="Start">The number of the enrolment that this state is about; 0 unless the user has started over.</param>
+/// <param name="Start">The number of the enrolment that this state is about; 0 unless the user has made a fresh start.</param>
 public sealed record AccountState(AccountStatus Status, RootHolder? Level = null, int Start = 0)
 {
     /// <summary>
@@ -38,8 +38,8 @@ public sealed record AccountState(AccountStatus Status, RootHolder? Level = null
     public AccountDescription? Description { get; init; }
 
     /// <summary>
-    /// For a new user: whether the service may keep their key. False if the user is starting over under an enrolment number above 0, and if
-    /// the service already keeps a record without attempts.
+    /// For a new user: whether the service may keep their key. False for a fresh start, and if the service already keeps
+    /// a record without attempts.
     /// </summary>
     public bool MayUseService { get; init; }
 
@@ -50,20 +50,20 @@ public sealed record AccountState(AccountStatus Status, RootHolder? Level = null
     public Exception? Error { get; init; }
 
     /// <summary>
-    /// The keys that were enrolled to start over under a new secret. The user must pick one if this device does not know which is theirs.
+    /// The keys of the user's fresh starts. The user must pick one if this device does not know which is theirs.
     /// See <see cref="CustodianAccount.ChooseStart"/>.
     /// </summary>
     public ImmutableArray<KeptStart> StartsToChoose { get; init; } = [];
 }
 
 /// <summary>
-/// A key that the custodians keep, with its number: 0 for the user's first key, and higher for a key that they enrolled to start over. The
-/// date is the unverified claim of the device that stored the key.
+/// A key that the custodians keep, with its number: 0 for the user's first key, and higher for a fresh start. The date is the
+/// unverified claim of the device that stored the key.
 /// </summary>
 public sealed record KeptStart(int Number, DateTimeOffset? Created);
 
 /// <summary>
-/// The user's enrolments, which are numbered because starting over adds one: the number that this device uses, the keys that the custodians
+/// The user's enrolments, which are numbered because a fresh start adds one: the number that this device uses, the keys that the custodians
 /// keep, and the numbers that are free.
 /// </summary>
 public sealed record AccountStarts(int Present, ImmutableArray<KeptStart> Kept, ImmutableArray<int> Free);

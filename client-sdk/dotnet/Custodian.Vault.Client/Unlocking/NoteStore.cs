@@ -8,7 +8,7 @@ namespace Custodian.Vault.Unlocking;
 /// Who kept the key when the vault was last open. Without this note, the service could pretend that the user never took the key out of its
 /// care.
 /// </param>
-/// <param name="Start">The number of the enrolment in use; 0 unless the user has started over.</param>
+/// <param name="Start">The number of the enrolment in use; 0 unless the user has made a fresh start.</param>
 /// <param name="Stolen">Names the key that was reported stolen: the vault's invitation, its fingerprint or its record's id.</param>
 /// <param name="Kept">Without a vault: the record that this device recovered last, if its key is random.</param>
 /// <param name="DeclinedNodes">The custodians to which the user has declined to give their email addresses.</param>

@@ -7,6 +7,9 @@ namespace Custodian.Vault.Unlocking;
 /// <param name="FreshStart">The enrolment's number, if the call was a fresh start.</param>
 internal sealed record OwnRecord(string[] Ids, int? FreshStart = null)
 {
+    internal OwnRecord(RecordId record, int? freshStart = null)
+        : this([$"{record}"], freshStart) { }
+
     internal bool Has(RecordId? record) => record is not null && Ids.Contains($"{record}");
 
     /// <summary>The newest record that the nodes hold; null unless it is this device's. Throws if too few nodes answer to tell.</summary>
@@ -39,7 +42,7 @@ internal sealed record OwnRecord(string[] Ids, int? FreshStart = null)
             // The Confirms activate the record. If it is at fewer nodes than a first try needs, a renewal stores it at enough, or throws.
             SettlementReport settled = await recovered.Settlement.ConfigureAwait(false);
             bool isRightKey = key is null || recovered.PrivateKey.FixedTimeEquals(key);
-            if (isRightKey && settled.Confirmed.Length < client.Options.NodesNeeded(client.Custodians))
+            if (isRightKey && settled.Confirmed.Length < client.NodesNeeded)
             {
                 (await client.RenewAsync(recovered, secret.Span, null, cancellation).ConfigureAwait(false)).Dispose();
             }

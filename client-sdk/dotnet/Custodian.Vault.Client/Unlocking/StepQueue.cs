@@ -6,7 +6,7 @@ namespace Custodian.Vault.Unlocking;
 /// <summary>
 /// Runs the operations of an unlocked account one at a time, so that no operation zeroes or replaces the key while another uses it.
 /// </summary>
-internal sealed class StepQueue
+internal sealed class StepQueue(TokenCache tokens)
 {
     /// <summary>An asynchronous lock: the channel holds an item while a step runs.</summary>
     private readonly Channel<bool> _taken = Channel.CreateBounded<bool>(1);
@@ -29,22 +29,18 @@ internal sealed class StepQueue
     internal async Task<T> TakeAsync<T>(Func<Task<T>> step, CancellationToken cancellation)
     {
         await _taken.Writer.WriteAsync(true, cancellation).ConfigureAwait(false);
+
+        // Each step is a new call, which asks the app for access tokens again. The first step is part of the unlocking call, and reuses
+        // that call's tokens.
+        IDisposable call = Interlocked.Exchange(ref _isFirstTurn, false) ? tokens.ContinueCall() : tokens.BeginCall();
         try
         {
             ObjectDisposedException.ThrowIf(_isClosed, typeof(UnlockedAccount));
-
-            // Each step is a new call, which asks the app for access tokens again. The first step is part of the unlocking call, and reuses
-            // that call's tokens.
-            if (!Interlocked.Exchange(ref _isFirstTurn, false))
-            {
-                CallToken.BeginCall();
-            }
-
             return await step().ConfigureAwait(false);
         }
         finally
         {
-            _ = EndTurnAsync();
+            _ = EndTurnAsync(call);
         }
     }
 
@@ -73,13 +69,14 @@ internal sealed class StepQueue
         _taken.Reader.TryRead(out _);
     }
 
-    private async Task EndTurnAsync()
+    private async Task EndTurnAsync(IDisposable call)
     {
         while (_later.TryDequeue(out Func<Task>? step))
         {
             await Task.Run(step).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
+        call.Dispose();
         _taken.Reader.TryRead(out _);
     }
 }

@@ -248,6 +248,6 @@ public sealed class AccessTokensTests
         var options = new CustodianClientOptions { Token = (node, _) => ValueTask.FromResult(source(node)), TimeProvider = _clock };
         change?.Invoke(options);
         var set = CustodianSet.Create(ScriptedSet.Id, 1, [SampleSet.NodeAt(new Uri("https://node-1:1"))]);
-        return new AccessTokens(set, options);
+        return new AccessTokens(set, options, user: null);
     }
 }

@@ -53,17 +53,6 @@ public sealed class ChangeTests
         Assert.Equal(("other", "application/pem"), (recovered.Label, recovered.ContentType));
     }
 
-    /// <summary>Programs from before the second overload pass null for the progress. They must still compile and work.</summary>
-    [Fact]
-    public async Task ChangeSecret_ThirdArgumentIsNull_MeansTheProgress()
-    {
-        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old");
-
-        using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new", null);
-
-        Assert.True(changed.IsComplete);
-    }
-
     [Fact]
     public async Task ChangeSecret_WrongOldSecret_ChangesNothing()
     {

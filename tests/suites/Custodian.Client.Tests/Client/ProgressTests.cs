@@ -42,7 +42,7 @@ public sealed class ProgressTests
         RecordedProgress progress = new();
 
         using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "old", progress: progress);
-        using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new", progress);
+        using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new", null, progress);
 
         Assert.Contains(progress.Steps, s => s.Stage == CustodyStage.Stretching);
         Assert.All(progress.Steps, s => Assert.InRange((double)s.Done / s.Total, 0, 1));

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Custodian.Client.Enrolment;
 using Custodian.Client.Operations;
 
 namespace Custodian.Client.Tests;
@@ -158,14 +157,6 @@ public sealed class SecretWithByteOrderMarkTests : IAsyncLifetime
 
         // The connections already use the real time, because the nodes' certificates are valid today.
         core.Options.TimeProvider = new TestClock(DateTimeOffset.Parse(created + "Z", CultureInfo.InvariantCulture));
-        (
-            await new ClientFlows(core).EnrolAsync(
-                KeyMaterial.Copy(ScriptedSet.Key, null),
-                CustodianClient.Normalise(secret),
-                account: null,
-                new GuardedProgress(null, core.Log),
-                default
-            )
-        ).Dispose();
+        await UncheckedEnrolment.RunAsync(core, ScriptedSet.Key, secret);
     }
 }

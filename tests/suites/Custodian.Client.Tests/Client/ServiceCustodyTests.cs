@@ -54,7 +54,7 @@ public sealed class ServiceCustodyTests : IAsyncLifetime
         using EnrollResult first = await _service.EnrollAsync(ScriptedSet.Key);
         using (RecoverResult former = await _service.RecoverAsync())
         {
-            CustodianClient app = _set.NewClient(options => options.IsOfService = true);
+            CustodianClient app = _service.Client;
             using EnrollResult second = await app.ReplaceAsync(former, next, PublicSecret, new EnrollOptions { KeepFormerRecord = true });
         }
 

@@ -1,3 +1,4 @@
+using Custodian.Client.Operations;
 using Custodian.Client.Stretching;
 
 namespace Custodian.Client.Tests;
@@ -12,7 +13,7 @@ public sealed class TooLittleMemoryTests
     public async Task Recover_NewerRecordIsTooLarge_OpensTheOlderAndLeavesTheNewer()
     {
         await using ScriptedSet set = await InterruptedAsync();
-        CustodianClient device = SmallDevice(set);
+        await using CustodianClient device = SmallDevice(set);
 
         using RecoverResult recovered = await device.RecoverAsync("old");
         await Assert.ThrowsAsync<TooLittleMemoryException>(() => device.ReplaceAsync(recovered, ScriptedSet.Key, "newest"));
@@ -28,8 +29,9 @@ public sealed class TooLittleMemoryTests
     public async Task Recover_SecretOfTheRecordThatIsTooLarge_SaysSoInPlaceOfWrong()
     {
         await using ScriptedSet set = await InterruptedAsync();
+        await using CustodianClient device = SmallDevice(set);
 
-        var failed = await Assert.ThrowsAsync<TooLittleMemoryException>(() => SmallDevice(set).RecoverAsync("new"));
+        var failed = await Assert.ThrowsAsync<TooLittleMemoryException>(() => device.RecoverAsync("new"));
 
         Assert.Equal(19456, failed.MemoryKib);
     }
@@ -45,11 +47,14 @@ public sealed class TooLittleMemoryTests
     private static CustodianClient SmallDevice(ScriptedSet set)
     {
         StretchParameters tooLarge = set.At(0).Records.Single(r => r.Header.Generation == 2).Header.Kdf;
-        return set.NewClient(o =>
-            o.Stretch = (secret, cost, cancellation) =>
-                cost.Salt.SequenceEqual(tooLarge.Salt)
-                    ? throw new InsufficientMemoryException()
-                    : UserSecret.Stretch(secret, cost, cancellation)
+        return new(
+            new ClientCore(set.Custodians(), set.NewClient().Options)
+            {
+                Stretch = (secret, cost, cancellation) =>
+                    cost.Salt.SequenceEqual(tooLarge.Salt)
+                        ? throw new InsufficientMemoryException()
+                        : UserSecret.Stretch(secret, cost, cancellation),
+            }
         );
     }
 }

@@ -1,6 +1,4 @@
-using System.Runtime.CompilerServices;
-using Custodian.Client.Enrolment;
-using Microsoft.Extensions.Logging.Abstractions;
+using Custodian.Client.Operations;
 
 namespace Custodian.Client.Tests;
 
@@ -33,10 +31,8 @@ public sealed class ZeroKeyTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         CustodianClient client = set.NewClient();
-        (
-            await FlowsOf(client)
-                .EnrolAsync(KeyMaterial.Copy(s_zeros, null), new("secret"u8), account: null, new(null, NullLogger.Instance), default)
-        ).Dispose();
+        await using ClientCore core = new(set.Custodians(), client.Options);
+        await UncheckedEnrolment.RunAsync(core, s_zeros, "secret");
 
         using RecoverResult recovered = await client.RecoverAsync("secret");
         (await client.ReplaceAsync(recovered, s_zeros, "other")).Dispose();
@@ -44,7 +40,4 @@ public sealed class ZeroKeyTests
         using RecoverResult again = await client.RecoverAsync("other");
         Assert.True(again.PrivateKey.FixedTimeEquals(s_zeros));
     }
-
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_flows")]
-    private static extern ref ClientFlows FlowsOf(CustodianClient client);
 }

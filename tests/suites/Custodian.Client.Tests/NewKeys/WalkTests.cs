@@ -127,7 +127,9 @@ public sealed class WalkTests
     {
         await using Walker anna = await Walker.StartAsync(Custodians);
         anna.Secret = "123456";
-        await using CustodianClient lenient = anna.NewDevice().Custodians!.With(options => options.AllowWeakSecret = true);
+        CustodianClientOptions options = anna.NewDevice().Custodians!.Options.Checked();
+        options.AllowWeakSecret = true;
+        await using CustodianClient lenient = new(anna.Custodians.Set, options);
         (await lenient.ChangeSecretAsync(Walker.FormerSecret, anna.Secret)).Dispose();
         using RecoverResult recovered = await lenient.RecoverAsync(anna.Secret);
         (await lenient.ReplaceAsync(recovered, "another key"u8, "another secret", new() { KeepFormerRecord = true })).Dispose();

@@ -57,7 +57,7 @@ public sealed class RenewalScenarioTests
             ["retires"] = string.Concat(retired.Select(call => NameOf(call.Record)).Distinct().Order()),
             ["renewal"] = System.Text.Json.JsonNamingPolicy.CamelCase.ConvertName($"{renewal.When}"),
             ["for"] = string.Concat(renewal.Nodes.Select(node => (char)('a' + int.Parse(node.Value.AsSpan(5), provider: null) - 10))),
-            ["change"] = ChangeRule.Hindrance(set, view, new CustodianClientOptions { IsOfAccount = true }.NodesNeeded(set)) switch
+            ["change"] = ChangeRule.Hindrance(set, view, Majority.ToRetire(set.Participants.Length, set.Threshold)) switch
             {
                 OutdatedSetException => "outdatedSet",
                 not null => "tooFewNodes",

@@ -82,7 +82,7 @@ public sealed class RacingChangesTests(AttackedNodes nodes, ITestOutputHelper ou
         await using CustodianClient device = Realm.Client(subject, o => (o.AllowPartialEnrolment, o.RetryDelay) = (true, TimeSpan.Zero));
         try
         {
-            using EnrollResult changed = await device.ChangeSecretAsync(AttackedNodes.Secret, secret, progress);
+            using EnrollResult changed = await device.ChangeSecretAsync(AttackedNodes.Secret, secret, null, progress);
             return changed.IsInEffect;
         }
         catch (CustodyException)

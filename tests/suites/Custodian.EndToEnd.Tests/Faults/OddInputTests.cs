@@ -13,8 +13,7 @@ public sealed class OddInputTests(FiveNodes five)
 {
     private const string Secret = "four words make sense";
     private const string Text = "System.ReadOnlySpan{System.Char}";
-    private const string Change = $"CustodianClient.ChangeSecretAsync({Text},{Text},System.IProgress{{Custodian.Client.CustodyProgress}}";
-    private const string ChangeMore = $"CustodianClient.ChangeSecretAsync({Text},{Text},Custodian.Client.EnrollOptions";
+    private const string Change = $"CustodianClient.ChangeSecretAsync({Text},{Text},Custodian.Client.EnrollOptions";
 
     private Realm Realm => five.Realm;
 
@@ -191,12 +190,12 @@ public sealed class OddInputTests(FiveNodes five)
         // Control characters are text, so this record is stored. All later calls must leave it as it is.
         EnrollOptions odd = new() { ContentType = "\0\n" };
         Assert.Null(await EnrolAsync(3, odd));
-        Assert.Null(await OnlyAsync(ChangeMore, () => device.ChangeSecretAsync(Secret, Secret, odd)));
+        Assert.Null(await OnlyAsync(Change, () => device.ChangeSecretAsync(Secret, Secret, odd)));
 
         foreach ((EnrollOptions options, Type refusal) in RefusedEnrollOptions)
         {
             Assert.IsAssignableFrom(refusal, await EnrolAsync(3, options));
-            Assert.IsAssignableFrom(refusal, await OnlyAsync(ChangeMore, () => device.ChangeSecretAsync(Secret, "other", options)));
+            Assert.IsAssignableFrom(refusal, await OnlyAsync(Change, () => device.ChangeSecretAsync(Secret, "other", options)));
         }
 
         foreach (int length in new[] { 0, 1, 31, 32, 33, 100_000 })

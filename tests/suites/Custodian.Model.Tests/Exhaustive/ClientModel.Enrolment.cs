@@ -66,7 +66,7 @@ internal sealed partial class ClientModel
         return mayProve ? TryNext(stage with { IsProving = true, Order = order, RecoveryAttempt = -1 }, at) : Fail(stage, at);
     }
 
-    /// <summary>Mirrors CustodianClientOptions.NodesNeeded.</summary>
+    /// <summary>Mirrors EnrolmentFlow.NodesNeeded.</summary>
     private int Needed(Stage stage) =>
         stage.Operation == Operation.Renew ? Nodes
         : rules.IsOfAccount ? Majority.ToRetire(Nodes, Threshold)
@@ -80,7 +80,7 @@ internal sealed partial class ClientModel
     private bool IsUsable(Memory[] at, int i, OwnerKeyRing owners) =>
         IsPresent(i) && View(at).Outcomes[Ids[i]].Condition == NodeCondition.Answered && !IsLockedIn(at[i], i, owners);
 
-    /// <summary>Mirrors ClientFlows.ThrowIfEnrolled and EnrolmentFlow.HasEnoughNodes.</summary>
+    /// <summary>Mirrors FirstEnrolment.ThrowIfEnrolled and EnrolmentFlow.HasEnoughNodes.</summary>
     private bool IsEnrolled(Stage stage, Memory[] at)
     {
         using OwnerKeyRing none = OwnerKeyRing.None();
@@ -232,7 +232,7 @@ internal sealed partial class ClientModel
         return Destroy(after with { GivesUpKey = givesUpKey }, at, verdict, stage.Mine);
     }
 
-    /// <summary>Mirrors ClientFlows.DeleteAsync: a former secret first replaces the newer record.</summary>
+    /// <summary>Mirrors CustodianClient.DeleteAsync: a former secret first replaces the newer record.</summary>
     private (Stage Stage, Memory[] At) Remove(Stage stage, Memory[] at)
     {
         Verdict verdict = RetirementRule.Decide(SituationOf(RetirementGoal.Deletion, stage, at));

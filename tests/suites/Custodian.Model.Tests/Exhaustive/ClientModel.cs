@@ -9,8 +9,8 @@ using RecordState = Custodian.Protocol.Wire.RecordState;
 namespace Custodian.Model.Tests.Exhaustive;
 
 /// <summary>
-/// A client as a state machine: rounds of calls, one call at a time to each node, with decisions between the rounds. It mirrors ClientFlows
-/// (the order of the rounds), RecoveryFlow and RecoveryAttempt (<see cref="Step.Evaluating"/>), SettlementFlow (<see
+/// A client as a state machine: rounds of calls, one call at a time to each node, with decisions between the rounds. It mirrors
+/// CustodianClient (the order of the rounds), RecoveryFlow and RecoveryAttempt (<see cref="Step.Evaluating"/>), SettlementFlow (<see
 /// cref="Step.Confirming"/>, <see cref="Step.RetiringAfterRecovery"/>), EnrolmentFlow with Deposits (<see cref="Step.Preparing"/> to <see
 /// cref="Step.Activating"/>), ReplacedRecordCleanup and Removal. The decisions are the client's own code: AccountView with RecordChoice,
 /// ReplacementChain and GenerationChoice under it, RetirementRule, OwnerKeyRing, and Majority. <see cref="CallSequenceTests"/> compares the

@@ -1,5 +1,9 @@
 using Custodian.Client.Accounts;
+using Custodian.Client.Enrolment;
+using Custodian.Client.History;
 using Custodian.Client.Operations;
+using Custodian.Client.Recovery;
+using Custodian.Client.Retirement;
 using Custodian.Client.Secrets;
 
 namespace Custodian.Client;
@@ -9,58 +13,83 @@ public sealed partial class CustodianClient
 {
     internal CustodianClientOptions Options => _core.Options;
 
-    /// <summary>
-    /// Makes a client with changed options that shares this client's connections. <paramref name="start"/> selects one of the user's
-    /// enrolments: 0 for the first, or the number that they got when they started over. Dispose the new client before this client.
-    /// </summary>
-    internal CustodianClient With(Action<CustodianClientOptions> change, int start = 0)
+    /// <inheritdoc cref="ClientCore.IsOfAccount"/>
+    internal bool IsOfAccount => _core.IsOfAccount;
+
+    /// <summary>How many present nodes must store a new record.</summary>
+    internal int NodesNeeded => EnrolmentFlow.NodesNeeded(_core);
+
+    /// <summary>Makes an account's client, which shares this client's connections. Dispose the new client before this client.</summary>
+    /// <param name="account">The account's user, and what its device notes.</param>
+    /// <param name="allowsWeakSecret">Replaces <see cref="CustodianClientOptions.AllowWeakSecret"/>.</param>
+    /// <param name="start">The user's enrolment: 0 for the first, or the number of a fresh start.</param>
+    internal CustodianClient ForAccount(AccountLink account, bool allowsWeakSecret, int start = 0)
     {
         CustodianClientOptions options = Options.Checked();
-        change(options);
-        return new(start == 0 ? new ClientCore(_core, Custodians, options) : FreshStartCore(start, options));
+        options.AllowWeakSecret = allowsWeakSecret;
+        return new(new ClientCore(_core, start == 0 ? Custodians : FreshStartSet(start), options) { Account = account });
     }
 
+    /// <summary>Makes the holder of one of the user's own sheets. It accepts only the tokens that this client accepts.</summary>
+    internal SheetHolder HolderOf(SheetCode code) => new(Custodians, code, Options, _core.Account);
+
+    /// <summary>Enrols a key, unless <paramref name="check"/> throws for the user's records. Both share one round of Describes.</summary>
+    internal Task<EnrollResult> CheckAndEnrollAsync(
+        Func<AccountDescription, Task> check,
+        SecretBytes key,
+        ReadOnlyMemory<char> secret,
+        EnrollOptions options,
+        IProgress<CustodyProgress>? progress,
+        CancellationToken cancellation
+    ) => CallAsync(progress, async operation =>
+        {
+            AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
+            await check(Leftovers.Describe(operation, view, recovered: null)).ConfigureAwait(false);
+            using KeyMaterial material = KeyMaterial.CopyNew(key.Span, options);
+            using SecretBytes utf8 = NormaliseNewOr(material, secret.Span);
+            return await FirstEnrolment.RunAsync(operation, view, material, utf8, cancellation).ConfigureAwait(false);
+        });
+
     /// <summary>Asks what the nodes hold, and uses what a recovery has proved about the records.</summary>
-    internal Task<AccountDescription> DescribeAfterAsync(RecoverResult? recovered, CancellationToken cancellation) =>
-        CallAsync(progress: null, told => _flows.DescribeAsync(recovered, told, cancellation));
+    internal Task<AccountDescription> DescribeAfterAsync(
+        RecoverResult? recovered,
+        IProgress<CustodyProgress>? progress,
+        CancellationToken cancellation
+    ) =>
+        CallAsync(progress, async operation =>
+            Leftovers.Describe(operation, await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false), recovered)
+        );
 
     /// <summary>Asks for the records and the history at once, with one token for each node.</summary>
     internal Task<(AccountDescription, AccountHistory)> DescribeWithHistoryAsync(CancellationToken cancellation) =>
-        CallAsync(progress: null, told => _flows.DescribeWithHistoryAsync(told, cancellation));
-
-    /// <summary>
-    /// Renews a record without the user's request, if the renewal rule allows that. It asks the nodes again before it decides.
-    /// </summary>
-    /// <exception cref="CustodyException">The renewal is not possible now. The present record stays.</exception>
-    internal async Task RenewUnaskedAsync(RecoverResult recovered, ReadOnlyMemory<char> secret, bool sawDepositFail = false)
-    {
-        using CustodianClient unasked = With(options => (options.IsUnasked, options.SawDepositFail) = (true, sawDepositFail));
-        (await unasked.RenewAsync(recovered, secret.Span).ConfigureAwait(false)).Dispose();
-    }
+        CallAsync(progress: null, async operation =>
+        {
+            Task<AccountView> view = AccountQuery.AskAllAsync(operation, cancellation);
+            AccountHistory history = await new HistoryFlow(operation).RunAsync(cancellation).ConfigureAwait(false);
+            return (AccountReading.Describe(operation, await view.ConfigureAwait(false)), history);
+        });
 
     /// <summary>Has each node refuse the user's logins that are older than this client's. Throws nothing for nodes that fail.</summary>
     internal Task<KeyValuePair<NodeId, NodeOutcome>[]> EndLoginsAsync(IEnumerable<CustodianNode> nodes, CancellationToken cancellation) =>
-        CallAsync(progress: null, told =>
-        {
-            Operation operation = new(_core, told);
-            return Task.WhenAll(
+        CallAsync(progress: null, operation =>
+            Task.WhenAll(
                 nodes.Select(async node =>
                     KeyValuePair.Create(node.Id, (await operation.EndLoginsAsync(node.Id, cancellation).ConfigureAwait(false)).Outcome)
                 )
-            );
-        });
+            )
+        );
 
     /// <summary>Why a new record could not be stored now; null if enough nodes have answered.</summary>
     /// <param name="nodes">The outcome of the last call to each node.</param>
     /// <param name="isDeletion">Whether the record is to be deleted instead. An account needs every present node for that.</param>
     internal CustodyException? FindShortage(IReadOnlyDictionary<NodeId, NodeOutcome> nodes, bool isDeletion = false)
     {
-        if (Options.IsOfAccount)
+        if (IsOfAccount)
         {
-            return ChangeRule.Shortage(Custodians, nodes, isDeletion ? Custodians.Participants.Length : Options.NodesNeeded(Custodians));
+            return ChangeRule.Shortage(Custodians, nodes, isDeletion ? Custodians.Participants.Length : NodesNeeded);
         }
 
-        int needed = Options.NodesNeeded(Custodians);
+        int needed = NodesNeeded;
         int ready = Custodians.Participants.Count(node => nodes[node.Id].Condition == NodeCondition.Answered);
         return ready >= needed ? null
             : nodes.Values.Count(MissingRecordReason.IsTokenTrouble) >= needed - ready
@@ -100,9 +129,7 @@ public sealed partial class CustodianClient
     private async Task<bool> IsSecretOfAsync(RecoverResult recovered, ReadOnlyMemory<char> secret, CancellationToken cancellation)
     {
         using SecretBytes given = Normalise(secret.Span);
-        return await CallAsync(progress: null, told =>
-                ClientFlows.IsSecretOfAsync(new Operation(_core, told), recovered, given, cancellation)
-            )
+        return await CallAsync(progress: null, operation => SecretComparison.HasOpenedAsync(operation, recovered, given, cancellation))
             .ConfigureAwait(false);
     }
 }
