@@ -9,7 +9,7 @@ function viewOf(...given: Partial<ServerNotices>[]) {
   const usual = { role: "custodian", sendsMail: false, hasWebhook: false, addresses: [], outcome: { condition: "answered" } };
   const servers = given.map((server, at) => ({ ...usual, name: `node-${at}`, ...server }) as ServerNotices);
   const nodes = servers.map(({ name }, at) => ({ id: name, operator: "ABCDEF"[at]!, region: "", address: "", retired: false }));
-  return emailViewOf({ servers, failed: servers.filter(({ problem }) => problem && problem !== "tooOld") }, { custodian: nodes });
+  return emailViewOf({ servers, failed: servers.filter(({ problem }) => problem) }, { custodian: nodes });
 }
 
 test("EmailView_AddressesThatDiffer_CountsAsMissingOnlyAtServersThatAnsweredAndSendMail", () => {
@@ -33,7 +33,6 @@ test("EmailView_EachServer_SaysWhetherItWillWarnAlsoAfterAFailedChange", () => {
     { sendsMail: true, addresses: [removed("anna", 1)] },
     { hasWebhook: true },
     {},
-    { problem: "tooOld" },
     { role: "vault", problem: "faulty" },
   );
 
@@ -42,13 +41,12 @@ test("EmailView_EachServer_SaysWhetherItWillWarnAlsoAfterAFailedChange", () => {
     "B,noAddress,",
     "C,app,",
     "D,none,",
-    "E,tooOld,",
     ",faulty,faulty",
   ]);
 });
 
 test("EmailView_ServersThatTellNobody_IsNotOffered", () => {
-  expect(viewOf({}, { problem: "tooOld" }, { problem: "unreachable" }).isOffered).toBe(false);
+  expect(viewOf({}, { problem: "unreachable" }).isOffered).toBe(false);
   expect(viewOf({}, { hasWebhook: true })).toMatchObject({ isOffered: true, sendsMail: false });
   expect(viewOf({ problem: "unreachable" }, { problem: "refused" })).toMatchObject({ isOffered: true, sendsMail: false });
 });

@@ -1,6 +1,5 @@
 // Stage: web-entrance
 /** The screens for email alerts. The servers are real, but a script answers their calls of notices. The demo's story has real mail. */
-import { Code, ConnectError } from "@connectrpc/connect";
 import { expect, test } from "vitest";
 import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
@@ -144,20 +143,16 @@ test("TestMail_ServersOfEveryKind_NamesThoseThatWriteAndWhyTheOthersDoNot", asyn
   nodes[1]!.onTest = () => {
     throw refusal("DELAYED");
   };
-  nodes[2]!.onTest = () => {
-    throw new ConnectError("no such call", Code.Unimplemented);
-  };
   nodes[3]!.isDown = true;
   await tab.enter(person, "#/protection/email");
 
   await tab.press("Send me a test email");
 
-  await tab.sees("3 servers send you a test email");
-  await tab.sees(/Expect emails from: Alder, Elm,? and Vault server/);
+  await tab.sees("4 servers send you a test email");
+  await tab.sees(/Expect emails from: Alder, Cedar, Elm,? and Vault server/);
   await tab.sees("Birch: A test email was sent in the last 24 hours");
-  await tab.sees("Cedar: Sends warnings, but is too old");
   await tab.inspect("email-test");
-  expect(all.map(({ testMails }) => testMails)).toEqual([1, 0, 0, 0, 1, 1]);
+  expect(all.map(({ testMails }) => testMails)).toEqual([1, 0, 1, 0, 1, 1]);
 });
 
 test("Theft_TheThiefHasPutHisAddressInPlaceOfTheOwners_TheOwnerSeesAndCorrectsThat", async () => {

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import type { Route } from "playwright-core";
 import { expect, test } from "vitest";
 import { makeRoot } from "../../sdk/src/entries/new-key.js";
+import { storeIndex } from "../../sdk/test/folders/store-index.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { custody, realm } from "../../sdk/test/harness/user.js";
@@ -210,13 +211,11 @@ test("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne", a
   expect(vault.list()).toHaveLength(3);
 });
 
-test("Form_AtAVaultWithoutAnIndexTheLoginEndsAndAnotherTabChangesTheItem_LosesNothing", async () => {
+test("Form_WithAnIndexOfALaterReleaseTheLoginEndsAndAnotherTabChangesTheItem_LosesNothing", async () => {
   const person = new Person();
   const vault = await person.settleIn();
-  const tab = await app.newDevice();
-  const headers = { "content-type": "application/grpc-web", "grpc-status": "12", "access-control-expose-headers": "grpc-status" };
-  await tab.page.context().route("**/*/GetIndex", (route) => route.fulfill({ headers }));
-  await tab.enter(person);
+  await storeIndex(vault, '{"v":2}');
+  const tab = await (await app.newDevice()).enter(person);
   await fromMenu(tab, "Add a fact");
   await tab.press("Address");
   await tab.fill("Details", "1 Mill Lane\nYork");

@@ -24,7 +24,7 @@ function listed(all: object[], known = {}) {
     canBeHeld: true,
     shouldBeReplaced: false,
   };
-  const list: any = { sheets: all.map((changes) => ({ ...sheet, ...changes })), silent: [], tooOld: [], nodes: new Map() };
+  const list: any = { sheets: all.map((changes) => ({ ...sheet, ...changes })), silent: [], nodes: new Map() };
   return overviewOf(
     list,
     { stops: new Map(), labels: new Map(), hasSheets: true, knownUses: [], withoutPass: [], vaultError: undefined, ...known },

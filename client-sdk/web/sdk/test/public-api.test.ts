@@ -1,4 +1,4 @@
-/** As `PublicAPI.Shipped.txt` of the .NET packages: what a release has offered stays, and nothing becomes public by accident. */
+/** As `PublicAPI.Shipped.txt` of the .NET packages: the lists record the API, so nothing becomes public or disappears by accident. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
@@ -7,7 +7,7 @@ import { readJson, ROOT } from "./harness/repository.js";
 
 const PACKAGE = join(ROOT, "client-sdk/web/sdk");
 
-test("Package_AsBuilt_OffersAllThatWasReleasedAndOnlyWhatIsListed", () => {
+test("Package_AsBuilt_OffersExactlyWhatIsListed", () => {
   const all = offeredByPackage();
   const offered = all.filter((line) => line.startsWith("@custodian/client/"));
   const namesIn = (entry: RegExp) => new Set(all.filter((line) => entry.test(line)).map((line) => line.replace(entry, "")));
@@ -15,7 +15,7 @@ test("Package_AsBuilt_OffersAllThatWasReleasedAndOnlyWhatIsListed", () => {
 
   expect(
     shipped.filter((line) => !offered.includes(line)),
-    "these were released, and must stay",
+    "these are gone: remove them from public-api.shipped.txt, and name their replacements in the changelog",
   ).toEqual([]);
   expect(
     offered.filter((line) => !shipped.includes(line)),

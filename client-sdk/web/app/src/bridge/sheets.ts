@@ -32,8 +32,6 @@ export interface SheetOverview {
   readonly isLoginEnded: boolean;
   /** The person has sheets, and will see no new claim until they sign in again. */
   readonly isUnwatched: boolean;
-  /** False if a present custodian is too old for sheets. */
-  readonly isSupported: boolean;
   readonly shortestWaitMs: number;
   /** Why the vault may not know which sheets can read it. */
   readonly vaultProblem: Problem | undefined;

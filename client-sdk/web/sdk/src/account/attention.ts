@@ -2,7 +2,6 @@
 import type { AccountDescription, RecordId } from "../custody/results.js";
 import type { CustodianNode, NodeId } from "../custody/set.js";
 import type { RootHolder } from "../keys/roots.js";
-import type { SheetError } from "../sheets/errors.js";
 import type { OwnSheet, TidiedSheets } from "../sheets/results.js";
 import type { VaultClient } from "../vault/client.js";
 import type { VaultError } from "../vault/errors.js";
@@ -297,8 +296,7 @@ function ofSheet(sheet: OwnSheet): (Attention | false | undefined)[] {
 }
 
 function ofMissingPasses({ sheets, withoutPass, vaultError: error }: TidiedSheets): Attention[] {
-  const next = (error as Partial<SheetError> | undefined)?.problem === "vaultTooOld" ? "tellOperator" : "askAgain";
-  return sheets.filter(({ id }) => withoutPass.includes(id)).map((sheet) => ({ kind: "sheetWithoutPass", next, sheet, error }));
+  return sheets.filter(({ id }) => withoutPass.includes(id)).map((sheet) => ({ kind: "sheetWithoutPass", next: "askAgain", sheet, error }));
 }
 
 function stepForVault(error: Error, mayBeginVault: boolean): NextStep {

@@ -131,7 +131,7 @@ export class VaultImport {
   }
 
   get #keepsFolders(): boolean {
-    return this.#folders.state === "ready" || this.#folders.state === "damaged";
+    return this.#folders.state !== "newer";
   }
 
   /** Returns the contents that the account had when the plan was made. */

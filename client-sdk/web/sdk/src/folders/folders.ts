@@ -144,8 +144,8 @@ export class VaultFolders {
     const { session } = this.#vault;
     await session.refresh();
     await this.#read();
-    if (this.state === "newer" || this.state === "unsupported") {
-      throw new VaultError("refused", this.state === "newer" ? "a later release has written the folders" : "the vault keeps no folders");
+    if (this.state === "newer") {
+      throw new VaultError("refused", "a later release has written the folders");
     }
     if (session.isReadOnly) {
       throw rootIsChanging();
@@ -156,9 +156,9 @@ export class VaultFolders {
   async #read(early?: GetIndexResponse): Promise<void> {
     const { reading } = this.#vault;
     const known = fromBase64Url(this.#known.hash ?? "");
-    const answer = early ?? (await reading.calls.unary(Vault.method.getIndex, { known }).catch(nothingIfUnknown));
-    if (!answer?.sha256.length) {
-      this.#known = { state: answer ? "ready" : "unsupported", index: NO_INDEX };
+    const answer = early ?? (await reading.calls.unary(Vault.method.getIndex, { known }));
+    if (answer.sha256.length === 0) {
+      this.#known = { state: "ready", index: NO_INDEX };
     } else if (!equalBytes(answer.sha256, known)) {
       const jwe = new TextDecoder().decode(answer.index);
       let index = await openIndex(jwe, await reading.openKeyring());
@@ -229,11 +229,4 @@ async function endGrants(session: Session, items: ReadonlySet<string>): Promise<
   if (grantsIn(session.state).length > 0) {
     await session.change((draft) => draft.withdraw(grantsIn(draft.state)));
   }
-}
-
-function nothingIfUnknown(thrown: unknown): undefined {
-  if (thrown instanceof VaultError && thrown.outcome?.isUnknownCall) {
-    return undefined;
-  }
-  throw thrown;
 }

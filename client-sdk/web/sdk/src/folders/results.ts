@@ -6,9 +6,7 @@ export type FoldersState =
   /** The index opens under no key, or is damaged. Tell the user. The next edit replaces it. */
   | "damaged"
   /** A later release has written the index. Tell the user. Edits fail. */
-  | "newer"
-  /** The vault is too old to keep an index. Offer no folders and no trash. Edits fail. */
-  | "unsupported";
+  | "newer";
 
 /** The newest version of an item, as its owner has filed it. */
 export interface FiledItem extends VaultItem {

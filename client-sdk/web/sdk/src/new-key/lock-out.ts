@@ -61,7 +61,7 @@ async function lockOutOfVault(options: VaultOptions, root?: Uint8Array, signal?:
   const answer = await new Calls({ ...options, ...NEW_TOKENS }).unary(Vault.method.endLogins, {}, { signal }).catch(asValue);
   const isEnded = root && (await endSharingWith(root, options).catch(asValue));
   const hasFailed = answer instanceof VaultError;
-  const vault = hasFailed ? resultOf(answer.outcome) : "ended";
+  const vault = hasFailed ? "failed" : "ended";
   const paused = !hasFailed && answer.paused;
   return { vault, isSharingEnded: typeof isEnded === "boolean" ? isEnded : paused };
 }
@@ -80,8 +80,5 @@ function asValue(thrown: unknown): VaultError {
 }
 
 function resultOf(outcome: NodeOutcome | undefined): LoginsEnded {
-  if (outcome?.condition === "answered") {
-    return "ended";
-  }
-  return outcome?.isUnknownCall ? "unsupported" : "failed";
+  return outcome?.condition === "answered" ? "ended" : "failed";
 }

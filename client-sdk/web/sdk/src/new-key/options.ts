@@ -6,11 +6,8 @@ import type { UserServers } from "../servers/user-servers.js";
 import type { LateDelete, OwnSheet } from "../sheets/results.js";
 import type { NewKeyGoal, NewKeyStep } from "./rule.js";
 
-/**
- * Whether a server has ended the user's older logins. `unsupported`: the server is too old for this call, so a thief's login stays valid
- * there until it expires.
- */
-export type LoginsEnded = "ended" | "unsupported" | "failed";
+/** Whether a server has ended the user's older logins. */
+export type LoginsEnded = "ended" | "failed";
 
 /** The result of locking a thief out: which servers have ended the older logins, and whether sharing has ended. */
 export interface LockOut {

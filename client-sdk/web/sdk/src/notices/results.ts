@@ -24,13 +24,11 @@ export type ServerRole = "custodian" | "service" | "vault";
 
 /** Why a server did not answer, or did not take a change. */
 export type NoticeProblem =
-  /** Its version has no notices, or no test mail. */
-  | "tooOld"
   /** It was not reached, or is busy. */
   | "unreachable"
   /** It refused the call, or the app gave no token for it. The outcome says why. */
   | "refused"
-  /** Its answer breaks the protocol. */
+  /** Its answer breaks the protocol, or it does not know the call. */
   | "faulty"
   /** The change would leave more than two present addresses there. */
   | "twoAddresses"
@@ -57,7 +55,7 @@ export interface ServerNotices {
 export interface NoticeOverview {
   /** The custodians, the service's nodes, and the vault. A retired node is here only if it answers, and holds something of the user's. */
   readonly servers: readonly ServerNotices[];
-  /** Those with a problem other than `tooOld`. */
+  /** Those with a problem. */
   readonly failed: readonly ServerNotices[];
 }
 

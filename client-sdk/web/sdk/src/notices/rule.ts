@@ -94,7 +94,7 @@ export function faultIn(state: NoticeState, asked?: readonly string[]): string |
 
 export function problemOf(outcome: NodeOutcome): NoticeProblem {
   if (outcome.condition === "faulty") {
-    return outcome.isUnknownCall ? "tooOld" : "faulty";
+    return "faulty";
   }
   return REFUSALS.get(outcome.refusal?.reason) ?? (isTransient(outcome) || outcome.condition === "unanswered" ? "unreachable" : "refused");
 }

@@ -11,7 +11,7 @@ export type Step = (server: NoticeServer, state: NoticeState) => Promise<ServerN
 
 export async function atEach(all: NoticeServer[], step?: Step): Promise<NoticeOverview> {
   const servers = (await Promise.all(all.map((server) => atOne(server, step)))).filter((one) => one !== undefined);
-  return { servers, failed: servers.filter(({ problem }) => problem !== undefined && problem !== "tooOld") };
+  return { servers, failed: servers.filter(({ problem }) => problem !== undefined) };
 }
 
 async function atOne(server: NoticeServer, step: Step | undefined): Promise<ServerNotices | undefined> {

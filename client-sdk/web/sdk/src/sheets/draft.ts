@@ -166,8 +166,8 @@ export class SheetDraft {
 
   async #addPass({ header }: NewSheet, { signal }: CallOptions): Promise<void> {
     const [passes, pass] = [this.#options.vault?.passes, passOf(header)];
-    if (passes && !(await passes.list(signal)).some((held) => isSamePass(held, pass)) && !(await passes.add(pass))) {
-      throw new SheetError("vaultTooOld");
+    if (passes && !(await passes.list(signal)).some((held) => isSamePass(held, pass))) {
+      await passes.add(pass);
     }
   }
 

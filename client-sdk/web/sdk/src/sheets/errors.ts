@@ -4,8 +4,6 @@ import type { NodeId } from "../custody/set.js";
 
 const PROBLEMS = {
   keyNotRandom: "a sheet takes only a key of at least 32 bytes that a client made, or that isKeyRandom vouches for",
-  nodesTooOld: "some nodes are too old for recovery sheets",
-  vaultTooOld: "the vault is too old for recovery sheets; give this sheet up",
   noFreeNumber: "the user has nine sheets; delete one first",
   waitTooShort: "some nodes ask for a longer wait",
   wrongGroup: "this is not the last group of the code",
@@ -27,7 +25,7 @@ export type SheetProblem = keyof typeof PROBLEMS;
 export class SheetError extends CustodyError {
   override readonly name = "SheetError";
   override readonly isTransient: boolean;
-  /** With `nodesTooOld`, `waitTooShort` and `notStored`: these nodes, or the vault. */
+  /** With `waitTooShort` and `notStored`: these nodes, or the vault. */
   readonly missing: readonly NodeId[];
   /** With `waiting`: when the sheet opens. */
   readonly until: Date | undefined;

@@ -50,6 +50,7 @@ export async function readSheetHistory(custodians: CustodianClient, options: Cal
     }
   }
   const honest = readings.filter(({ node }) => nodes.get(node)?.condition !== "faulty");
+  const asked = nodesIn(listing.nodes);
   const hasKey = (node: NodeId): boolean => Boolean(listing.operation.settings.logKeys?.of(node).length);
   return {
     events: numbers
@@ -61,20 +62,15 @@ export async function readSheetHistory(custodians: CustodianClient, options: Cal
       )
       .sort((one, other) => other.time.getTime() - one.time.getTime()),
     nodes,
-    signedBy: askedIn(listing).filter((node) => nodes.get(node)?.condition === "answered" && hasKey(node)),
-    cutOff: askedIn(listing).filter((node) => honest.some((one) => one.node === node && one.log?.isCutOff)),
+    signedBy: asked.filter((node) => nodes.get(node)?.condition === "answered" && hasKey(node)),
+    cutOff: asked.filter((node) => honest.some((one) => one.node === node && one.log?.isCutOff)),
   };
-}
-
-/** The nodes that have answered, and know sheets. */
-function askedIn({ nodes }: Listing): NodeId[] {
-  return nodesIn(nodes.filter(({ shortestWaitS }) => shortestWaitS !== undefined));
 }
 
 async function readAccount(listing: Listing, number: number): Promise<Reading[]> {
   const account = listing.operation.in(sheetNameOf(listing.set.id, number));
   return Promise.all(
-    askedIn(listing).map(async (node) => ({ number, node, log: await readLog(account, node), outcome: account.outcomes.get(node) })),
+    nodesIn(listing.nodes).map(async (node) => ({ number, node, log: await readLog(account, node), outcome: account.outcomes.get(node) })),
   );
 }
 

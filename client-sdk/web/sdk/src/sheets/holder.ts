@@ -221,7 +221,7 @@ export class SheetHolder {
   async #describe(operation: Operation, node: NodeId): Promise<NodeSheets | undefined> {
     const answer = await operation.call(node, Custody.method.describe, {}, operation.signal);
     const refusal = operation.outcomes.get(node)?.refusal;
-    // A node names a time or the audience only to a key that it knows. One that is too old for sheets names other fields.
+    // A node names a time or the audience only to a key that it knows. Any other refusal means that it has no such sheet.
     if (refusal?.reason === "TOKEN_REJECTED" && refusal.clockAheadMs === undefined && refusal.field !== "aud") {
       operation.excuse(node);
       return { node, accounts: [] };

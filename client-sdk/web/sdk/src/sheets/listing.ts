@@ -11,7 +11,7 @@ import { type NodeSheets, readSheets } from "./node-sheets.js";
 import type { ListSheetsOptions } from "./options.js";
 import { freeNumber, ownSheets } from "./owner-view.js";
 import type { SheetList } from "./results.js";
-import { type Answers, nodesIn, silentIn } from "./shown-sheets.js";
+import { type Answers, silentIn } from "./shown-sheets.js";
 
 const USUAL_SHORTEST_WAIT_S = 24 * 3600;
 
@@ -51,7 +51,6 @@ export function listOf(listing: Listing, key: Uint8Array | undefined): SheetList
   return {
     sheets: ownSheets(listing, key),
     silent: silentIn(listing),
-    tooOld: nodesIn(nodes.filter(({ shortestWaitS }) => shortestWaitS === undefined)),
     shortestWaitMs: 1000 * (waits.length > 0 ? Math.max(...waits) : USUAL_SHORTEST_WAIT_S),
     freeNumber: freeNumber(listing),
     nodes: outcomes,
@@ -71,10 +70,6 @@ export function copyOf(key: Uint8Array): Uint8Array {
 
 async function askOne(operation: Operation, node: NodeId): Promise<NodeSheets | undefined> {
   const answer = await operation.call(node, Custody.method.sheets, {}, operation.signal);
-  if (!answer && operation.outcomes.get(node)?.isUnknownCall) {
-    operation.excuse(node);
-    return { node, accounts: [] };
-  }
   const read = answer && readSheets(answer, node, operation.set, operation.user);
   if (read && "condition" in read) {
     operation.note(node, read);

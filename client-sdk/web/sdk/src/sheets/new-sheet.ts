@@ -27,14 +27,10 @@ interface Terms {
   readonly label: string | undefined;
 }
 
-/** Throws unless every node that takes new records has answered, and knows sheets. A retired node gets no new sheet. */
+/** Throws unless every node that takes new records has answered. A retired node gets no new sheet. */
 export function requireAllNodes(listing: Listing): void {
   const ids = listing.set.participants.map(({ id }) => id);
   const silent = silentIn(listing).filter((node) => ids.includes(node));
-  const tooOld = ids.filter((id) => listing.nodes.some(({ node, shortestWaitS }) => node === id && shortestWaitS === undefined));
-  if (tooOld.length > 0) {
-    throw new SheetError("nodesTooOld", listing.outcomes, { missing: tooOld });
-  }
   if (silent.length > 0) {
     throw shortage(ids.length, ids.length - silent.length, listing.outcomes);
   }

@@ -57,7 +57,7 @@ export interface SheetAccount {
 export interface NodeSheets {
   readonly node: NodeId;
   readonly accounts: readonly SheetAccount[];
-  /** Undefined if the node is too old for sheets, or did not say. */
+  /** A node tells it only to the owner, so it is undefined for a holder. */
   readonly shortestWaitS?: number;
 }
 

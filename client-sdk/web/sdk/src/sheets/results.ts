@@ -74,8 +74,6 @@ export interface SheetList {
   readonly sheets: readonly OwnSheet[];
   /** Nodes that gave no usable answer. They may know of a claim. */
   readonly silent: readonly NodeId[];
-  /** Nodes whose version has no sheets. */
-  readonly tooOld: readonly NodeId[];
   /** The shortest wait that every answering node takes. A day if none has said it. */
   readonly shortestWaitMs: number;
   /** The number that a new sheet would get. Undefined if all nine are in use. */

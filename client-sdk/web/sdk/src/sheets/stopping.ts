@@ -41,7 +41,7 @@ export function changeOf(missing: readonly NodeId[], nodes: NodeOutcomes, isInEf
 
 /** @internal */
 export function lacksSheet(outcome: NodeOutcome | undefined): boolean {
-  return outcome?.isUnknownCall ?? ["RECORD_NOT_FOUND", "RECORD_DESTROYED"].includes(outcome?.refusal?.reason ?? "");
+  return ["RECORD_NOT_FOUND", "RECORD_DESTROYED"].includes(outcome?.refusal?.reason ?? "");
 }
 
 /** @internal */

@@ -3,7 +3,6 @@ import { zero } from "../base/bytes.js";
 import type { HeldPass } from "../vault/formats/slot.js";
 import type { Passes, SheetPass } from "../vault/slots/passes.js";
 import { deleteShown } from "./deletion.js";
-import { SheetError } from "./errors.js";
 import { askForSheets, type Listing, listOf } from "./listing.js";
 import type { TidyOptions } from "./options.js";
 import { keyOf } from "./owner-key.js";
@@ -57,9 +56,7 @@ async function matchPasses(passes: Passes, held: HeldPass[], listing: Listing, k
     await passes.remove(pass);
   }
   for (const pass of missingPasses(listing, key, held)) {
-    if (!(await passes.add(pass))) {
-      throw new SheetError("vaultTooOld");
-    }
+    await passes.add(pass);
     added.push(pass);
   }
 }

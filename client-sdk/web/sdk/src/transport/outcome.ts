@@ -12,7 +12,7 @@ export type NodeCondition =
   /** A browser does not tell why: the network, the certificate, or an origin that the server does not list. In Node, the explanation does. */
   | "unreachable"
   | "timedOut"
-  /** Its answer breaks the protocol. */
+  /** Its answer breaks the protocol, or it does not know the call. */
   | "faulty"
   /** The app gave no usable token for it. */
   | "noToken"
@@ -39,8 +39,6 @@ export interface NodeOutcome {
   /** For developers and operators, in English. */
   readonly explanation: string;
   readonly refusal?: NodeRefusal;
-  /** The server is older than this call. */
-  readonly isUnknownCall?: true;
   /** What the app's own code threw. */
   readonly cause?: unknown;
 }
@@ -88,7 +86,7 @@ export function outcomeOf(error: ConnectError): NodeOutcome {
       return { condition: "unreachable", explanation: `it cannot be reached: ${why}` };
     }
     case Code.Unimplemented:
-      return { ...faulty(`it does not know this call: ${printable(error.rawMessage)}`), isUnknownCall: true };
+      return faulty(`it does not know this call; its operator must upgrade it (${printable(error.rawMessage)})`);
     default:
       return faulty(`its answer is none of the protocol: ${printable(error.rawMessage)}`);
   }

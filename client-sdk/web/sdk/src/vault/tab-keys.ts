@@ -5,7 +5,6 @@ import { concat, labelled, pad, randomBytes, sha256, zero } from "../base/bytes.
 import { read, wholeNumber } from "../base/json.js";
 import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
 import { Calls } from "./account/calls.js";
-import { VaultError } from "./errors.js";
 import { BLOCK, openPadded, orNothing, seal } from "./formats/jose.js";
 import type { VaultOptions } from "./options.js";
 
@@ -21,26 +20,13 @@ const RECORD = /^([\w-]{42}[AEIMQUYcgkosw048]) ([\w.-]+)$/;
  *
  * Until then, the record and the login together give the root. So use this only for a person who has chosen it.
  *
- * A failure is a {@link VaultError}. A wrong argument is a `FieldError`.
+ * A failure is a `VaultError`. A wrong argument is a `FieldError`.
  */
 export class TabKeys {
   readonly #calls: Calls;
 
   constructor(options: VaultOptions) {
     this.#calls = new Calls(options);
-  }
-
-  /** False for an older vault. */
-  async isSupported(): Promise<boolean> {
-    try {
-      await this.#call(randomBytes(HALF_BYTES), 0);
-      return true;
-    } catch (thrown) {
-      if (thrown instanceof VaultError && thrown.outcome?.isUnknownCall) {
-        return false;
-      }
-      throw thrown;
-    }
   }
 
   /**

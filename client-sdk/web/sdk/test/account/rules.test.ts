@@ -107,7 +107,6 @@ test.each<[VaultError, boolean, string]>([
 test.each<[string[], object | undefined, string[]]>([
   [[], undefined, []],
   [["1"], undefined, ["sheetWithoutPass askAgain"]],
-  [["1"], { problem: "vaultTooOld" }, ["sheetWithoutPass tellOperator"]],
   [[], { failure: "unavailable" }, ["unchecked askAgain"]],
 ])("AttentionList_AfterTidying_NamesAMissingPassOrTheDoubt: %j %j", (withoutPass, vaultError, expected) => {
   expect(listFor({ tidied: { sheets: [{ id: "1" }], withoutPass, vaultError } as any })).toEqual(expected);

@@ -1,16 +1,11 @@
 // Stage: web-rest
 import { expect, test } from "vitest";
-import { bytesOf, randomBytes } from "../../src/base/bytes.js";
-import { updates } from "../../src/folders/format.js";
+import { randomBytes } from "../../src/base/bytes.js";
 import { VaultFolders } from "../../src/entries/folders.js";
-import { Vault } from "../../src/generated/custodian/vault/v1/vault_pb.js";
-import { hashOf } from "../../src/vault/formats/forms.js";
-import { sealPadded } from "../../src/vault/formats/jose.js";
-import { withOwn } from "../../src/vault/formats/keyring.js";
-import type { VaultClient } from "../../src/entries/vault.js";
 import { VAULT } from "../harness/line.js";
 import { opened } from "../vault/opened.js";
 import { friends, sharedText } from "../vault/people.js";
+import { storeIndex } from "./store-index.js";
 
 const pathsIn = (folders: VaultFolders) => folders.list().map(({ folder, name }) => `${folder}/${name}`);
 
@@ -95,19 +90,10 @@ test("Index_ThroughANewRootAndNewKeys_IsReadAndEditedByADeviceThatMissedThem", a
 test.each([
   ["damaged", "{", ["New"]],
   ["newer", '{"v":2}', "refused"],
-  ["unsupported", undefined, "refused"],
 ])("Index_That_Is_%s_HidesNoItem", async (state, json, afterEdit) => {
-  const { vault, line } = await opened();
+  const { vault } = await opened();
   await vault.put("1", { name: "Scan" });
-  if (json) {
-    await storeIndex(vault, json);
-  } else {
-    line.on(
-      [VAULT],
-      "GetIndex",
-      async () => new Response(null, { headers: { "content-type": "application/grpc-web", "grpc-status": "12" } }),
-    );
-  }
+  await storeIndex(vault, json);
 
   const folders = await VaultFolders.open(vault);
 
@@ -125,13 +111,6 @@ test("Index_OfALaterFormUnderFormerKeys_DoesNotStopEdits", async () => {
 
   expect((await VaultFolders.open(vault)).listFolders()).toEqual(["New"]);
 });
-
-async function storeIndex({ session }: VaultClient, json: string): Promise<void> {
-  const keyring = await session.openKeyring();
-  const index = bytesOf(await withOwn(keyring, (own) => sealPadded("index", bytesOf(json), own)));
-  const update = await updates.sign({ v: 1, ...session.account, index: hashOf(index) }, keyring.signing);
-  await session.calls.unary(Vault.method.putIndex, { update, index });
-}
 
 test("Edit_WhoseCheckThrowsAfterAnotherDeviceWasFaster_StoresNothing", async () => {
   const { vault, line, otherDevice } = await opened();

@@ -82,18 +82,6 @@ test.each([NODES.at(-1)!, VAULT])("Theft_WhereOneServerHasNotEndedTheLogins_Depo
   expect(walker.line.sent("Prepare")).toEqual([]);
 });
 
-test("Theft_AtServersThatLackTheCall_SaysSoAndGoesOn", async () => {
-  const owner = await Owner.at("custodians");
-  const walker = new Walker(owner);
-  const unknown = { headers: { "content-type": "application/grpc-web+proto", "grpc-status": "12" } };
-  walker.line.on([...NODES, VAULT], "EndLogins", async () => new Response(null, unknown));
-
-  await walker.walk();
-
-  expect(new Set([walker.lockOut!.vault, ...walker.lockOut!.nodes.values()])).toEqual(new Set(["unsupported"]));
-  await owner.expectSafe(NEW_SECRET);
-});
-
 test("Theft_WithoutAVault_ReplacesOnlyTheKeyAndHandsItOverWhileTheFormerOneIsThere", async () => {
   const [person, root, newKey] = [new Person(), randomBytes(20), randomBytes(20)];
   const custody = await person.custody();

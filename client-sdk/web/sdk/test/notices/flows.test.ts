@@ -49,29 +49,29 @@ test("ReadNotices_ServersOfEveryKind_SaysOfEachWhetherItWillTell", async () => {
   expect(overview.servers).toMatchObject([
     { name: "a", role: "custodian", sendsMail: true, hasWebhook: false, problem: undefined },
     { name: "b", sendsMail: false, hasWebhook: true, problem: undefined },
-    { name: "c", sendsMail: false, problem: "tooOld" },
+    { name: "c", sendsMail: false, problem: "faulty" },
     { name: "vault", role: "vault", sendsMail: false, problem: "unreachable" },
   ]);
   expect(overview.servers[0]!.addresses).toEqual([
     { address: WORK, language: "de", isRemoved: true, ends: END },
     { address: ANNA, language: "en", isRemoved: false, ends: undefined },
   ]);
-  expect(problemsIn(overview)).toEqual(["vault unreachable"]);
+  expect(problemsIn(overview)).toEqual(["c faulty", "vault unreachable"]);
+  expect(overview.servers[2]!.outcome.explanation).toContain("does not know this call; its operator must upgrade it");
 });
 
 test("SendTestMail_ServersOfEveryKind_AsksThoseWithAnAddressAndSaysWhichWillWrite", async () => {
-  const { user, all, a, b, c } = setUp();
+  const { user, all, a, c } = setUp();
   all.forEach((server) => server.store([ANNA]));
   a.store([]);
-  b.onTest = failing(new ConnectError("no such call", Code.Unimplemented));
   c.onTest = failing(refusal("DELAYED"));
 
   const overview = await sendTestMail(user);
 
-  expect(overview.servers.map(({ problem }) => problem)).toEqual([undefined, "tooOld", "delayed", undefined]);
+  expect(overview.servers.map(({ problem }) => problem)).toEqual([undefined, undefined, "delayed", undefined]);
   expect(overview.servers.map(({ addresses }) => addresses[0]?.address)).toEqual(Array(4).fill(ANNA));
   expect(problemsIn(overview)).toEqual(["c delayed"]);
-  expect(all.map(({ testMails }) => testMails)).toEqual([0, 0, 0, 1]);
+  expect(all.map(({ testMails }) => testMails)).toEqual([0, 1, 0, 1]);
 });
 
 test("ChangeAddresses_OneServerHasAThiefsAddress_CopiesItToNoOther", async () => {

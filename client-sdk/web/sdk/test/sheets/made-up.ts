@@ -74,9 +74,7 @@ export function holderAnswers(own: CustodianSet, shown: Record<string, any>, hea
 }
 
 function answersOf(set: CustodianSet, shown: Record<string, any>, read: (node: string, reports: any[]) => object): Answers {
-  const all = Object.entries(shown).map(([node, reports]) =>
-    reports === "too_old" ? { node, accounts: [] } : reports && read(node, reports),
-  );
+  const all = Object.entries(shown).map(([node, reports]) => reports && read(node, reports));
   return { set, nodes: all.filter((answer): answer is NodeSheets => answer && "accounts" in answer) };
 }
 

@@ -27,7 +27,7 @@ async function begun(owner: SheetOwner) {
   return { draft, code: draft.code.format(), group: draft.code.format().slice(-4) };
 }
 
-const tooOld = () => Promise.resolve(new Response(null, { headers: { "content-type": "application/grpc-web", "grpc-status": "12" } }));
+const unknownCall = () => Promise.resolve(new Response(null, { headers: { "content-type": "application/grpc-web", "grpc-status": "12" } }));
 
 test("Making_UntilTheLastGroupIsTyped_StoresNothing", async () => {
   const owner = await SheetOwner.withVault();
@@ -125,9 +125,8 @@ test("Making_WithABadKeyOrWaitOrNode_IsRefusedBeforePrinting", async () => {
   await expect(owner.print({ waitMs: 60_000 })).rejects.toMatchObject({ problem: "waitTooShort", missing: ["node-3"] });
   owner.line.cut(["node-1"]);
   await expect(owner.print()).rejects.toMatchObject({ name: "TooFewNodesError", needed: 5, answered: 4 });
-  owner.line.on(["node-2"], "Sheets", tooOld);
-  await expect(owner.print()).rejects.toMatchObject({ problem: "nodesTooOld", missing: ["node-2"] });
-  expect(await listSheets(owner.custodians)).toMatchObject({ silent: ["node-1"], tooOld: ["node-2"], shortestWaitMs: DAY_MS });
+  owner.line.on(["node-2"], "Sheets", unknownCall);
+  expect(await listSheets(owner.custodians)).toMatchObject({ silent: ["node-1", "node-2"], shortestWaitMs: DAY_MS });
   expect(owner.line.sent("Prepare")).toEqual([]);
 });
 
@@ -246,9 +245,6 @@ test("Tidying_ThatCannotAddAPass_NamesTheSheetAndTheCause", async () => {
   expect(await tidySheets({ ...owner, isWalking: true })).toMatchObject({ withoutPass: [id], vaultError: undefined });
   owner.line.cut([VAULT], "PutSlot");
   expect(await tidySheets(owner)).toMatchObject({ withoutPass: [id], vaultError: { failure: "unavailable" } });
-  owner.line.repair();
-  owner.line.on([VAULT], "PutSlot", tooOld);
-  expect(await tidySheets(owner)).toMatchObject({ withoutPass: [id], vaultError: { problem: "vaultTooOld" } });
   owner.line.repair();
   expect(await tidySheets(owner)).toMatchObject({ withoutPass: [], vaultError: undefined });
 });

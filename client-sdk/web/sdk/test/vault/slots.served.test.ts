@@ -118,13 +118,6 @@ test("ListSlots_TheVaultAddsForgedAndBrokenOnes_ShowsOnlyThoseOfTheAccountsKey",
   expect(await openRoot(found.slots, touch(), found.owner)).toEqual(root);
 });
 
-test("FindSlots_AtAVaultThatLacksTheCall_FindsNone", async () => {
-  const { user } = await opened();
-  const older: typeof fetch = (url, request) => fetch(String(url).replace(/GetSlots$/, "GetLaterThings"), request);
-
-  expect(await findSlots(user.vaultOptions({ fetch: older }))).toMatchObject({ slots: [], older: [] });
-});
-
 test("History_OfASlot_HasItAsTheEventThatReleasedClientsKnow", async () => {
   const { vault, root } = await opened();
   await vault.slots.add(root, drawPasskey()(), "Phone");

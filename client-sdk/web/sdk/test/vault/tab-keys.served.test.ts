@@ -7,7 +7,6 @@ const MINUTES_15 = 900_000;
 test("TabRecord_UntilItIsEnded_OpensOnlyForItsOwnLogin", async () => {
   const [{ user, root }, other] = await Promise.all([opened(), opened()]);
   const keys = new TabKeys(user.vaultOptions());
-  expect(await keys.isSupported()).toBe(true);
 
   const record = await keys.keep(root, MINUTES_15);
 

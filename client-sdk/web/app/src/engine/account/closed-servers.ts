@@ -21,9 +21,7 @@ async function whyClosed(place: URL): Promise<string | undefined> {
   if (status === 403) {
     return `${place.origin}: reached, but closed to this page. Add ${location.origin} to its web:origins.`;
   }
-  return status === undefined || status >= 500
-    ? `${place.origin}: a load balancer or proxy answers in its place. If the server runs, and is older than 1.6, check its web:origins.`
-    : undefined;
+  return status === undefined || status >= 500 ? `${place.origin}: a load balancer or proxy answers in its place.` : undefined;
 }
 
 async function statusOf(place: URL, mode: RequestMode): Promise<number | undefined> {

@@ -44,7 +44,7 @@ export class Activity {
       throw ProblemError.of("offline");
     }
     const keepers = account.firstCustody?.custodians.participants;
-    // A custodian that is too old for sheets has answered, and signs nothing.
+    // Without its log key, a custodian cannot sign. Its answer is enough as long as no custodian reports an event of a sheet.
     const hasVouched = (id: string): boolean =>
       ofSheets !== undefined &&
       (ofSheets.signedBy.includes(id) || (ofSheets.events.length === 0 && ofSheets.nodes.get(id)?.condition === "answered"));

@@ -15,10 +15,6 @@ export class StayUnlocked {
     this.#root = session.key.root;
   }
 
-  async isSupported(): Promise<boolean> {
-    return this.#keys.isSupported();
-  }
-
   /** Extends the record, or makes a new one if the vault has deleted its half or the root has changed. */
   async keep(record: string | null, keepMs: number): Promise<string> {
     const { root, level } = this.session.key;

@@ -13,7 +13,7 @@ export interface Folder {
 
 export interface Listing {
   readonly state: FoldersState;
-  /** False if the vault takes no folders, names and trash. */
+  /** False if a later release has written the index, so that this app must not change folders, names and trash. */
   readonly canFile: boolean;
   readonly folders: readonly Folder[];
   readonly items: readonly FiledItem[];
@@ -150,5 +150,5 @@ export class Filing {
 }
 
 function canFile(state: FoldersState): boolean {
-  return state === "ready" || state === "damaged";
+  return state !== "newer";
 }

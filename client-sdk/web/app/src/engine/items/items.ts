@@ -104,7 +104,7 @@ export class Items {
     return isRenamed ? numbersOf(wish, name, numbered) : numbered;
   }
 
-  /** Without an index, this stores the content once more. */
+  /** If the index cannot be changed, this stores the content once more. */
   async rename(seen: FiledItem, wish: string): Promise<readonly string[]> {
     if (!(await this.list()).canFile) {
       const name = await this.#free(wish, seen);

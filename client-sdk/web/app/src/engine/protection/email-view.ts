@@ -1,17 +1,15 @@
 /** Turns what each server says about its notices into one list of addresses. Pure. */
 import type { CustodianNode, NoticeOverview, NoticeProblem, ServerNotices, ServerRole } from "@custodian/client/custody";
 
-export type Failure = Exclude<NoticeProblem, "tooOld">;
-
 export interface AlertServer {
   readonly id: string;
   /** Undefined for the vault. */
   readonly operator: string | undefined;
   readonly region: string | undefined;
   /** Whether it will warn the person. `app`: it tells only the app's operator. */
-  readonly state: "mail" | "noAddress" | "app" | "none" | "tooOld" | "unreachable" | "refused" | "faulty";
+  readonly state: "mail" | "noAddress" | "app" | "none" | "unreachable" | "refused" | "faulty";
   /** Why it did not answer, or did not take the change. */
-  readonly failure: Failure | undefined;
+  readonly failure: NoticeProblem | undefined;
 }
 
 export interface PresentAddress {
@@ -37,8 +35,6 @@ export interface TestMailView {
   readonly sending: readonly AlertServer[];
   /** They have sent one within a day. */
   readonly delayed: readonly AlertServer[];
-  /** They send warnings, but no test mail. */
-  readonly tooOld: readonly AlertServer[];
   readonly failed: readonly AlertServer[];
   readonly isLoginEnded: boolean;
 }
@@ -50,7 +46,6 @@ export function testMailViewOf(overview: NoticeOverview, { servers, isLoginEnded
   return {
     sending: mailingWith(undefined),
     delayed: mailingWith("delayed"),
-    tooOld: mailingWith("tooOld"),
     failed: servers.filter(({ failure }) => failure && failure !== "delayed"),
     isLoginEnded,
   };
@@ -59,8 +54,13 @@ export function testMailViewOf(overview: NoticeOverview, { servers, isLoginEnded
 export function emailViewOf({ servers, failed }: NoticeOverview, nodes: Partial<Record<ServerRole, readonly CustodianNode[]>>): EmailView {
   const shown = (server: ServerNotices): AlertServer => {
     const node = nodes[server.role]?.find(({ id }) => id === server.name);
-    const failure = server.problem === "tooOld" ? undefined : server.problem;
-    return { id: `${server.role} ${server.name}`, operator: node?.operator, region: node?.region, state: stateOf(server), failure };
+    return {
+      id: `${server.role} ${server.name}`,
+      operator: node?.operator,
+      region: node?.region,
+      state: stateOf(server),
+      failure: server.problem,
+    };
   };
   const mailing = servers.filter(({ sendsMail }) => sendsMail);
   const all = mailing.flatMap(({ addresses }) => addresses);
@@ -91,7 +91,7 @@ function stateOf({ sendsMail, hasWebhook, addresses, problem }: ServerNotices): 
     return addresses.some(({ isRemoved }) => !isRemoved) ? "mail" : hasWebhook ? "app" : "noAddress";
   }
   if (problem) {
-    return problem === "tooOld" || problem === "unreachable" || problem === "faulty" ? problem : "refused";
+    return problem === "unreachable" || problem === "faulty" ? problem : "refused";
   }
   return hasWebhook ? "app" : "none";
 }

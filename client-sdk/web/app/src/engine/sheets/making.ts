@@ -31,7 +31,7 @@ export interface Draft extends Omit<SheetRequest, "language"> {
   readonly lacksAddress: boolean;
 }
 
-const OBSTACLES = ["keyNotRandom", "nodesTooOld", "vaultTooOld", "noFreeNumber", "waitTooShort", "notStored", "numberTaken"] as const;
+const OBSTACLES = ["keyNotRandom", "noFreeNumber", "waitTooShort", "notStored", "numberTaken"] as const;
 
 export interface Obstacle {
   readonly obstacle: (typeof OBSTACLES)[number];

@@ -61,7 +61,6 @@ export function overviewOf(
     canMake: !hasPresent(list.silent, custodians),
     isLoginEnded: isLoginEnded(list.nodes),
     isUnwatched: hasSheets && isLoginEnded(list.nodes),
-    isSupported: !hasPresent(list.tooOld, custodians),
     shortestWaitMs: list.shortestWaitMs,
     knownUses,
   };

@@ -32,14 +32,13 @@ export function TestMail(): ReactNode {
   );
 }
 
-function Outcome({ view: { sending, delayed, tooOld, failed } }: { view: TestMailView }): ReactNode {
+function Outcome({ view: { sending, delayed, failed } }: { view: TestMailView }): ReactNode {
   const t = useTexts().email.test;
   const namesOf = useServerNames();
   return (
     <Notice isLive title={t.coming(sending.length)}>
       {sending.length > 0 && <p>{t.look(namesOf(sending))}</p>}
       {delayed.length > 0 && <p>{t.delayed(namesOf(delayed))}</p>}
-      {tooOld.length > 0 && <p>{t.tooOld(namesOf(tooOld))}</p>}
       <Failures servers={failed} />
     </Notice>
   );

@@ -2,7 +2,6 @@
 import type { LockOut } from "@custodian/client/new-key";
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import { engine } from "../../page/engine.js";
-import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { FOR_LOCK_OUT } from "../../page/login.js";
 import { useSite } from "../../page/site.js";
@@ -50,18 +49,14 @@ export function SignInFirst({ onSignedIn, children }: { onSignedIn: () => void; 
 /** Says what is safe by now. */
 export function LockOutNotice({ lockOut, isTheft = true }: { lockOut: LockOut | undefined; isTheft?: boolean }): ReactNode {
   const t = useTexts().lockOut;
-  const { duration } = useFormats();
-  const { lives } = loginOf(useSite().settings);
   if (!lockOut) {
     return null;
   }
   const { vault, nodes, isSharingEnded } = lockOut;
-  const all = [vault, ...nodes.values()];
-  const failed = all.filter((result) => result === "failed").length;
+  const failed = [vault, ...nodes.values()].filter((result) => result === "failed").length;
   const lines = [
     vault === "ended" && t.ended,
     isTheft && (isSharingEnded ? t.sharingEnded : t.sharingGoesOn),
-    all.includes("unsupported") && t.unsupported(duration(1000 * Math.max(lives.custody, lives.vault))),
     failed > 0 && t.failed(failed),
   ];
   return (

@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from "react";
-import { engine, useTopic } from "../../page/engine.js";
+import { useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
 import { navigationType } from "../../page/tab-record.js";
-import { useAction, useOnce } from "../../page/work.js";
+import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Checkbox } from "../../ui/fields.js";
 import { Notice } from "../../ui/notice.js";
@@ -30,7 +30,7 @@ export function StaySection(): ReactNode {
     });
   }
   return (
-    useCanStay(true) && (
+    useCanStay() && (
       <Section title={t.title}>
         <Checkbox isChecked={isOn} onChange={change}>
           {t.choice}
@@ -68,7 +68,7 @@ export function StayOffer({ children }: { children: ReactNode }): ReactNode {
       </Button>
     </>
   );
-  return useCanStay(isDue) ? (
+  return useCanStay() && isDue ? (
     <>
       <Notice title={t.offer} actions={actions}>
         {t.offerWhy}
@@ -80,11 +80,9 @@ export function StayOffer({ children }: { children: ReactNode }): ReactNode {
   );
 }
 
-/** An older vault keeps no half. At the service's level the sign-in opens the vault anyway. */
-export function useCanStay(isWanted: boolean): boolean {
-  const asks = useTopic("level") !== "service" && isWanted;
-  const { data } = useOnce(async () => asks && engine().stayUnlocked.isSupported(), String(asks));
-  return asks && data === true;
+/** At the service's level the sign-in opens the vault anyway. */
+export function useCanStay(): boolean {
+  return useTopic("level") !== "service";
 }
 
 /** A phone drops a hidden page, and loads it again as if the person had gone back to it. */

@@ -19,7 +19,7 @@ export function useSteps(): ReturnType<typeof stepsOf> {
   const { data: mail } = useAddresses();
   const overview = useTopic("sheets");
   const hasSheet = liveSheets(overview).some(({ holdsKey, state }) => holdsKey && state !== "stopped");
-  const canMakeSheet = own?.canHaveSheet && overview?.isSupported && overview.canMake;
+  const canMakeSheet = own?.canHaveSheet && overview?.canMake;
   return stepsOf({
     ...own,
     sheet: hasSheet || (canMakeSheet ? false : undefined),

@@ -174,7 +174,7 @@ function ValueField(props: { name: string; text: string; autoFocus?: boolean; on
   );
 }
 
-/** Without an index, a new name needs a new version. */
+/** If the index cannot be changed, a new name needs a new version. */
 export function RenameDialog({ item, listing, attempt, onClose }: FilingDialogProps & { item: FiledItem }): ReactNode {
   const t = useTexts().editDialogs;
   const { doneWith } = useItemLabels();

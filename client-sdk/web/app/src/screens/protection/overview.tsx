@@ -41,7 +41,7 @@ export function Overview(): ReactNode {
   const overview = useTopic("sheets");
   const hasOpenedSheet = overview?.sheets.some((sheet) => bannerOf(sheet, overview.knownUses) === "opened");
   const hasTroubledSheet = hasOpenedSheet || liveSheets(overview).some((sheet) => needsCare(sheet) || isClaimed(sheet));
-  const hasBrowserPage = useCanStay(true) || settings.packaged !== undefined || extensionSources(settings).length > 0;
+  const hasBrowserPage = useCanStay() || settings.packaged !== undefined || extensionSources(settings).length > 0;
 
   function statusOf(wanted: SafetyStep): { tone: Tone; detail: string } | undefined {
     if (wanted === "sheet" && hasTroubledSheet) {

@@ -48,14 +48,12 @@ export const email: typeof english.email = {
       "Ist sie auch dort nicht, tragen Sie eine andere Adresse ein, und sagen Sie es dem Support.",
     delayed: (servers: string) =>
       `${servers}: In den letzten 24 Stunden ging schon eine Test-E-Mail hinaus. Versuchen Sie es morgen wieder.`,
-    tooOld: (servers: string) => `${servers}: Sendet Warnungen, ist aber zu alt für eine Test-E-Mail.`,
   },
   states: {
     mail: "Sendet E-Mails",
     noAddress: "Hat keine Adresse",
     app: "Meldet es dem Dienst",
     none: "Warnt nicht",
-    tooOld: "Zu alt für Warnungen",
     unreachable: "Antwortet nicht",
     refused: "Lehnt ab",
     faulty: "Antwortet falsch",

@@ -104,7 +104,6 @@ export const lockOut: typeof english.lockOut = {
   ended: "Diese Geräte können Ihren Tresor nicht mehr öffnen.",
   sharingEnded: "Alle Freigaben sind beendet.",
   sharingGoesOn: "Die Freigaben sind noch nicht beendet.",
-  unsupported: (time: string) => `Manche Server sind zu alt, um ein Gerät abzumelden. Dort gilt seine Anmeldung noch bis zu ${time}.`,
   failed: (count: number) => (count === 1 ? "Ein Server hat nicht geantwortet." : `${count} Server haben nicht geantwortet.`),
   thenReplace:
     "Sobald Sie in Ihrem Tresor sind, wählen Sie unter „Schutz“ „Mein Gerät wurde gestohlen“. Das beendet alle Freigaben und ersetzt Ihren Schlüssel.",

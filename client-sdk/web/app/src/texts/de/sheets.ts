@@ -10,7 +10,6 @@ export const sheets: typeof english.sheets = {
   none: `Sie haben kein ${SHEET}`,
   noneWhy:
     "Drucken Sie eines für Ihre Schublade, falls Sie nicht mehr hineinkommen. Drucken Sie ein weiteres für Ihre Familie, falls Ihnen etwas zustößt.",
-  tooOld: "Ihre Verwahrer bieten noch keine Wiederherstellungsblätter an.",
   silent: (names) => `Keine Antwort kam von ${names}`,
   incomplete: "Diese Liste kann daher unvollständig sein.",
   needsAll: "Für ein neues Blatt werden alle Verwahrer gebraucht.",
@@ -150,8 +149,6 @@ export const newSheet: typeof english.newSheet = {
   at: (names) => `Das betrifft: ${names}.`,
   obstacles: {
     keyNotRandom: "Ein Blatt nimmt nur einen Schlüssel, den diese App oder der Befehl „custody“ erzeugt hat. Ihrer stammt von anderswo.",
-    nodesTooOld: "Ihre Verwahrer bieten noch keine Wiederherstellungsblätter an.",
-    vaultTooOld: "Der Tresor-Server bietet noch keine Wiederherstellungsblätter an.",
     noFreeNumber: "Sie können neun Blätter haben. Für ein weiteres löschen Sie zuerst eines.",
     waitTooShort: "Die Verwahrer verlangen eine längere Wartezeit.",
     notStored: "Nicht jeder Server hat das Blatt gespeichert.",

@@ -1,5 +1,6 @@
 /** The addresses for email alerts. */
-import type { AlertServer, Failure } from "../../engine/protection/email-view.js";
+import type { NoticeProblem } from "@custodian/client/custody";
+import type { AlertServer } from "../../engine/protection/email-view.js";
 import type { Level } from "../../settings/levels.js";
 import { typed } from "../shapes.js";
 
@@ -48,19 +49,17 @@ export const email = {
       `Expect emails from: ${servers}. If one is missing after an hour, look in your spam folder. ` +
       "If it is not there, add another address, and tell support.",
     delayed: (servers: string) => `${servers}: A test email was sent in the last 24 hours. Try again tomorrow.`,
-    tooOld: (servers: string) => `${servers}: Sends warnings, but is too old for a test email.`,
   },
   states: typed<Record<AlertServer["state"], string>>({
     mail: "Sends email",
     noAddress: "Has no address",
     app: "Tells the service",
     none: "Sends no warnings",
-    tooOld: "Too old for warnings",
     unreachable: "Does not answer",
     refused: "Refuses",
     faulty: "Answers wrongly",
   }),
-  failures: typed<Record<Failure, string>>({
+  failures: typed<Record<NoticeProblem, string>>({
     unreachable: "No answer. Try again later.",
     refused: "The request was refused. If that lasts, tell support.",
     faulty: "The answer was wrong. Tell support.",

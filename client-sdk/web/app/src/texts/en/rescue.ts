@@ -103,7 +103,6 @@ export const lockOut = {
   ended: "They can no longer open your vault.",
   sharingEnded: "All sharing has ended.",
   sharingGoesOn: "Sharing has not ended yet.",
-  unsupported: (time: string) => `Some servers are too old to sign a device out. There, its sign-in lasts for up to ${time}.`,
   failed: (count: number) => (count === 1 ? "One server has not answered." : `${count} servers have not answered.`),
   thenReplace:
     "As soon as you are in your vault, press “My device was stolen” under Protection. That ends all sharing, and replaces your key.",

@@ -6,7 +6,6 @@ export const sheets = {
   make: "Make a recovery sheet",
   none: "You have no recovery sheet",
   noneWhy: "Print one for your drawer, in case you forget how to get in. Print another for your family, in case something happens to you.",
-  tooOld: "Your custodians do not offer recovery sheets yet.",
   silent: (names: string) => `No answer came from ${names}`,
   incomplete: "So this list may be incomplete.",
   needsAll: "A new sheet needs all custodians.",
@@ -144,8 +143,6 @@ export const newSheet = {
   at: (names: string) => `This concerns: ${names}.`,
   obstacles: {
     keyNotRandom: "A sheet takes only a key that this app or the command “custody” has made. Yours came from somewhere else.",
-    nodesTooOld: "Your custodians do not offer recovery sheets yet.",
-    vaultTooOld: "The vault's server does not offer recovery sheets yet.",
     noFreeNumber: "You can have nine sheets. To make another, delete one first.",
     waitTooShort: "The custodians need a longer waiting time.",
     notStored: "Not every server has stored the sheet.",

@@ -13,7 +13,7 @@ export interface Report {
   readonly header: Header;
   readonly state: RecordState;
   readonly attemptsLeft: number;
-  /** After a restore: how many attempts follow those left, one a day. Nodes before version 1.6 give none. */
+  /** After a restore: how many attempts follow those left, one a day. */
   readonly attemptsLater: number;
   readonly delayMs: number;
   /** Whether the node has an outage, and cannot evaluate an attempt at this record. `delayMs` is then only an estimate. */

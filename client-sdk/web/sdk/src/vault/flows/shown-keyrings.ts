@@ -53,7 +53,7 @@ export async function findCarriedKey(root: Uint8Array, calls: Calls): Promise<Ui
   }
 }
 
-/** Asks for a further part of the grants, but without grants. Every released vault answers that with the state alone. */
+/** Asks for a further part of the grants, but without grants. The vault answers that with the state alone. */
 export async function askState(calls: Calls): Promise<AccountState> {
   return calls.stream(
     Vault.method.open,

@@ -1,6 +1,5 @@
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { Calls } from "../account/calls.js";
-import { VaultError } from "../errors.js";
 import { type Account, isSameAccount } from "../formats/forms.js";
 import {
   type HeldPass,
@@ -39,14 +38,7 @@ export interface FetchedSlots {
 /** Leaves out what is no slot of this account: one bad slot must not keep the others from opening. */
 export async function fetchSlots(calls: Calls, signal?: AbortSignal): Promise<FetchedSlots> {
   const account = await calls.account();
-  const { slots, older, ownerKey, passes } = await calls
-    .unary(Vault.method.getSlots, {}, { limit: LONGEST_ANSWER, signal })
-    .catch((thrown: unknown) => {
-      if (thrown instanceof VaultError && thrown.outcome?.isUnknownCall) {
-        return { slots: [], older: [], ownerKey: "", passes: [] };
-      }
-      throw thrown;
-    });
+  const { slots, older, ownerKey, passes } = await calls.unary(Vault.method.getSlots, {}, { limit: LONGEST_ANSWER, signal });
   const own = <T extends Account>(all: string[], read: (jws: string) => T | undefined): T[] =>
     all.flatMap((jws) => read(jws) ?? []).filter((slot) => isSameAccount(slot, account));
   return { slots: own(slots, readSlot), older: own(older, readSlot), ownerKey: readOwnerSlot(ownerKey), passes: own(passes, readPass) };

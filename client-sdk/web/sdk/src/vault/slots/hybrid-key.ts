@@ -1,10 +1,9 @@
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import type { Session } from "../account/session.js";
-import { VaultError } from "../errors.js";
 import { isSameAccount, userOf } from "../formats/forms.js";
 import { hybridKeys } from "../formats/keyring.js";
 import { readHybridKeySlot } from "../formats/slot.js";
-import { isTooOld, putSigned, removeSigned } from "./slots.js";
+import { putSigned, removeSigned } from "./slots.js";
 
 /** The user's hybrid key. Once it is published, others share with the user so that a quantum computer cannot read it later. */
 export class HybridKey {
@@ -23,11 +22,7 @@ export class HybridKey {
 
   /** Replaces any other key. A new account has one by default. */
   async publish(): Promise<void> {
-    try {
-      await this.#put(false);
-    } catch (thrown) {
-      throw isTooOld(thrown) ? new VaultError("refused", "the vault is too old for hybrid keys; its operator must upgrade it") : thrown;
-    }
+    await this.#put(false);
   }
 
   /** Has others encrypt for the classical key again. The user still reads what was shared for the hybrid key. */

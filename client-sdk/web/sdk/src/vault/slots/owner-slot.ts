@@ -8,7 +8,7 @@ import { type OwnerSlot, ownerSlots } from "../formats/owner-slot.js";
 /**
  * Stores the owner slot, if this is the account's one root. The slot names the last Change, so the vault refuses it if the session is
  * out of date. Only then does this refresh the session, and try once more.
- * @returns False also if another device was faster, or if the vault is older than this kind of slot.
+ * @returns False also if another device was faster.
  */
 export async function putOwnerSlot(session: Session, root: Uint8Array, content: Omit<OwnerSlot, "v" | "change">): Promise<boolean> {
   const key = keyOfRoot(root, session.account.vault);
@@ -25,10 +25,7 @@ export async function putOwnerSlot(session: Session, root: Uint8Array, content: 
 
 function refusedAsFalse(thrown: unknown): false {
   const outcome = thrown instanceof VaultError ? thrown.outcome : undefined;
-  if (
-    outcome?.isUnknownCall ||
-    ["INVALID_REQUEST", "CHANGED", "BAD_SIGNATURE", "RECORD_NOT_FOUND"].includes(outcome?.refusal?.reason ?? "")
-  ) {
+  if (["CHANGED", "BAD_SIGNATURE", "RECORD_NOT_FOUND"].includes(outcome?.refusal?.reason ?? "")) {
     return false;
   }
   throw thrown;

@@ -4,7 +4,7 @@ import { VaultError } from "../errors.js";
 import { keyOfRoot } from "../formats/keyring.js";
 import { SHORTEST_ROOT } from "../formats/root.js";
 import type { HeldPass, Pass } from "../formats/slot.js";
-import { isTooOld, putSigned, removeSigned, signedPasses, verifiedSlots } from "./slots.js";
+import { putSigned, removeSigned, signedPasses, verifiedSlots } from "./slots.js";
 
 /** A pass and the sheet that it belongs to. */
 export type SheetPass = Pick<Pass, "set" | "record" | "key">;
@@ -46,22 +46,13 @@ export class Passes {
     return (await verifiedSlots(this.#session, signal)).passes;
   }
 
-  /** False if the vault is older than passes. */
-  async add(pass: SheetPass): Promise<boolean> {
+  async add(pass: SheetPass): Promise<void> {
     const session = this.#session;
-    try {
-      await session.inTurn((turn) =>
-        putSigned(session, turn, async (place, signing) => ({
-          jws: await signedPasses.sign({ ...place, ...pass, time: session.calls.now }, signing),
-        })),
-      );
-      return true;
-    } catch (thrown) {
-      if (isTooOld(thrown)) {
-        return false;
-      }
-      throw thrown;
-    }
+    await session.inTurn((turn) =>
+      putSigned(session, turn, async (place, signing) => ({
+        jws: await signedPasses.sign({ ...place, ...pass, time: session.calls.now }, signing),
+      })),
+    );
   }
 
   async remove({ id }: HeldPass): Promise<void> {

@@ -136,15 +136,6 @@ export async function putSigned<T extends { jws: string }>(
   throw new VaultError("contended", `other devices changed the account ${MOST_ROUNDS} times in a row; try again`);
 }
 
-/**
- * Whether a failure says that the vault's software does not know this kind of slot.
- * @internal
- */
-export function isTooOld(thrown: unknown): boolean {
-  const outcome = thrown instanceof VaultError ? thrown.outcome : undefined;
-  return outcome?.isUnknownCall === true || outcome?.refusal?.reason === "INVALID_REQUEST";
-}
-
 /** @internal */
 export async function removeSigned(session: Session, id: string): Promise<void> {
   await session.refresh();

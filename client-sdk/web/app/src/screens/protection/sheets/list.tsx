@@ -28,7 +28,7 @@ export function SheetList(): ReactNode {
   const look = useOnce(() => engine().sheets.tidy());
   const overview = useTopic("sheets");
   const [asked, setAsked] = useState<SheetChange>();
-  const make = overview?.isSupported && (
+  const make = (
     <LinkButton look="primary" icon={Plus} href="#/protection/new-sheet">
       {t.make}
     </LinkButton>
@@ -52,7 +52,7 @@ export function SheetList(): ReactNode {
             ) : (
               read.canMake && (
                 <Empty icon={FileText} title={t.none} actions={make}>
-                  {read.isSupported ? t.noneWhy : t.tooOld}
+                  {t.noneWhy}
                 </Empty>
               )
             )}
