@@ -121,11 +121,8 @@ test("Folder_UploadedAgain_SkipsOnlyEqualContentsAndAsksOnceAboutTheOthers", asy
 
   await tab.press("Papers");
   await open(tab, "will (2).txt");
-  await tab.sees("Договор аренды");
-  await tab.sees("The app has guessed");
-  await tab.inspect("guessed-encoding");
-  await tab.page.getByLabel("Encoding").selectOption("windows-1252");
-  await tab.sees("Äîãîâîð àðåíäû");
+  await tab.sees("This text is not saved as UTF-8");
+  await tab.inspect("not-utf8");
   const name = "Договор аренды ".repeat(8).trim();
   await fromMenu(tab, "Rename");
   await tab.fill("Name", name);

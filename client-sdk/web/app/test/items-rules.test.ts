@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { tidy } from "../src/engine/items/names.js";
 import { isAmong } from "../src/engine/items/repeats.js";
 import { dayOf, displayOf, formatOf, MIB } from "../src/parts/items/content.js";
-import { readText } from "../src/parts/items/encodings.js";
+import { readText } from "../src/parts/items/text.js";
 import { filesOfFolder } from "../src/screens/items/dropped.js";
 import { folderEntries, ORDERS, outermost, searchIn, sorted } from "../src/screens/items/entries.js";
 
@@ -33,40 +33,23 @@ test.each([
   expect(formatOf(type, name)).toBe(format);
 });
 
-test("Text_InEachUsualEncoding_IsTheSame", () => {
-  const files = [Buffer.from("Köln"), Buffer.from("\ufeffKöln"), Buffer.from("\ufeffKöln", "utf16le"), Buffer.from("Köln", "latin1")];
+test.each(["Grüße aus Köln", "租赁合同\r\n第一条 🏠", "\ufffd", ""])("Text_InUtf8OrWithAByteOrderMark_IsRead: %j", async (text) => {
+  const utf16 = () => Buffer.from(`\ufeff${text}`, "utf16le");
 
-  expect(files.map((file) => readText(file).text)).toEqual(["Köln", "Köln", "Köln", "Köln"]);
-  expect(files.map((file) => readText(file).isGuessed)).toEqual([false, false, false, true]);
-});
-
-test.each(["Grüße aus Köln", "Договор аренды", "สัญญาเช่า", "租赁合同\r\n第一条"])("Text_%s_InUtf16_IsReadWithAndWithoutItsMark", (text) => {
-  const files = [text, `\ufeff${text}`].flatMap((whole) => [Buffer.from(whole, "utf16le"), Buffer.from(whole, "utf16le").swap16()]);
-
-  expect(files.map(readText)).toMatchObject([true, true, false, false].map((isGuessed) => ({ text, isGuessed })));
+  for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`), utf16(), utf16().swap16()]) {
+    expect(await readText(new Blob([bytes]))).toBe(text);
+  }
 });
 
 test.each([
-  ["windows-1252", "Déclaration de succession à Orléans", "44e9636c61726174696f6e2064652073756363657373696f6e20e0204f726ce9616e73"],
-  ["windows-1250", "Umowa najmu, Łódź, część druga", "556d6f7761206e616a6d752c20a3f3649f2c20637aea9ce6206472756761"],
-  ["windows-1254", "Kira sözleşmesi, Ağustos ayı", "4b6972612073f67a6c65fe6d6573692c2041f07573746f73206179fd"],
-  ["windows-1251", "Договор аренды квартиры", "c4eee3eee2eef020e0f0e5ede4fb20eae2e0f0f2e8f0fb"],
-  ["koi8-r", "Договор аренды квартиры", "e4cfc7cfd7cfd220c1d2c5cec4d920cbd7c1d2d4c9d2d9"],
-  ["windows-1253", "Συμβόλαιο ενοικίασης", "d3f5ece2fcebe1e9ef20e5edefe9eadfe1f3e7f2"],
-  ["windows-1255", "חוזה שכירות לדירה", "e7e5e6e420f9ebe9f8e5fa20ece3e9f8e4"],
-  ["windows-1256", "عقد إيجار المنزل", "dadecf20c5edccc7d120c7e1e3e4d2e1"],
-  ["shift_jis", "これはアパートの契約書です", "82b182ea82cd83418370815b836782cc8c5f96f18f9182c582b7"],
-  ["gb18030", "这是我们的租房合同", "d5e2cac7ced2c3c7b5c4d7e2b7bfbacfcdac"],
-  ["big5", "這是我們的租房合同", "b36fac4fa7daadccaabaafb2a9d0a658a650"],
-  ["euc-kr", "이것은 임대 계약서입니다", "c0ccb0cdc0ba20c0d3b4eb20b0e8bee0bcadc0d4b4cfb4d9"],
-])("Text_In_%s_IsGuessed", (encoding, text, hex) => {
-  expect(readText(Buffer.from(hex, "hex"))).toEqual({ text, encoding, isGuessed: true });
-});
-
-test("Text_CutOffOrWithControlCharacters_GetsTheNote", () => {
-  const files = [Buffer.from("Договор").subarray(0, -1), Buffer.from("\ufeffKöln").subarray(0, 5), Buffer.from("a text\0")];
-
-  expect(files.map(readText)).toMatchObject(["Догово\ufffd", "K\ufffd", "a text\0"].map((text) => ({ text, isGuessed: true })));
+  ["Latin-1", Buffer.from("Köln", "latin1")],
+  ["UTF-8 that is cut off", Buffer.from("Договор").subarray(0, -1)],
+  ["UTF-16 that is cut off", Buffer.from("\ufeffKöln", "utf16le").subarray(0, -1)],
+  ["UTF-16 with half of a pair", Buffer.from("\ufeffa\ud83cb", "utf16le")],
+  ["UTF-16 without a byte-order mark", Buffer.from("York", "utf16le")],
+  ["UTF-32", Buffer.from("fffe000059000000", "hex")],
+])("Text_InAnyOtherForm_IsNotRead: %s", async (_, bytes) => {
+  expect(await readText(new Blob([bytes]))).toBeUndefined();
 });
 
 test("Folder_WithFilesOfTheSystem_LeavesOnlyThoseOut", () => {

@@ -252,6 +252,26 @@ test("Form_WithAnIndexOfALaterReleaseTheLoginEndsAndAnotherTabChangesTheItem_Los
   expect(await contentsOf(vault)).toEqual({ Address: "2 High Street", Notes: "x" });
 });
 
+test("Fact_ThatIsNotUtf8_IsDownloadedAndRenamedButNotEdited", async () => {
+  const [person, latin1] = [new Person(), Buffer.from("Köln", "latin1")];
+  const vault = await person.settleIn();
+  await vault.put(latin1, { name: "Town", type: "text/plain" });
+  const tab = await (await app.newDevice()).enter(person);
+  await open(tab, "Town");
+  await tab.sees("its letters could look wrong here");
+
+  await fromMenu(tab, "Edit");
+  await tab.sees("editing it here could damage its letters");
+  expect(await tab.page.getByRole("dialog").getByRole("textbox").count()).toBe(0);
+  await tab.inspect("edit-not-utf8");
+  await tab.press("Rename");
+  await tab.fill("Name", "City");
+  await tab.press("Save");
+
+  await tab.seesHeading("City");
+  expect((await downloaded(tab, "Download")).content).toEqual(latin1);
+});
+
 test("List_TenThousandItems_DrawsFewRowsAndReachesAll", async () => {
   const person = new Person();
   await (await person.settleIn()).put("x", { name: "Many" });

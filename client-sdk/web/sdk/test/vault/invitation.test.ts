@@ -46,23 +46,24 @@ test("ReadContactFile_PageWithALinkOrAFile_IsRefused", () => {
   }
 });
 
-test("DecodeFile_EachEncoding_GivesTheSameInvitation", () => {
-  for (const text of [file, `\ufeff${file}`]) {
-    const utf32 = () => Buffer.from(Uint32Array.from(text, (letter) => letter.codePointAt(0)!).buffer);
-    const utf16 = () => Buffer.from(text, "utf16le");
-    for (const bytes of [bytesOf(text), utf16(), utf16().swap16(), utf32(), utf32().swap32(), Buffer.from(file, "latin1")]) {
-      expect(readContactFile(decodeFile(bytes))).toEqual(other);
-    }
+test("DecodeFile_Utf8OrAByteOrderMark_GivesTheSameInvitation", () => {
+  const utf16 = () => Buffer.from(`\ufeff${file}`, "utf16le");
+  for (const bytes of [bytesOf(file), bytesOf(`\ufeff${file}`), utf16(), utf16().swap16()]) {
+    expect(readContactFile(decodeFile(bytes))).toEqual(other);
   }
+});
+
+test("DecodeFile_AnotherEncoding_NamesTheAcceptedOnes", () => {
+  expect(() => decodeFile(Buffer.from(file, "latin1"))).toThrow(/UTF-8, or in UTF-16/);
 });
 
 test("FindInvitation_AnyByteIsChanged_GivesAnInvitationOrAFieldError", () => {
   const draws = new Draws("invitations");
   for (let round = 0; round < 1000; round++) {
-    const text = decodeFile(draws.mutate(draws.pick([bytesOf(link), bytesOf(file), Buffer.from(file, "utf16le"), new Uint8Array(9)])));
+    const bytes = draws.mutate(draws.pick([bytesOf(link), bytesOf(file), Buffer.from(`\ufeff${file}`, "utf16le"), new Uint8Array(9)]));
     let found;
     try {
-      found = findInvitation(text, own);
+      found = findInvitation(decodeFile(bytes), own);
     } catch (thrown) {
       expect(thrown).toBeInstanceOf(FieldError);
       continue;

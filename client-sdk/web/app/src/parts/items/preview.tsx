@@ -1,17 +1,16 @@
 import { Copy, TriangleAlert } from "lucide-react";
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { useFormats } from "../../page/formats.js";
-import { useLocale, useTexts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
-import { Notice } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { toast } from "../../ui/toast.js";
 import { dayOf, displayOf, essenceOf, formatOf } from "./content.js";
-import { ENCODINGS, readText } from "./encodings.js";
 import { Image } from "./image.js";
 import { NoPreview } from "./no-preview.js";
 import { Pdf } from "./pdf/pdf.js";
+import { readText } from "./text.js";
 import "./preview.css";
 
 /** The extension for Firefox has no sandbox: see extension/manifests.ts. */
@@ -63,42 +62,25 @@ function Picture({ name, type, read }: PreviewProps): ReactNode {
 }
 
 function PlainText({ read }: PreviewProps): ReactNode {
-  const query = useOnce(async () => new Uint8Array(await (await read()).arrayBuffer()));
-  return <Loaded query={query}>{(bytes) => <Text bytes={bytes} />}</Loaded>;
+  const t = useTexts().preview;
+  const query = useOnce(async () => ({ text: await readText(await read()) }));
+  return <Loaded query={query}>{({ text }) => (text === undefined ? <NoPreview>{t.notUtf8}</NoPreview> : <Text text={text} />)}</Loaded>;
 }
 
-/** If the app has guessed the encoding, it says so, and the person can choose another one. */
-function Text({ bytes }: { bytes: Uint8Array }): ReactNode {
+function Text({ text }: { text: string }): ReactNode {
   const t = useTexts().preview;
   const formats = useFormats();
-  const languages = new Intl.DisplayNames(useLocale(), { type: "language" });
-  const [{ text, encoding, isGuessed }, setReading] = useState(() => readText(bytes));
-  const choose = (chosen: string): void => setReading({ text: new TextDecoder(chosen).decode(bytes), encoding: chosen, isGuessed });
   const day = dayOf(text);
   const shown = day ? formats.date(day) : text;
   const copy = async (): Promise<void> => navigator.clipboard.writeText(shown).then(() => toast(t.copied));
   return (
-    <div className="stack tight">
-      {isGuessed && (
-        <Notice>
-          {t.guessed}
-          <select className="input" aria-label={t.encoding} value={encoding} onChange={(event) => choose(event.target.value)}>
-            {Object.entries(ENCODINGS).map(([name, letters]) => (
-              <option key={name} value={name}>
-                {[name.toUpperCase(), ...Object.keys(letters).map((tag) => languages.of(tag))].join(" · ")}
-              </option>
-            ))}
-          </select>
-        </Notice>
-      )}
-      <div className="with-copy">
-        <bdi className={text.length < 200 ? "text short" : "text"} translate="no">
-          {shown}
-        </bdi>
-        <Button look="quiet" icon={Copy} onPress={() => void copy().catch(() => toast(t.notCopied, TriangleAlert))}>
-          {t.copy}
-        </Button>
-      </div>
+    <div className="with-copy">
+      <bdi className={text.length < 200 ? "text short" : "text"} translate="no">
+        {shown}
+      </bdi>
+      <Button look="quiet" icon={Copy} onPress={() => void copy().catch(() => toast(t.notCopied, TriangleAlert))}>
+        {t.copy}
+      </Button>
     </div>
   );
 }

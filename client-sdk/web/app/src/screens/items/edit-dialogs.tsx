@@ -6,7 +6,7 @@ import { useLanguage, useTexts } from "../../page/language.js";
 import { go } from "../../page/route.js";
 import { useOnce } from "../../page/work.js";
 import { dayOf, displayOf } from "../../parts/items/content.js";
-import { type DecodedText, readText } from "../../parts/items/encodings.js";
+import { readText } from "../../parts/items/text.js";
 import { inLanguage } from "../../texts/languages.js";
 import { Button } from "../../ui/button.js";
 import { Dialog, FormDialog } from "../../ui/dialog.js";
@@ -83,16 +83,24 @@ function useAddFact(into: string): (name: string, text: string) => Promise<reado
       });
 }
 
-export function EditFactDialog(props: Closable & { item: FiledItem }): ReactNode {
+/** A text that the app cannot decode gets no form, because saving would replace its letters. It can still be renamed. */
+export function EditFactDialog({ item, onRename, onClose }: Closable & { item: FiledItem; onRename: () => void }): ReactNode {
   const t = useTexts().editDialogs;
-  const query = useOnce(() => textOf(props.item));
-  return query.data === undefined ? (
-    <Dialog title={t.edit} onClose={props.onClose}>
-      <Loaded query={query}>{() => null}</Loaded>
-      <Button onPress={props.onClose}>{t.cancel}</Button>
+  const query = useOnce(async () => ({ text: await textOf(item) }));
+  return query.data?.text === undefined ? (
+    <Dialog title={t.edit} onClose={onClose}>
+      <Loaded query={query}>
+        {() => (
+          <>
+            <p>{t.notUtf8}</p>
+            <Button onPress={onRename}>{t.rename}</Button>
+          </>
+        )}
+      </Loaded>
+      <Button onPress={onClose}>{t.cancel}</Button>
     </Dialog>
   ) : (
-    <FactForm {...props} former={query.data} />
+    <FactForm item={item} former={query.data.text} onClose={onClose} />
   );
 }
 
@@ -100,16 +108,16 @@ export function isEditable(item: FiledItem): boolean {
   return isFact(item) && displayOf(item.card.type, item.size) !== "tooLarge";
 }
 
-async function textOf({ id, version }: FiledItem): Promise<DecodedText> {
-  return readText(new Uint8Array(await (await engine().items.read(id, version)).arrayBuffer()));
+async function textOf({ id, version }: FiledItem): Promise<string | undefined> {
+  return readText(await engine().items.read(id, version));
 }
 
 /** If another device was faster, the form shows what that device has done. The next Save then stores the person's changes on top. */
-function FactForm({ item, former, onClose }: Closable & { item: FiledItem; former: DecodedText }): ReactNode {
+function FactForm({ item, former, onClose }: Closable & { item: FiledItem; former: string }): ReactNode {
   const t = useTexts().editDialogs;
   const { doneWith } = useItemLabels();
   const addFact = useAddFact(item.folder);
-  const [seen, setSeen] = useState<{ item: FiledItem; text: string; news?: "changed" | "trashed" | "gone" }>({ item, text: former.text });
+  const [seen, setSeen] = useState<{ item: FiledItem; text: string; news?: "changed" | "trashed" | "gone" }>({ item, text: former });
   const [typed, setTyped] = useState<{ name?: string; text?: string }>({});
   const { name = seen.item.name, text = seen.text } = typed;
 
@@ -118,14 +126,15 @@ function FactForm({ item, former, onClose }: Closable & { item: FiledItem; forme
       throw thrown;
     }
     const found = await engine().items.find(item.id);
-    if (found && !isEditable(found.newest)) {
-      throw thrown;
+    if (found) {
+      const newestText = isEditable(found.newest) ? await textOf(found.newest) : undefined;
+      if (newestText === undefined) {
+        throw thrown;
+      }
+      setSeen({ item: found.newest, text: newestText, news: found.isInTrash ? "trashed" : "changed" });
+    } else {
+      setSeen({ ...seen, news: "gone" });
     }
-    setSeen(
-      found
-        ? { item: found.newest, text: (await textOf(found.newest)).text, news: found.isInTrash ? "trashed" : "changed" }
-        : { ...seen, news: "gone" },
-    );
     // The dialog stays open, and shows no other failure.
     throw ProblemError.of("cancelled");
   }
@@ -143,7 +152,6 @@ function FactForm({ item, former, onClose }: Closable & { item: FiledItem; forme
     <FormDialog title={t.edit} action={t.save} isDisabled={!name.trim() || !text.trim()} onSubmit={save} onClose={onClose}>
       <Field label={t.what} maxLength={LONGEST_NAME} value={name} onChange={(name) => setTyped({ ...typed, name })} />
       <ValueField name={name} text={text} onChange={(text) => setTyped({ ...typed, text })} autoFocus />
-      {former.isGuessed && <Notice>{t.guessed}</Notice>}
       {seen.news === "changed" ? (
         <Notice tone="warning" title={t.changedElsewhere}>
           <p>{t.saveOnTop}</p>

@@ -68,7 +68,7 @@ export function ItemPage({ id, listing }: { id: string; listing: Listing | undef
           )
         }
       </Loaded>
-      {asked && <Question {...asked} onClose={() => setAsked(undefined)} />}
+      {asked && <Question {...asked} filing={filing} onClose={() => setAsked(undefined)} />}
     </Screen>
   );
 }
@@ -147,7 +147,12 @@ function Changes({ item: { newest }, canFile, filing, onAsk, onGone }: DetailsPr
   );
 }
 
-function Question({ about, item, onClose }: { about: Asking; item: Item; onClose: () => void }): ReactNode {
+function Question({
+  about,
+  item,
+  filing,
+  onClose,
+}: Pick<DetailsProps, "item" | "filing"> & { about: Asking; onClose: () => void }): ReactNode {
   const t = useTexts().item;
   const { newest, older, sharedVersions } = item;
   const name = useItemLabels().nameOf(newest);
@@ -156,11 +161,15 @@ function Question({ about, item, onClose }: { about: Asking; item: Item; onClose
     go("/things", { replace: true });
     toast(t.deleted);
   }
+  function rename(): void {
+    onClose();
+    filing.rename(newest);
+  }
   switch (about) {
     case "share":
       return <ShareDialog item={{ id: newest.id, name }} onClose={onClose} />;
     case "edit":
-      return <EditFactDialog item={newest} onClose={onClose} />;
+      return <EditFactDialog item={newest} onRename={rename} onClose={onClose} />;
     case "delete":
       return (
         <FormDialog title={t.deleteIt} action={t.delete} isDangerous onSubmit={remove} onClose={onClose}>

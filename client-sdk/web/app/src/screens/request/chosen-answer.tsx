@@ -7,7 +7,7 @@ import { useOnce } from "../../page/work.js";
 import { ownNameOf } from "../../parts/sharing/kinds.js";
 import { ReadersName } from "../../parts/sharing/readers-name.js";
 import { dayOf } from "../../parts/items/content.js";
-import { readText } from "../../parts/items/encodings.js";
+import { readText } from "../../parts/items/text.js";
 import type { Choice } from "./draft.js";
 
 /** In bytes. A longer text is shown by its name, like a file. */
@@ -45,7 +45,7 @@ export function ChosenAnswer({ choice }: { choice: Exclude<Choice, { from: "typi
 function Fact({ item, source }: { item: VaultItem; source: ReactNode }): ReactNode {
   const { id, version, card } = item;
   const formats = useFormats();
-  const read = async (): Promise<string> => readText(new Uint8Array(await (await engine().items.read(id, version)).arrayBuffer())).text;
+  const read = async (): Promise<string> => (await readText(await engine().items.read(id, version))) ?? card.name;
   const { data, problem } = useOnce(read, `${id} ${version}`);
   const text = data ?? (problem ? card.name : "…");
   const day = dayOf(text);

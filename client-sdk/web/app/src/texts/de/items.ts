@@ -76,7 +76,8 @@ export const editDialogs: typeof english.editDialogs = {
   save: "Speichern",
   saved: "Gespeichert",
   cancel: "Abbrechen",
-  guessed: "Die App hat die Kodierung dieses Textes geraten. Prüfen Sie die Buchstaben, bevor Sie speichern.",
+  notUtf8:
+    "Dieser Text ist nicht als UTF-8 gespeichert, daher könnte eine Bearbeitung hier seine Buchstaben beschädigen. Laden Sie ihn herunter und bearbeiten Sie ihn in einem anderen Programm.",
   changedElsewhere: "Ein anderes Gerät oder ein anderer Tab hat das geändert",
   saveOnTop: "Drücken Sie noch einmal „Speichern“, damit Ihre Version die neueste wird. Die andere bleibt als frühere Version und lautet:",
   deletedElsewhere: "Ein anderes Gerät oder ein anderer Tab hat das gelöscht",

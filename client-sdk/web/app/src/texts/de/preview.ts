@@ -20,8 +20,8 @@ export const preview: typeof english.preview = {
   firstPages: (shown, all) => `Die ersten ${shown} von ${all} Seiten`,
   zoomIn: "Vergrößern",
   zoomOut: "Verkleinern",
-  guessed: "Die App hat die Kodierung dieses Textes geraten. Wenn Buchstaben falsch aussehen, wählen Sie eine andere.",
-  encoding: "Kodierung",
+  notUtf8:
+    "Dieser Text ist nicht als UTF-8 gespeichert, daher könnten seine Buchstaben hier falsch aussehen. Laden Sie ihn herunter, um ihn zu öffnen.",
   enlarge: "Bild vergrößern",
   copy: "Kopieren",
   copied: "Kopiert",

@@ -77,7 +77,7 @@ export const editDialogs = {
   save: "Save",
   saved: "Saved",
   cancel: "Cancel",
-  guessed: "The app has guessed this text's encoding. Check the letters before you save.",
+  notUtf8: "This text is not saved as UTF-8, so editing it here could damage its letters. Download it, and edit it in another program.",
   changedElsewhere: "Another device or tab has changed this",
   saveOnTop: "Press Save again to make yours the newest version. The other one stays as an earlier version, and reads:",
   deletedElsewhere: "Another device or tab has deleted this",

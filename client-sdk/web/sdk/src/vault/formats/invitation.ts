@@ -70,31 +70,18 @@ export function findInvitation(text: string, own: Account): Invitation {
   return one;
 }
 
-/** The text of a file in UTF-8, UTF-16, UTF-32 or a code page of Windows, with or without a byte-order mark. */
+/**
+ * The text of a file in UTF-8, or in UTF-16 with a byte-order mark, as Windows PowerShell writes it.
+ * @throws {FieldError}
+ */
 export function decodeFile(file: Uint8Array): string {
-  const [first, second, third, fourth] = file;
-  const isWideLittle = second === 0 || (first === 0xff && second === 0xfe);
-  if (first === 0 && second === 0) {
-    return decodeUtf32(file, false);
-  }
-  if (isWideLittle) {
-    return third === 0 && fourth === 0 ? decodeUtf32(file, true) : new TextDecoder("utf-16le").decode(file);
-  }
-  if (first === 0 || (first === 0xfe && second === 0xff)) {
-    return new TextDecoder("utf-16be").decode(file);
-  }
+  const [first, second] = file;
+  const encoding = first === 0xff && second === 0xfe ? "utf-16le" : first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
   try {
-    return new TextDecoder("utf-8", { fatal: true }).decode(file);
+    return new TextDecoder(encoding, { fatal: true }).decode(file);
   } catch {
-    return new TextDecoder("latin1").decode(file);
+    throw new FieldError("invitation", "a file in UTF-8, or in UTF-16 with a byte-order mark");
   }
-}
-
-/** No browser has a decoder for it. */
-function decodeUtf32(file: Uint8Array, isLittleEndian: boolean): string {
-  const view = new DataView(file.buffer, file.byteOffset, file.byteLength);
-  const points = Array.from({ length: Math.floor(file.length / 4) }, (_, at) => view.getUint32(4 * at, isLittleEndian));
-  return points.map((point) => String.fromCodePoint(point <= 0x10ffff ? point : 0xfffd)).join("");
 }
 
 /** Reads the digits that follow the scheme. The link ends where its JSON ends; the rest is from the words after it. */

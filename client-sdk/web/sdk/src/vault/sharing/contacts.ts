@@ -77,7 +77,8 @@ export class Contacts {
    * @param name It replaces the name of a known contact.
    * @param invitation A message with their link, also broken into lines or quoted; or their contact file, as text or bytes. It must not come
    * from the vault, nor be a web page on which others can write.
-   * @throws {FieldError} The text has no invitation, a damaged one, several, or only the user's own.
+   * @throws {FieldError} The text has no invitation, a damaged one, several, or only the user's own. Or the bytes are neither UTF-8,
+   * nor UTF-16 with a byte-order mark.
    */
   async add(name: string, invitation: string | Uint8Array): Promise<VaultContact> {
     const { calls } = this.#session;
