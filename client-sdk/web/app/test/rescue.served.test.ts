@@ -40,7 +40,7 @@ test("CantGetIn_AllAttemptsAreUsedAndTheKeyFileIsThere_MakesAFreshStartAndKeepsE
   await tab.sees("That file does not open your vault");
   await chooseKeyFile(tab, root);
   await tab.page.getByLabel("Number of this fresh start").selectOption("3");
-  await tab.inspect("start-over");
+  await tab.inspect("fresh-start");
   await tab.chooseSecret(NEW_SECRET, "Save the new secret");
   await tab.sees("Place of birth");
   await tab.page.reload();

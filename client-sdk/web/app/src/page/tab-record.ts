@@ -51,7 +51,7 @@ export function noteLastInput(time: number): void {
   }
 }
 
-/** An earlier version of the app has noted none. */
+/** A record that was stored without this time counts from now. */
 export function notedLastInput(): number {
   return Number(sessionStorage.getItem(LAST_INPUT) ?? Date.now());
 }

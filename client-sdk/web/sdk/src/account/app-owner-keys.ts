@@ -10,7 +10,7 @@ import { ownerOf } from "../new-key/record-owner.js";
 import { fingerprintOf, isSealedFor, nameForApp, openFromApp, sealForApp } from "../new-key/sealed-owner-key.js";
 import type { Context } from "./context.js";
 
-/** The name of the text that was saved last, whatever its key. Clients of version 1.5 and stores without names have only this text. */
+/** The name of the text that was saved last, whatever its key. A store has only this text if it was written without names. */
 const DEFAULT_NAME = "default";
 
 /**

@@ -34,7 +34,7 @@ export async function openFromApp(sealed: string, userKey: Uint8Array, record: E
   return (await openEnvelope(key, record, envelope).finally(() => zero(key)))?.secret;
 }
 
-/** Whether a text claims to be for this record. A text of version 1.5 names no record. */
+/** Whether a text claims to be for this record. A stored text whose whole nonce is random names no record. */
 export function isSealedFor(sealed: string, { recordId }: EnvelopePlace): boolean {
   const envelope = envelopeIn(sealed);
   return envelope !== undefined && equalBytes(envelope.subarray(1, 1 + ID_IN_NONCE), recordId.subarray(0, ID_IN_NONCE));

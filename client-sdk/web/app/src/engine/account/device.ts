@@ -7,7 +7,7 @@ interface Notes extends AccountNotes, SafetyNotes {
   readonly practicePutOff?: number;
   /** The ids of the claims and openings of recovery sheets that this device made, or that the person knows. */
   readonly sheetUses?: readonly string[];
-  /** Versions before 1.5 noted a known opening by its time, in Unix ms. */
+  /** Known openings that a browser has stored by their time, in Unix ms, and not by their ids. They are only read. */
   readonly sheetOpenings?: readonly number[];
   /** Whether the person had a recovery sheet that works when the custodians last said so. */
   readonly hasSheets?: boolean;

@@ -76,7 +76,7 @@ export function ownNameOf({ name, card }: VaultItem & { name?: string }): string
   return name ?? card.name;
 }
 
-/** The file name that a reader sees, if it says more than the title and an ending. Items of earlier versions can have any file name. */
+/** The file name that a reader sees, if it says more than the title and an ending. A stored item can have any file name. */
 export function extraFileNameOf({ name, file }: VaultItem["card"]): string | undefined {
   return file === name || file?.replace(/\.[a-z\d]{1,10}$/i, "") === name ? undefined : file;
 }

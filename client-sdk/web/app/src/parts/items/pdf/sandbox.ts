@@ -45,7 +45,7 @@ export class Sandbox {
   /** @param onUnreachable Hears that a font or a decoder could not be fetched. The pages would lack parts without it. */
   constructor(private readonly onUnreachable: () => void) {}
 
-  /** @throws {Error} The frame does not start, as on a site with the headers of an earlier version. */
+  /** @throws {Error} The frame does not start, for example because the site's headers forbid it. */
   async open(file: Blob): Promise<Answer> {
     // For a worker's address, the server of `npm run dev` adds an import.
     const [content, code] = await Promise.all([file.arrayBuffer(), fetchPatiently(drawing.replace(/\?.*/, "")).then((got) => got.text())]);
