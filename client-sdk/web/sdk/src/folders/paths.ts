@@ -58,7 +58,10 @@ export function withParents(path: string): string[] {
   return path === "" ? [] : path.split("/").map((_, at, names) => names.slice(0, at + 1).join("/"));
 }
 
-/** It is the same for paths that differ only in letter case or normal form. One letter stays one letter, so `ß` differs from `ss`. */
+/**
+ * The form in which paths are compared: two paths with the same result name one folder. It ignores letter case and the normal form. One
+ * letter stays one letter, so `ß` differs from `ss`.
+ */
 export function foldOf(path: string): string {
   return path
     .normalize("NFC")

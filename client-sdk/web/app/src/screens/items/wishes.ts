@@ -1,5 +1,5 @@
 /** Turns what the person has chosen into edits, together with what their list showed. Pure. */
-import type { FolderEdit } from "@custodian/client/folders";
+import { type FolderEdit, foldOf } from "@custodian/client/folders";
 import type { Listing } from "../../engine/items/filing.js";
 import type { Wish } from "../../engine/items/seen.js";
 import { type Entry, type FolderEntry, isFolder, isItem, isWithin, join, outermost } from "./entries.js";
@@ -36,6 +36,6 @@ export function toRestore(items: readonly string[], folders: readonly string[] =
 }
 
 export function isTakenIn({ folders }: Listing, wanted: string, own?: string): boolean {
-  const key = wanted.normalize().toLowerCase();
-  return folders.some(({ path }) => path !== own && path.normalize().toLowerCase() === key);
+  const key = foldOf(wanted);
+  return folders.some(({ path }) => path !== own && foldOf(path) === key);
 }
