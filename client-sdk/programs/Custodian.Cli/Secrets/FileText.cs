@@ -20,7 +20,13 @@ internal static class FileText
     /// <summary>The text; the bytes stay the caller's to zero.</summary>
     /// <exception cref="Reporting.CommandFailedException">The bytes are no such text, or there are none.</exception>
     internal static SecretText Decode(ReadOnlySpan<byte> bytes) =>
-        IsUtf16(bytes) ? SecretText.Decode(bytes[2..], IsLittleEndian(bytes) ? LittleEndian : BigEndian) : SecretText.Decode(bytes);
+        SecretText.Decode(IsUtf16(bytes) ? bytes[2..] : bytes, EncodingOf(bytes));
+
+    /// <summary>The encoding of a file that begins with these bytes. It throws on invalid bytes.</summary>
+    internal static Encoding EncodingOf(ReadOnlySpan<byte> bytes) =>
+        !IsUtf16(bytes) ? StrictUtf8.Encoding
+        : IsLittleEndian(bytes) ? LittleEndian
+        : BigEndian;
 
     private static bool IsUtf16(ReadOnlySpan<byte> bytes) => bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..];
 

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using System.Text.Unicode;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Commands.Sheets;
@@ -28,11 +27,11 @@ internal static class CodeInput
             _ => SecretFile.Read(path, Decode),
         };
 
-    /// <summary>Reads the code from a file as any editor or scanner saves it.</summary>
-    /// <exception cref="CommandFailedException">It is mistyped.</exception>
+    /// <summary>Reads the code from a file, which is a <see cref="FileText"/>. The parser drops a byte-order mark.</summary>
+    /// <exception cref="CommandFailedException">It is mistyped, or the file has another encoding.</exception>
     internal static SheetCode Decode(ReadOnlySpan<byte> content)
     {
-        Encoding encoding = EncodingOf(content);
+        Encoding encoding = FileText.EncodingOf(content);
         char[] text = GC.AllocateArray<char>(encoding.GetMaxCharCount(content.Length), pinned: true);
         try
         {
@@ -40,23 +39,15 @@ internal static class CodeInput
                 ? code
                 : throw Mistyped(fault);
         }
+        catch (DecoderFallbackException)
+        {
+            throw CommandFailedException.Usage("the file with the code is no text in UTF-8", "save it as UTF-8");
+        }
         finally
         {
             CryptographicOperations.ZeroMemory(MemoryMarshal.AsBytes(text.AsSpan()));
         }
     }
-
-    /// <summary>Without a byte-order mark, the zeros beside the first character tell. The parser drops a mark.</summary>
-    private static Encoding EncodingOf(ReadOnlySpan<byte> content) =>
-        content switch
-        {
-            [0xFF, 0xFE, 0, 0, ..] or [not 0, 0, 0, 0, ..] => Encoding.UTF32,
-            [0, 0, ..] => new UTF32Encoding(bigEndian: true, byteOrderMark: false),
-            [0xFF, 0xFE, ..] or [_, 0, ..] => Encoding.Unicode,
-            [0xFE, 0xFF, ..] or [0, ..] => Encoding.BigEndianUnicode,
-            _ when Utf8.IsValid(content) => Encoding.UTF8,
-            _ => CodePagesEncodingProvider.Instance.GetEncoding(1252)!,
-        };
 
     private static async Task<SheetCode> AskAsync(CommandEnvironment environment, CancellationToken cancellation)
     {

@@ -11,12 +11,9 @@ public sealed class SheetCodeInputTests
     [InlineData("utf-8")]
     [InlineData("utf-16")]
     [InlineData("utf-16BE")]
-    [InlineData("utf-32")]
-    [InlineData("utf-32BE")]
-    [InlineData("windows-1252")]
-    public void Decode_FileInAnyEncodingAndLayout_IsTheCode(string name)
+    public void Decode_FileWithAByteOrderMarkInAnyLayout_IsTheCode(string name)
     {
-        Encoding encoding = CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
+        var encoding = Encoding.GetEncoding(name);
         string[] texts =
         [
             Code,
@@ -25,20 +22,28 @@ public sealed class SheetCodeInputTests
             $"https://vault.acme.example/#sheet={Code}\n",
         ];
 
-        foreach (byte[] file in texts.Select(encoding.GetBytes).SelectMany(bytes => new[] { bytes, [.. encoding.Preamble, .. bytes] }))
+        foreach (string text in texts)
         {
-            using SheetCode code = CodeInput.Decode(file);
+            using SheetCode code = CodeInput.Decode([.. encoding.Preamble, .. encoding.GetBytes(text)]);
             Assert.Equal(Code, code.ToGroups());
         }
     }
 
     [Fact]
-    public void Decode_RandomBytes_AreRefusedAsMistyped()
+    public void Decode_FileInAnotherEncoding_NamesTheCause()
+    {
+        byte[] file = Encoding.Latin1.GetBytes(Code.Replace('-', '\u00A0'));
+
+        Assert.Contains("UTF-8", Assert.Throws<CommandFailedException>(() => CodeInput.Decode(file)).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Decode_RandomBytes_AreRefused()
     {
         foreach (int length in Enumerable.Range(0, 200))
         {
             byte[] file = Draws.Bytes($"code file {length}", length);
-            Assert.Equal("mistyped_code", Assert.Throws<CommandFailedException>(() => CodeInput.Decode(file)).Code);
+            Assert.Throws<CommandFailedException>(() => CodeInput.Decode(file));
         }
     }
 

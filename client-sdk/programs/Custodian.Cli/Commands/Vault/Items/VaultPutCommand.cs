@@ -1,3 +1,4 @@
+using System.Net.Mime;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Commands.Vault.Sharing;
 using Custodian.Vault;
@@ -100,7 +101,7 @@ internal static class VaultPutCommand
     {
         bool isInput = path == StandardInput;
         PutTarget target = await ChooseAsync(call, prefix, name ?? Path.GetFileName(path), isFileName: name is null, cancellation);
-        string media = type ?? (isInput ? MediaTypes.Text : MediaTypes.Of(path));
+        string media = type ?? (isInput ? MediaTypeNames.Text.Plain : MediaTypes.Of(path));
         await using PutInput input =
             !isInput ? PutInput.OfFile(path, call.Caller)
             : call.Environment.IsInputTyped
