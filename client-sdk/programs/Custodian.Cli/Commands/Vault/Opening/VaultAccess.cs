@@ -1,15 +1,10 @@
-using Custodian.Cli.State;
 using Custodian.Cli.State.Keys;
-using Custodian.Cli.State.Logins;
 using Custodian.Cli.State.Setup;
-using Custodian.Cli.State.Vaults;
-using Custodian.Cli.Tokens;
-using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault.Opening;
 
 /// <summary>Which vault, whose login, and the root that opens the account. Every command of a vault has these options.</summary>
-internal sealed class VaultAccess
+internal sealed partial class VaultAccess
 {
     /// <summary>The option that names the vault's file.</summary>
     internal const string VaultName = "--vault";
@@ -136,131 +131,6 @@ internal sealed class VaultAccess
         }
     }
 
-    /// <summary>Opens the account.</summary>
-    /// <param name="known">The root, if the caller has it from <see cref="RootAsync"/>.</param>
-    /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root cannot be had.</exception>
-    /// <exception cref="VaultException">The vault does not open.</exception>
-    internal async Task<VaultClient> OpenAsync(Caller caller, TokenSource tokens, VaultRoot? known, CancellationToken cancellation)
-    {
-        VaultOptions options = Options(caller, tokens);
-        if (NamesService(caller.Parsed))
-        {
-            // Only the app begins a vault at this level. The service may still keep a key of somebody who has moved up.
-            VaultOptions existing = options with { CreateAccount = false };
-            return await OpenAtServiceAsync(
-                caller,
-                tokens,
-                options,
-                key => VaultClient.OpenAsync(key, existing, cancellation),
-                cancellation
-            );
-        }
-
-        using VaultRoot? asked = known is null ? await RootAsync(caller, cancellation) : null;
-        VaultRoot root = known ?? asked!;
-        VaultOpening opening = new(caller, options, root);
-        VaultClient client = await tokens.AtVaultAsync(
-            options.Vault,
-            () => opening.OpenOrBeginAsync(Custody(caller), MayBegin(caller.Parsed), cancellation),
-            cancellation
-        );
-        if (root.Recovery is { Settlement.IsCompleted: true } recovered)
-        {
-            // With it, the app can set a new secret one day. The command's own work matters more.
-            await ((Task)client.KeepOwnerKeyAsync(recovered, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-
-        return client;
-    }
-
-    /// <summary>Opens the account with the root that the service of the command line keeps.</summary>
-    /// <exception cref="CommandFailedException">The service gives no key that opens it.</exception>
-    internal async Task<VaultClient> OpenAtServiceAsync(
-        Caller caller,
-        TokenSource tokens,
-        VaultOptions options,
-        Func<byte[], Task<VaultClient>> open,
-        CancellationToken cancellation
-    )
-    {
-        await using ClientInput service = ReadService(caller);
-        return await ServiceOpening.OpenAsync(
-            caller,
-            service,
-            options.SubjectClaim,
-            root => tokens.AtVaultAsync(options.Vault, () => open(root), cancellation),
-            cancellation
-        );
-    }
-
-    /// <summary>The service of the command line, for the caller to dispose.</summary>
-    /// <exception cref="CommandFailedException">Its file cannot be used, or there are no tokens.</exception>
-    internal ClientInput ReadService(Caller caller) =>
-        ServiceSet.Read(caller, caller.Parsed.GetRequiredValue(_service), Custodians.FindTokens(caller), Vault(caller).Place);
-
-    /// <summary>
-    /// The root, from its file, the custodians or the service, for the caller to dispose. This does not ask the vault, which may be gone.
-    /// </summary>
-    /// <exception cref="CommandFailedException">The root cannot be had.</exception>
-    internal async Task<VaultRoot> RootAsync(Caller caller, CancellationToken cancellation)
-    {
-        if (NamesService(caller.Parsed))
-        {
-            await using TokenSource tokens = Tokens(caller);
-            await using ClientInput service = ReadService(caller);
-            using RecoverResult kept = await ServiceOpening.RecoverAsync(
-                caller,
-                service,
-                Options(caller, tokens).SubjectClaim,
-                cancellation
-            );
-            return VaultRoot.Of("the key that the service keeps", kept.PrivateKey);
-        }
-
-        return (caller.Parsed.GetValue(_root) ?? SavedRootPath(caller)) is { } path
-            ? VaultRoot.Read(path)
-            : await Custody(caller).GetAsync(cancellation);
-    }
-
-    /// <summary>Version 1.4 and earlier also saved paths that do not last.</summary>
-    private string? SavedRootPath(Caller caller)
-    {
-        string? path = FindVault(caller)?.RootPath;
-        if (path is not null && LastingPath.Of(path) is null)
-        {
-            caller.Reporter.Warn(
-                $"an earlier custody has remembered {path} as your root, and may have begun your vault under one of its own public files",
-                "name your root with --root; if that opens nothing, see \"To do\" for version 1.5 in the changelog"
-            );
-        }
-
-        return path;
-    }
-
-    /// <summary>The custodians that the command line or <c>custody setup</c> names.</summary>
-    internal RootCustody Custody(Caller caller) => new(Custodians, caller, FindVault(caller)?.Place);
-
-    /// <summary>The tokens of the vault: from where the command line says, or from the login of this device.</summary>
-    /// <exception cref="CommandFailedException">Nobody is logged in.</exception>
-    internal TokenSource Tokens(Caller caller)
-    {
-        SystemRoots.ReadAhead();
-        (_, CommandEnvironment environment, Reporter reporter) = caller;
-        VaultPlace place = Vault(caller).Place;
-        if (Custodians.FindTokens(caller) is { } given)
-        {
-            return ContinuedTokens.Of(given, SavedSetup.Find(environment)?.Current.Parse().Login);
-        }
-
-        SavedSetup setup = SavedSetup.Find(environment)
-            ?? throw CommandFailedException.Usage(
-                "custody is not set up on this device",
-                "custody setup ADDRESS, with the address that you got from the app; if the app has no custodians, name token files with --tokens"
-            );
-        CustodianLogin? login = setup.Current.Parse().Login;
-        return SavedLogin.Find(environment, login?.With(NodeId.Parse(place.Id.Value), place.Login), reporter);
-    }
-
     /// <summary>The vault of the command.</summary>
     /// <exception cref="CommandFailedException">Nothing says where the vault is.</exception>
     internal SavedVault Vault(Caller caller) =>
@@ -285,81 +155,5 @@ internal sealed class VaultAccess
         }
 
         return _read;
-    }
-
-    /// <summary>How a client of the vault works on this device.</summary>
-    /// <exception cref="CommandFailedException">Nothing says where the vault is.</exception>
-    internal VaultOptions Options(Caller caller, TokenSource tokens)
-    {
-        (ParseResult parsed, CommandEnvironment environment, _) = caller;
-        VaultPlace place = Vault(caller).Place;
-        string subjectClaim = (tokens.IsBound ? null : place.SubjectClaim)
-            ?? SavedSetup.Find(environment)?.Current.Parse().Login?.SubjectClaim
-            ?? "sub";
-        AccountVaultStore? store = Store(place, subjectClaim, environment);
-        VaultOptions options = new()
-        {
-            Vault = place.Id,
-            Address = place.Address,
-            Pins = place.Pins,
-            Authorities = place.Authorities,
-            Audience = tokens.IsBound ? place.Id.Value : place.Login.Audience,
-            SubjectClaim = subjectClaim,
-            Token = async cancellation =>
-            {
-                string token = await TokenAsync(tokens, NodeId.Parse(place.Id.Value), cancellation);
-                return store?.Of(token) ?? token;
-            },
-            Store = store ?? (IVaultStore)new MemoryVaultStore(),
-            LogKeys = LogKeys is null ? null : LogKeyFiles.OfVault(environment, parsed.GetValue(LogKeys)),
-            DiscardStore = parsed.GetValue(_restored),
-            UploadFolder = StateFolder.Of(environment)?[$"vaults/{place.Id}.uploads"],
-            IsKeyHeldByPlatform = NamesService(parsed),
-            AllowLocalRequests = AllowsLocalRequests is not null && parsed.GetValue(AllowsLocalRequests),
-            RequireHybridKey = Sends && parsed.GetValue(_hybridOnly),
-            AllowDowngrade = async (reader, cancellation) =>
-            {
-                await caller.ObjectAsync([Objections.ClassicalShare.About(Wording.Line(reader.Name))], cancellation);
-                return true;
-            },
-            NewWebHandler = environment.NewWebHandler,
-            TimeProvider = environment.Time,
-            ReadingKeyBits = environment.ReadingKeyBits,
-        };
-        return environment.Timeouts.AppliedTo(options);
-    }
-
-    private static async Task<string> TokenAsync(TokenSource tokens, NodeId vault, CancellationToken cancellation)
-    {
-        try
-        {
-            return await tokens.GetAsync(vault, cancellation);
-        }
-        catch (TooLargeException large)
-        {
-            throw Failures.Of(large);
-        }
-        catch (Exception missing) when (missing is IOException or LoginException { IsEnded: true })
-        {
-            throw new CommandFailedException(
-                ExitCode.TokenRefused,
-                "token_refused",
-                $"there is no access token for the vault {vault}: {Wording.Of(missing)}",
-                "log in again with custody login, or get a new token file for the vault; if custody login warns of the vault, tell the makers of the "
-                    + "app"
-            );
-        }
-    }
-
-    private static AccountVaultStore? Store(VaultPlace place, string subjectClaim, CommandEnvironment environment)
-    {
-        if (StateFolder.Of(environment) is not { } folder)
-        {
-            return null;
-        }
-
-        string path = folder[$"vaults/{place.Id}"];
-        PrivateFolder.Create(Path.GetDirectoryName(path)!);
-        return new AccountVaultStore(path, subjectClaim);
     }
 }
