@@ -38,7 +38,7 @@ public sealed partial class CustodianClient
     /// <exception cref="KeyTooLargeException">The key is too large.</exception>
     /// <exception cref="TooFewNodesException">A present node does not answer. A new sheet needs all of them.</exception>
     /// <exception cref="TokenRejectedException">A node does not take the login.</exception>
-    /// <exception cref="SheetRefusedException">A node is too old, or the user has nine sheets.</exception>
+    /// <exception cref="SheetRefusedException">The user has nine sheets.</exception>
     /// <exception cref="NotSupportedException">The set's name has more than 55 characters.</exception>
     public Task<SheetDraft> BeginSheetAsync(ReadOnlySpan<byte> key, SheetOptions options, CancellationToken cancellation = default)
     {

@@ -53,9 +53,6 @@ public enum VaultCause
     /// </summary>
     PassRejected,
 
-    /// <summary>The vault's software takes no pass of a recovery sheet. Its operator must upgrade it.</summary>
-    TooOldForSheets,
-
     /// <summary>An export is damaged or unsafe, or is none. Nothing was imported.</summary>
     ExportRefused,
 

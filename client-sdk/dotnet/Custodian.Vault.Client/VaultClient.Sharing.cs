@@ -40,8 +40,8 @@ public sealed partial class VaultClient
 
     /// <summary>
     /// The time by the vault's clock, by which grants end. Compare <see cref="VaultShare.Until"/> with this, and count a grant's end from
-    /// it: the device's clock may be wrong. It is the device's time if both agree within five minutes, or if the vault does not tell its
-    /// own. The client also writes this time into everything that it signs.
+    /// it: the device's clock may be wrong. It is the device's time if both agree within five minutes. The client also writes this time
+    /// into everything that it signs.
     /// </summary>
     public DateTimeOffset Now => VaultTime.Of(_session.NowMs);
 
@@ -121,7 +121,7 @@ public sealed partial class VaultClient
 
     /// <summary>
     /// Answers an ask: lets the contact read the newest version of an item. The vault then removes the ask for the user's
-    /// other devices; an early vault does not.
+    /// other devices.
     /// </summary>
     /// <param name="ask">The ask.</param>
     /// <param name="id">The item.</param>

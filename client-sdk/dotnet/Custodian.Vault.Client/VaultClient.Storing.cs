@@ -6,8 +6,8 @@ namespace Custodian.Vault;
 // What the user keeps in the vault.
 public sealed partial class VaultClient
 {
-    /// <summary>The space that the account has. Null if the vault is too old to tell it. Does not ask the vault.</summary>
-    public VaultQuota? Quota => QuotaCheck.Of(_session);
+    /// <summary>The space that the account has. Does not ask the vault.</summary>
+    public VaultQuota Quota => QuotaCheck.Of(_session);
 
     /// <summary>
     /// The newest version of each item, in the order of their names. Does not ask the vault. It knows no folders and no trash: for

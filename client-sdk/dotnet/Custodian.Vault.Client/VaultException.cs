@@ -115,9 +115,6 @@ public sealed class VaultException : Exception
     /// <summary>How the call ended; null if no call failed.</summary>
     internal NodeOutcome? Outcome { get; private init; }
 
-    /// <summary>Whether the vault is older than the call.</summary>
-    internal bool IsUnknownCall => Outcome?.IsUnknownCall == true;
-
     /// <summary>Explains why a call failed.</summary>
     /// <param name="failure">How the call ended.</param>
     /// <param name="now">The device's time.</param>
@@ -236,13 +233,6 @@ public sealed class VaultException : Exception
         )
         {
             Cause = VaultCause.PassRejected,
-        };
-
-    /// <summary>The vault refuses a pass as a slot that it does not know.</summary>
-    internal static VaultException TooOldForSheets(VaultException refusal) =>
-        new(VaultFailure.Refused, "the vault is too old for recovery sheets; its operator must upgrade it", refusal)
-        {
-            Cause = VaultCause.TooOldForSheets,
         };
 
     /// <summary>The app's token cannot be sent.</summary>

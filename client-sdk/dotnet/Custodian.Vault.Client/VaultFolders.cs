@@ -163,27 +163,18 @@ public sealed class VaultFolders
         await _session.SynchroniseAsync(cancellation).ConfigureAwait(false);
         KnownIndex known = await ReadAsync(cancellation).ConfigureAwait(false);
         _session.RequireWritable();
-        return known.State switch
-        {
-            FoldersState.Newer => throw new VaultException(
-                VaultFailure.Refused,
-                "a later release has written the folders; update this program"
-            ),
-            FoldersState.Unsupported => throw new VaultException(
-                VaultFailure.Refused,
-                "the vault is too old for folders and a trash; its operator must upgrade it"
-            ),
-            _ => known,
-        };
+        return known.State == FoldersState.Newer
+            ? throw new VaultException(VaultFailure.Refused, "a later release has written the folders; update this program")
+            : known;
     }
 
     private async Task<KnownIndex> ReadAsync(CancellationToken cancellation)
     {
         KnownIndex known = _known;
-        GetIndexResponse? answer = await _session.Calls.GetIndexAsync(known.Hash, cancellation).ConfigureAwait(false);
-        if (answer is null || !ObjectHash.TryRead(answer.Sha256.Span, out ObjectHash hash))
+        GetIndexResponse answer = await _session.Calls.GetIndexAsync(known.Hash, cancellation).ConfigureAwait(false);
+        if (!ObjectHash.TryRead(answer.Sha256.Span, out ObjectHash hash))
         {
-            return _known = new KnownIndex(answer is null ? FoldersState.Unsupported : FoldersState.Ready, FolderIndex.Empty, Hash: null);
+            return _known = new KnownIndex(FoldersState.Ready, FolderIndex.Empty, Hash: null);
         }
 
         if (hash == known.Hash)

@@ -1,5 +1,4 @@
 using Custodian.Protocol.Wire;
-using Grpc.Core;
 using Address = Custodian.Protocol.Wire.NoticeState.Types.Address;
 
 namespace Custodian.Client.Testing;
@@ -13,9 +12,6 @@ internal sealed class MemoryNotices(TimeProvider time)
 
     private readonly Dictionary<(string Issuer, string Subject), Address[]> _addresses = [];
 
-    /// <summary>Whether it knows none of the calls, as older servers.</summary>
-    internal bool IsTooOld { get; set; }
-
     internal bool SendsMail { get; set; } = true;
 
     /// <summary>Changes each answer, or throws a refusal.</summary>
@@ -23,7 +19,6 @@ internal sealed class MemoryNotices(TimeProvider time)
 
     internal NoticeState Get(TestTokens.Claims login)
     {
-        RefuseIfTooOld();
         NoticeState state = new() { Mail = SendsMail };
         lock (_addresses)
         {
@@ -36,7 +31,6 @@ internal sealed class MemoryNotices(TimeProvider time)
 
     internal NoticeState Set(TestTokens.Claims login, IList<string> given, string language)
     {
-        RefuseIfTooOld();
         lock (_addresses)
         {
             Address[] before = Of(login);
@@ -63,12 +57,4 @@ internal sealed class MemoryNotices(TimeProvider time)
                 Removed = isRemoved,
                 EndsUnixMs = isRemoved ? (time.GetUtcNow() + s_afterRemoval).ToUnixTimeMilliseconds() : 0,
             };
-
-    private void RefuseIfTooOld()
-    {
-        if (IsTooOld)
-        {
-            throw new RpcException(new Grpc.Core.Status(StatusCode.Unimplemented, ""));
-        }
-    }
 }

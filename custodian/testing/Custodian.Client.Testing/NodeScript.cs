@@ -26,8 +26,8 @@ internal sealed class NodeScript
     /// <summary>The name that it tells without a token; null for its own.</summary>
     internal string? ReportedId { get; set; }
 
-    /// <summary>Its answer to the question which set it follows; null if it does not know the call, as older nodes.</summary>
-    internal string? FollowedSet { get; set; }
+    /// <summary>Its answer to the question which set it follows. By default it has no set file.</summary>
+    internal string FollowedSet { get; set; } = Protocol.Sets.FollowedSet.None;
 
     /// <summary>The HTTP status that says whether it is ready.</summary>
     internal int ReadyStatus { get; set; } = 200;
@@ -43,14 +43,8 @@ internal sealed class NodeScript
 
     internal Action<ActivateResponse> Activate { get; set; } = _ => { };
 
-    /// <summary>The audit log that it shows in place of its store's. Without either, it does not know the call, as older nodes.</summary>
+    /// <summary>The audit log that it shows in place of its store's. Without either, the call fails.</summary>
     internal Func<HistoryRequest, HistoryResponse>? History { get; set; }
-
-    /// <summary>Whether it does not know EndLogins, as older nodes.</summary>
-    internal bool LacksEndLogins { get; set; }
-
-    /// <summary>Whether it does not know the calls of recovery sheets, as older nodes.</summary>
-    internal bool LacksSheets { get; set; }
 
     internal Action<SheetsResponse> Sheets { get; set; } = _ => { };
 

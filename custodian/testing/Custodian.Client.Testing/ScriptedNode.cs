@@ -90,7 +90,7 @@ internal sealed class ScriptedNode : IAsyncDisposable
             response.Headers[Probes.NodeIdHeader] = Script.ReportedId ?? Id.Value;
             return Results.StatusCode(Script.ReadyStatus);
         });
-        _server.MapGet(Protocol.Sets.FollowedSet.Path, () => Script.FollowedSet is { } set ? Results.Text(set) : Results.NotFound());
+        _server.MapGet(Protocol.Sets.FollowedSet.Path, () => Results.Text(Script.FollowedSet));
         Store.NoteStart();
         await _server.StartAsync();
     }

@@ -48,9 +48,7 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
         : base.History(request, context);
 
     public override Task<EndLoginsResponse> EndLogins(EndLoginsRequest request, ServerCallContext context) =>
-        node.Script.LacksEndLogins
-            ? base.EndLogins(request, context)
-            : Answer("EndLogins", request.SetId, context, _ => EndOlderLogins(context));
+        Answer("EndLogins", request.SetId, context, _ => EndOlderLogins(context));
 
     public override Task<NoticeState> GetNotices(GetNoticesRequest request, ServerCallContext context) =>
         Answer("GetNotices", request.SetId, context, _ => node.Notices.Get(LoginOf(context)));
@@ -62,31 +60,23 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
         Answer("SendTestMail", request.SetId, context, _ => node.Notices.Get(LoginOf(context)));
 
     public override Task<SheetsResponse> Sheets(SheetsRequest request, ServerCallContext context) =>
-        node.Script.LacksSheets
-            ? base.Sheets(request, context)
-            : Answer("Sheets", request.SetId, context, _flows.Sheets, node.Script.Sheets);
+        Answer("Sheets", request.SetId, context, _flows.Sheets, node.Script.Sheets);
 
     public override Task<SheetStatus> Claim(SheetRequest request, ServerCallContext context) =>
-        node.Script.LacksSheets
-            ? base.Claim(request, context)
-            : Answer(
-                "Claim",
-                request.SetId,
-                context,
-                _ => throw RefusedCall.Because(RefusalReason.ScopeMissing),
-                node.Script.SheetStatus,
-                (sheet, set) => _flows.Claim(sheet, set, request)
-            );
+        Answer(
+            "Claim",
+            request.SetId,
+            context,
+            _ => throw RefusedCall.Because(RefusalReason.ScopeMissing),
+            node.Script.SheetStatus,
+            (sheet, set) => _flows.Claim(sheet, set, request)
+        );
 
     public override Task<SheetStatus> Stop(SheetRequest request, ServerCallContext context) =>
-        node.Script.LacksSheets
-            ? base.Stop(request, context)
-            : Answer("Stop", request.SetId, context, name => _flows.Stop(name, request), node.Script.SheetStatus);
+        Answer("Stop", request.SetId, context, name => _flows.Stop(name, request), node.Script.SheetStatus);
 
     public override Task<SheetStatus> Resume(SheetRequest request, ServerCallContext context) =>
-        node.Script.LacksSheets
-            ? base.Resume(request, context)
-            : Answer("Resume", request.SetId, context, name => _flows.Resume(name, request), node.Script.SheetStatus);
+        Answer("Resume", request.SetId, context, name => _flows.Resume(name, request), node.Script.SheetStatus);
 
     private static TestTokens.Claims LoginOf(ServerCallContext context) => TestTokens.Read(TokenOf(context))!;
 
@@ -154,7 +144,7 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
     /// <summary>Only a token with a known key and a good signature learns why it is refused.</summary>
     private OwnSheet SheetOf(KeyToken token)
     {
-        if (node.Script.LacksSheets || node.Store.FindSheet(token.PublicKey) is not { } sheet || !token.IsSigned())
+        if (node.Store.FindSheet(token.PublicKey) is not { } sheet || !token.IsSigned())
         {
             throw RefusedCall.Because(RefusalReason.TokenRejected);
         }

@@ -14,24 +14,20 @@ internal sealed record ReportedRecord
 
     internal int AttemptsRemaining { get; init; }
 
-    /// <summary>After a restore: how many attempts follow the remaining ones, one a day. Nodes before version 1.6 give none.</summary>
+    /// <summary>After a restore: how many attempts follow the remaining ones, one a day.</summary>
     internal int AttemptsLater { get; init; }
 
     /// <summary>How many of this client's own attempts the node may have counted when it said so.</summary>
     internal int OwnAttempts { get; init; }
 
-    /// <summary>
-    /// The digests of the attempts since the last Confirm. Empty if there are none, or if the node is of version 1.0 and lists none.
-    /// </summary>
+    /// <summary>The digests of the attempts since the last Confirm.</summary>
     internal ImmutableArray<ReadOnlyMemory<byte>> Attempts { get; init; } = [];
 
     /// <summary>Whether a restore added attempts that nobody made.</summary>
     internal bool IsRestored { get; init; }
 
-    /// <summary>
-    /// How many attempts this device did not make, by the list; null if the node does not list them, so that only numbers can be compared.
-    /// </summary>
-    internal int? Unknown { get; init; }
+    /// <summary>How many attempts this device did not make. <see cref="Judged"/> counts them.</summary>
+    internal int Foreign { get; init; }
 
     /// <summary>How long the next attempt has to wait; zero for none.</summary>
     internal TimeSpan Wait { get; init; }
@@ -44,11 +40,8 @@ internal sealed record ReportedRecord
 
     internal RecordId Record => Header.RecordId;
 
-    /// <summary>How many attempts others made, at least.</summary>
-    internal int Foreign => Unknown ?? AttemptLedger.Foreign(Header, AttemptsRemaining, OwnAttempts);
-
     /// <summary>How many attempts the list has shown to be those of this device, made before the client was built.</summary>
-    internal int Explained => Unknown is { } unknown ? Math.Max(0, Used - unknown - OwnAttempts) : 0;
+    internal int Explained => Math.Max(0, Used - Foreign - OwnAttempts);
 
     private int Used => Header.MaxAttempts - AttemptsRemaining;
 
@@ -58,8 +51,7 @@ internal sealed record ReportedRecord
     internal ReportedRecord Judged(int own, Func<ReadOnlyMemory<byte>, bool> isOwn)
     {
         int unlisted = IsRestored ? 0 : Math.Max(0, Used - Attempts.Length);
-        bool isListed = IsRestored || !Attempts.IsEmpty;
-        return this with { OwnAttempts = own, Unknown = isListed ? Attempts.Count(a => !isOwn(a)) + unlisted : null };
+        return this with { OwnAttempts = own, Foreign = Attempts.Count(a => !isOwn(a)) + unlisted };
     }
 
     /// <summary>
@@ -70,7 +62,7 @@ internal sealed record ReportedRecord
     /// <param name="own">How many attempts of this client the node may have counted by now.</param>
     internal int ForeignLater(int remaining, int own)
     {
-        return Math.Max(Unknown ?? 0, AttemptLedger.Foreign(Header, remaining, own + Explained));
+        return Math.Max(Foreign, AttemptLedger.Foreign(Header, remaining, own + Explained));
     }
 
     /// <summary>Whether an attempt made now would be evaluated.</summary>

@@ -27,9 +27,6 @@ public sealed record NodeOutcome(NodeCondition Condition, string Explanation, No
         Condition is NodeCondition.Unreachable or NodeCondition.TimedOut
         || Refusal?.Reason is RefusalReason.Overloaded or RefusalReason.HsmUnavailable or RefusalReason.StorageUnavailable;
 
-    /// <summary>Whether the server is older than the call.</summary>
-    internal bool IsUnknownCall { get; init; }
-
     /// <summary>The explanation.</summary>
     public override string ToString() => Explanation;
 

@@ -83,9 +83,6 @@ public sealed class WrongClockException : CustodyException
 /// <summary>Why the nodes take no new recovery sheet.</summary>
 public enum SheetRefusal
 {
-    /// <summary>The software of a node has no sheets.</summary>
-    NodeTooOld,
-
     /// <summary>The login has nine sheets. Delete one.</summary>
     NoFreeNumber,
 
@@ -97,16 +94,13 @@ public enum SheetRefusal
 public sealed class SheetRefusedException : CustodyException
 {
     internal SheetRefusedException(SheetRefusal reason, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
-        : base(Text(reason, nodes), nodes) => Reason = reason;
+        : base(Text(reason), nodes) => Reason = reason;
 
     /// <summary>Why.</summary>
     public SheetRefusal Reason { get; }
 
-    private static string Text(SheetRefusal reason, IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
-        reason switch
-        {
-            SheetRefusal.NodeTooOld => $"every node must store a new recovery sheet: {Describe(nodes)}",
-            SheetRefusal.NoFreeNumber => "the user has nine recovery sheets already",
-            _ => "another device has made a recovery sheet with this number",
-        };
+    private static string Text(SheetRefusal reason) =>
+        reason == SheetRefusal.NoFreeNumber
+            ? "the user has nine recovery sheets already"
+            : "another device has made a recovery sheet with this number";
 }

@@ -9,14 +9,12 @@ internal static class NoticeFlow
     private const int MostAddresses = 4;
 
     internal static async Task<ServerNotices> ReadAsync(NoticeServer server) =>
-        OrTooOld(Read(server.Named, await server.Get().ConfigureAwait(false)), "too old for notices");
+        Read(server.Named, await server.Get().ConfigureAwait(false));
 
     internal static async Task<ServerNotices> SendTestMailAsync(NoticeServer server)
     {
         ServerNotices before = await ReadAsync(server).ConfigureAwait(false);
-        return before.Present.Any()
-            ? OrTooOld(Read(before, await server.SendTestMail().ConfigureAwait(false)), "too old for a test mail")
-            : before;
+        return before.Present.Any() ? Read(before, await server.SendTestMail().ConfigureAwait(false)) : before;
     }
 
     internal static async Task<ServerNotices> ChangeAsync(NoticeServer server, AddressChange change)
@@ -44,9 +42,6 @@ internal static class NoticeFlow
             ? after
             : Fail(before, NodeOutcome.Faulty("it keeps other addresses than it was given"));
     }
-
-    private static ServerNotices OrTooOld(ServerNotices server, string why) =>
-        server.Outcome.IsUnknownCall ? server with { Problem = NoticeProblem.TooOld, Outcome = NodeOutcome.NotAsked(why) } : server;
 
     private static bool Has(ServerNotices server, NoticeAddress[] present) => server.Present.ToHashSet().SetEquals(present);
 

@@ -6,7 +6,7 @@ public sealed class NoticeOverview
     internal NoticeOverview(IEnumerable<ServerNotices> servers)
     {
         Servers = [.. servers];
-        Failed = [.. Servers.Where(server => server.Problem is not (NoticeProblem.None or NoticeProblem.TooOld))];
+        Failed = [.. Servers.Where(server => server.Problem != NoticeProblem.None)];
     }
 
     /// <summary>
@@ -15,6 +15,6 @@ public sealed class NoticeOverview
     /// </summary>
     public IReadOnlyList<ServerNotices> Servers { get; }
 
-    /// <summary>The servers with a problem other than <see cref="NoticeProblem.TooOld"/>. A change is complete if there are none.</summary>
+    /// <summary>The servers with a problem. A change is complete if there are none.</summary>
     public IReadOnlyList<ServerNotices> Failed { get; }
 }

@@ -19,16 +19,13 @@ public enum NoticeProblem
     /// <summary>It answered. If it sends mail, it has made the change.</summary>
     None,
 
-    /// <summary>It has no notices yet, or cannot send a test mail yet.</summary>
-    TooOld,
-
     /// <summary>It was not reached, did not answer in time, or has a certificate that cannot be trusted.</summary>
     Unreachable,
 
     /// <summary>It refused for another reason than those below, or the app had no token for it.</summary>
     Refused,
 
-    /// <summary>Its answer fails a check: it is broken, or it lies.</summary>
+    /// <summary>Its answer fails a check, or it does not know the call.</summary>
     Faulty,
 
     /// <summary>The change would give it more than two present addresses. Remove one.</summary>

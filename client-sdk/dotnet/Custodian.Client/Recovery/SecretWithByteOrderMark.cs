@@ -1,8 +1,8 @@
 namespace Custodian.Client.Recovery;
 
 /// <summary>
-/// A secret that begins with U+FEFF, the byte-order mark that text editors write at the start of a file. Earlier versions enrolled such
-/// a secret with the mark. Nobody can type that, so the secret is first tried without it.
+/// A secret that begins with U+FEFF, the byte-order mark that text editors write at the start of a file. Some records were enrolled with
+/// the mark as a part of their secret. Nobody can type that, so the secret is first tried without it.
 /// </summary>
 internal static class SecretWithByteOrderMark
 {

@@ -223,17 +223,16 @@ public sealed class CustodianSet
     /// Asks every node, without a token, whether it is the one that the set describes: whether something answers at its address, with a
     /// certificate that clients accept, and under the node's name. Asks each node once. No node learns who the user is.
     /// </summary>
+    /// <param name="options">The time-outs and the clock; null for the defaults.</param>
+    /// <param name="cancellation">Cancels.</param>
     /// <returns>A probe for each node, in the order of <see cref="Nodes"/>.</returns>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    [SuppressMessage("ApiDesign", "RS0027:API with optional parameter(s) should have the most parameters", Justification = "released")]
-    public Task<ImmutableArray<NodeProbe>> ProbeAsync(CancellationToken cancellation = default) =>
-        ProbeAsync(new CustodianClientOptions(), cancellation);
-
-    /// <summary>The same as <see cref="ProbeAsync(CancellationToken)"/>, with the time-outs and the clock of these options.</summary>
-    /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    public async Task<ImmutableArray<NodeProbe>> ProbeAsync(CustodianClientOptions options, CancellationToken cancellation)
+    public async Task<ImmutableArray<NodeProbe>> ProbeAsync(
+        CustodianClientOptions? options = null,
+        CancellationToken cancellation = default
+    )
     {
-        ArgumentNullException.ThrowIfNull(options);
+        options ??= new CustodianClientOptions();
         return [.. await Task.WhenAll(Nodes.Select(node => NodeProbing.AskAsync(node, options, cancellation))).ConfigureAwait(false)];
     }
 

@@ -38,16 +38,9 @@ internal static class NodeProbing
         NodeDialer dialer = new(node, DeviceNetwork.OfProcess, options.TimeProvider);
         Uri question = new(node.Address, $"{FollowedSet.Path}?{FollowedSet.Parameter}={set}");
         using HttpResponseMessage? answer = (await GetAsync(dialer, question, options, cancellation).ConfigureAwait(false)).Value;
-        return answer?.StatusCode switch
-        {
-            HttpStatusCode.OK => Encoding
-                .ASCII.GetString(await answer.Content.ReadAsByteArrayAsync(cancellation).ConfigureAwait(false))
-                .Trim(),
-
-            // Nodes before version 1.5 lack the call.
-            HttpStatusCode.NotFound => FollowedSet.None,
-            _ => null,
-        };
+        return answer?.StatusCode == HttpStatusCode.OK
+            ? Encoding.ASCII.GetString(await answer.Content.ReadAsByteArrayAsync(cancellation).ConfigureAwait(false)).Trim()
+            : null;
     }
 
     private static async Task<Reply<HttpResponseMessage>> GetAsync(
@@ -97,12 +90,11 @@ internal static class NodeProbing
         }
 
         string? name = answer.Headers.TryGetValues(Probes.NodeIdHeader, out IEnumerable<string>? names) ? names.First() : null;
-        return name is null || name == probe.Node.Value
+        return name == probe.Node.Value
             ? probe with
             {
                 Outcome = NodeOutcome.Answered,
                 IsReady = answer.StatusCode == HttpStatusCode.OK,
-                IsNamed = name is not null,
             }
             : probe with
             {

@@ -9,7 +9,7 @@ public enum NodeVote
     /// <summary>The call has failed.</summary>
     Silent,
 
-    /// <summary>The node lacks the call, or has no file with a set.</summary>
+    /// <summary>The node has no file with a set.</summary>
     Unable,
 
     /// <summary>The node's operator has installed the new set.</summary>

@@ -9,8 +9,6 @@ namespace Custodian.Client.Sheets;
 /// <param name="operation">The calls, under the set's own name.</param>
 internal sealed class OwnerFlow(Operation operation)
 {
-    private static readonly NodeOutcome s_tooOld = NodeOutcome.NotAsked("too old for recovery sheets");
-
     /// <summary>Calls Sheets at every node.</summary>
     /// <exception cref="TokenRejectedException">The tokens name different users, or none does.</exception>
     internal async Task<(OwnerView View, ImmutableDictionary<NodeId, NodeOutcome> Nodes)> AskAsync(CancellationToken cancellation)
@@ -106,8 +104,7 @@ internal sealed class OwnerFlow(Operation operation)
             }
 
             NodeOutcome outcome = await change(calls, node).ConfigureAwait(false);
-            bool lacksIt =
-                outcome.IsUnknownCall || outcome.Refusal?.Reason is RefusalReason.RecordNotFound or RefusalReason.RecordDestroyed;
+            bool lacksIt = outcome.Refusal?.Reason is RefusalReason.RecordNotFound or RefusalReason.RecordDestroyed;
             if (!lacksIt)
             {
                 return outcome;
@@ -125,7 +122,7 @@ internal sealed class OwnerFlow(Operation operation)
         Reply<Wire.SheetsResponse> reply = await operation.SheetsAsync(node, cancellation).ConfigureAwait(false);
         if (!reply.IsAnswer)
         {
-            return reply.Outcome.IsUnknownCall ? (node, NodeSheets.TooOld, s_tooOld) : (node, null, reply.Outcome);
+            return (node, null, reply.Outcome);
         }
 
         if (SheetAnswerCheck.WhyFaulty(reply.Value, node, operation.Set.Id) is { } why)

@@ -11,8 +11,6 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
 
     internal ImmutableArray<NodeId> Silent => [.. Nodes.Where(node => !answers.ContainsKey(node))];
 
-    internal ImmutableArray<NodeId> TooOld => [.. Nodes.Where(node => answers.GetValueOrDefault(node) is { ShortestWait: null })];
-
     internal TimeSpan ShortestWait =>
         set.Participants.Max(node => answers.GetValueOrDefault(node.Id)?.ShortestWait) ?? TimeSpan.FromDays(1);
 

@@ -83,11 +83,6 @@ internal sealed class SheetMaking : IDisposable
     {
         var (view, outcomes) = await new OwnerFlow(login).AskAsync(cancellation).ConfigureAwait(false);
         outcomes = outcomes.RemoveRange(login.Set.Nodes.Where(node => node.Retired).Select(node => node.Id));
-        if (view.TooOld.Any(outcomes.ContainsKey))
-        {
-            throw new SheetRefusedException(SheetRefusal.NodeTooOld, outcomes);
-        }
-
         ThrowUnlessAllAnswered(outcomes);
         if (options.ChosenWait < view.ShortestWait)
         {
@@ -133,7 +128,7 @@ internal sealed class SheetMaking : IDisposable
             node => node,
             node => new NodeSheets(
                 [new SheetAccount(_plan.SetId, [new ShownSheet(node, _plan.SetId, Record, record.Header, idle)], null, 0)],
-                null
+                ShortestWait: TimeSpan.Zero
             )
         );
         return new OwnerView(_login.Set, answers).Summarise(_ => true, _payload.Secret).Single();

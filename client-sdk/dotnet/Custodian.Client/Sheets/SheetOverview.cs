@@ -19,9 +19,6 @@ public sealed class SheetOverview
     /// <summary>The number that a new sheet would get; null if all nine are in use.</summary>
     public int? FreeNumber => _view.FreeNumber;
 
-    /// <summary>Nodes whose software has no sheets. No sheet can be made until they are upgraded or retired.</summary>
-    public ImmutableArray<NodeId> TooOld => _view.TooOld;
-
     /// <summary>Nodes that gave no usable answer. They may know of a sheet or a claim that is not listed.</summary>
     public ImmutableArray<NodeId> Silent => _view.Silent;
 

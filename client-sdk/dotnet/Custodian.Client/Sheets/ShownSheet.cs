@@ -45,8 +45,5 @@ internal sealed record SheetAccount(SetId Set, ImmutableArray<ShownSheet> Shown,
 
 /// <summary>One node's answer to Sheets.</summary>
 /// <param name="Accounts">The accounts that have a record or a tombstone.</param>
-/// <param name="ShortestWait">The shortest wait that it takes; null if it lacks the call.</param>
-internal sealed record NodeSheets(ImmutableArray<SheetAccount> Accounts, TimeSpan? ShortestWait)
-{
-    internal static NodeSheets TooOld { get; } = new([], null);
-}
+/// <param name="ShortestWait">The shortest wait that it takes.</param>
+internal sealed record NodeSheets(ImmutableArray<SheetAccount> Accounts, TimeSpan ShortestWait);

@@ -75,12 +75,11 @@ internal static class FailureReading
                 NodeCondition.Unreachable,
                 $"not reached: {ProxyFailure.Explain(rpc) ?? Innermost(rpc)}"
             ),
-            RpcException rpc => NodeOutcome.Faulty(
-                ProxyFailure.Explain(rpc) ?? $"it answered with status {rpc.StatusCode} and no reason"
-            ) with
-            {
-                IsUnknownCall = rpc.StatusCode == StatusCode.Unimplemented,
-            },
+            RpcException rpc when ProxyFailure.Explain(rpc) is { } why => NodeOutcome.Faulty(why),
+            RpcException { StatusCode: StatusCode.Unimplemented } => NodeOutcome.Faulty(
+                "it does not know this call; its operator must upgrade it"
+            ),
+            RpcException rpc => NodeOutcome.Faulty($"it answered with status {rpc.StatusCode} and no reason"),
             _ => NodeOutcome.Faulty(failure.GetType().Name),
         };
 

@@ -150,10 +150,7 @@ internal static class AccountOpening
         await new HybridKeyFlow(session).PublishForNewAccountAsync(cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>
-    /// Reads the whole account once if an older SDK wrote the device's state, because that SDK did not save the user's answers to
-    /// businesses.
-    /// </summary>
+    /// <summary>Reads the whole account once if the device's stored state lacks the user's answers to businesses.</summary>
     private static async Task ReadMissedAnswersAsync(VaultSession session, CancellationToken cancellation)
     {
         if (session.State.ReplyLog.LacksAnswers)

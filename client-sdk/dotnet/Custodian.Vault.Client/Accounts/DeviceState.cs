@@ -42,7 +42,7 @@ internal sealed record DeviceState
     /// <summary>By the hash of the grant.</summary>
     internal ImmutableDictionary<ObjectHash, GivenGrant> Given { get; init; } = ImmutableDictionary<ObjectHash, GivenGrant>.Empty;
 
-    /// <summary>The asks that this device has answered, by their hashes. No other device knows them.</summary>
+    /// <summary>The hashes of answered asks in a stored state. New replies go into <see cref="ReplyLog"/>.</summary>
     internal ImmutableHashSet<ObjectHash> Answered { get; init; } = [];
 
     internal ReplyLog ReplyLog { get; init; } = new();

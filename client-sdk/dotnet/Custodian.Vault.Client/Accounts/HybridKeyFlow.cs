@@ -23,14 +23,7 @@ internal sealed class HybridKeyFlow(VaultSession session)
     {
         session.Calls.RequireLogin();
         await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
-        try
-        {
-            await SlotDelivery.PutAsync(session, Sign, cancellation).ConfigureAwait(false);
-        }
-        catch (VaultException old) when (SlotDelivery.IsTooOld(old))
-        {
-            throw new VaultException(VaultFailure.Refused, "the vault is too old for hybrid keys; its operator must upgrade it", old);
-        }
+        await SlotDelivery.PutAsync(session, Sign, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>Publishes the key if it is missing or foreign. The caller's own work matters more, so a failure throws nothing.</summary>

@@ -5,7 +5,7 @@ namespace Custodian.Vault.Accounts;
 /// key that wraps the owner's other keys. So the app can continue with the same ciphertext after a restart.
 /// </summary>
 /// <param name="Attribute">The item.</param>
-/// <param name="Newest">The item's newest version when the user stored this; 0 for a new item, and in files of early releases.</param>
+/// <param name="Newest">The item's newest version when the user stored this; 0 for a new item, or if the file lacks the field.</param>
 /// <param name="Key">The version's key.</param>
 /// <param name="Card">The card's JWE.</param>
 /// <param name="Content">Hash of the ciphertext.</param>

@@ -9,16 +9,17 @@ internal static class QuotaCheck
     /// <summary>The vault's numbers are cut to this, so that no sum of them overflows.</summary>
     private const ulong MostBytes = 1UL << 60;
 
-    /// <summary>The account's room; null if the vault is too old to tell it.</summary>
-    internal static VaultQuota? Of(VaultSession session) =>
-        session.Received.State.Quota is { } told
-            ? new VaultQuota(
-                Cut(told.UsedBytes),
-                Cut(told.AccountBytes),
-                session.State.ListOld().Sum(item => Content.SizeOf(item.Size)),
-                Content.LargestIn(Cut(told.VersionBytes))
-            )
-            : null;
+    /// <summary>The account's space. An answer without a quota is malformed, and counts as no space.</summary>
+    internal static VaultQuota Of(VaultSession session)
+    {
+        Quota told = session.Received.State.Quota ?? new();
+        return new VaultQuota(
+            Cut(told.UsedBytes),
+            Cut(told.AccountBytes),
+            session.State.ListOld().Sum(item => Content.SizeOf(item.Size)),
+            Content.LargestIn(Cut(told.VersionBytes))
+        );
+    }
 
     /// <summary>Refuses a content that the vault would refuse, before it is encrypted or sent.</summary>
     /// <param name="size">The content's length in bytes.</param>
@@ -45,12 +46,10 @@ internal static class QuotaCheck
             : VaultException.Full("your vault is full: it has as many items or versions as it allows");
 
     /// <summary>Watches the encryption of a stream whose length was not known, or that grows. Ends it when it is over the limit.</summary>
-    internal static IProgress<long>? Watch(VaultQuota? quota, IProgress<long>? progress) =>
-        quota is null ? progress : new LimitWatch(quota.LargestContent, progress);
+    internal static IProgress<long> Watch(VaultQuota quota, IProgress<long>? progress) => new LimitWatch(quota.LargestContent, progress);
 
-    private static VaultException? FindRefusal(VaultQuota? quota, long size) =>
-        quota is null ? null
-        : size > quota.LargestContent ? TooLarge(size, quota.LargestContent)
+    private static VaultException? FindRefusal(VaultQuota quota, long size) =>
+        size > quota.LargestContent ? TooLarge(size, quota.LargestContent)
         : quota.Used + Content.SizeOf(size) > quota.Limit ? Full(quota, size)
         : null;
 

@@ -11,8 +11,8 @@ namespace Custodian.Vault.Accounts;
 internal sealed record SettledAsk(string Ask, int Place, bool IsDeclined, long Time);
 
 /// <summary>
-/// What a device knows of the user's replies to requests and asks. It has a line of its own in the device's storage. An early SDK skips
-/// that line, and leaves it out when it saves.
+/// What a device knows of the user's replies to requests and asks. It has a line of its own in the device's storage. A stored state may
+/// lack that line.
 /// </summary>
 internal sealed record ReplyLog
 {
@@ -24,7 +24,7 @@ internal sealed record ReplyLog
     /// <summary>The user's encrypted copies of answers, by the hashes of their grants. Each is checked when it is opened.</summary>
     internal ImmutableDictionary<ObjectHash, string> Answers { get; init; } = ImmutableDictionary<ObjectHash, string>.Empty;
 
-    /// <summary>Whether an early SDK has read Changes for this device. It dropped their answers.</summary>
+    /// <summary>Whether the stored state had grants but no such line, so that their answers must be read again.</summary>
     internal bool LacksAnswers { get; init; }
 
     /// <summary>

@@ -8,9 +8,6 @@ internal static class SlotDelivery
     /// <summary>Gives the slot's JWS.</summary>
     internal delegate string Signing(Keyring keyring, ObjectHash change, long timeMs);
 
-    /// <summary>Whether a failure says that the vault's software does not know this kind of slot.</summary>
-    internal static bool IsTooOld(VaultException failure) => failure.IsUnknownCall || failure.Reason == RefusalReason.InvalidRequest;
-
     internal static async Task PutAsync(VaultSession session, Signing sign, CancellationToken cancellation)
     {
         for (int round = 0; round < MaxRounds; round++)

@@ -15,7 +15,7 @@ internal static class UploadRule
             return follows == 0 ? UploadState.NewAttribute : UploadState.Removed;
         }
 
-        // The files of early releases do not say which version they follow.
+        // A stored upload may lack the number of the version that it follows. Then its time decides.
         bool isNext = follows == 0 ? account.Cards[(itemId, newest)].Changed < changed : newest == follows;
         return isNext ? UploadState.NextVersion : UploadState.Superseded;
     }

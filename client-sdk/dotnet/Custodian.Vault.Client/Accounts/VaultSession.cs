@@ -270,7 +270,7 @@ internal sealed class VaultSession : IDisposable
         _turn.Dispose();
     }
 
-    /// <summary>An early vault drops the objects that a Change does not name. Then only this device knows them.</summary>
+    /// <summary>Keeps the objects that a Change does not name, because a vault can withhold them unnoticed.</summary>
     private void KeepUnnamed(SignedChange change)
     {
         if (change.Confirmations.Length > 0 && Received.Confirmations.Length == 0)

@@ -18,7 +18,7 @@ internal sealed class DismissalFlow(VaultSession session)
         }
         catch (Exception failure) when (failure is VaultException or OperationCanceledException)
         {
-            // Other devices go on showing the ask, as with an early vault.
+            // Other devices go on showing the ask until then.
         }
     }
 
@@ -32,10 +32,6 @@ internal sealed class DismissalFlow(VaultSession session)
         session.RememberAsync(state =>
             state with
             {
-                // An early SDK reads only this set.
-                Answered = state
-                    .Answered.Intersect(session.Received.Asks.Select(kept => ObjectHash.Of(kept.Ask)))
-                    .Add(ObjectHash.Of(ask.Jwe)),
                 ReplyLog = state.ReplyLog.Settle(ask.Jwe, isDeclined, session.Received, session.NowMs),
             }
         );
@@ -50,17 +46,10 @@ internal sealed class DismissalFlow(VaultSession session)
                 .Select(kept => Identifier16.TryRead(kept.AskId.Span, out UInt128 id) ? id : default),
         ];
         using Keyring keyring = session.OpenKeyring();
-        try
+        foreach (UInt128[] some in ids.Chunk(Dismissal.MaxAsks))
         {
-            foreach (UInt128[] some in ids.Chunk(Dismissal.MaxAsks))
-            {
-                string dismissal = new Dismissal(session.Account, [.. some]).Sign(keyring.Signing);
-                await session.Calls.DismissAsync(dismissal, cancellation).ConfigureAwait(false);
-            }
-        }
-        catch (VaultException early) when (early.IsUnknownCall)
-        {
-            // An early vault lacks the call. Then only this device knows of the reply.
+            string dismissal = new Dismissal(session.Account, [.. some]).Sign(keyring.Signing);
+            await session.Calls.DismissAsync(dismissal, cancellation).ConfigureAwait(false);
         }
     }
 }

@@ -79,7 +79,7 @@ internal sealed class ExportFlow(
     internal static async Task ReadIndexAsync(VaultFolders folders, CancellationToken cancellation)
     {
         await folders.RefreshAsync(cancellation).ConfigureAwait(false);
-        if (folders.State is FoldersState.Damaged or FoldersState.Newer)
+        if (folders.State != FoldersState.Ready)
         {
             throw new VaultException(
                 VaultFailure.Refused,

@@ -259,9 +259,9 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         {
             return await AddVersionAsync(put, cancellation).ConfigureAwait(false);
         }
-        catch (VaultException full) when (full.Cause == VaultCause.AccountFull && QuotaCheck.Of(session) is { } quota)
+        catch (VaultException full) when (full.Cause == VaultCause.AccountFull)
         {
-            throw QuotaCheck.Explain(quota, size);
+            throw QuotaCheck.Explain(QuotaCheck.Of(session), size);
         }
     }
 

@@ -81,7 +81,7 @@ internal sealed class FolderLayout
     /// <summary>The index. It has no entry that means nothing, and its lists are sorted, so equal layouts give equal texts.</summary>
     internal FolderIndex ToIndex(long counter)
     {
-        // Released clients refuse a new field. So the time of an expectation is written as a name, which is valid for no readable card.
+        // Clients refuse unknown fields. So the time of an expectation is written as a name, which is valid for no readable card.
         IEnumerable<ItemLocation> coming = _expected.Select(entry => new ItemLocation(
             entry.Key,
             Version: 0,

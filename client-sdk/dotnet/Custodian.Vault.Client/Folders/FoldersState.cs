@@ -11,7 +11,4 @@ public enum FoldersState
 
     /// <summary>A later release has written the index. Tell the user. Edits fail.</summary>
     Newer,
-
-    /// <summary>The vault is too old to keep an index. Offer no folders and no trash. Edits fail.</summary>
-    Unsupported,
 }

@@ -20,7 +20,7 @@ internal sealed class ImportFlow(VaultSession session)
         await _folders.RefreshAsync(cancellation).ConfigureAwait(false);
         session.RequireWritable();
         ImportSource source = await ImportSource
-            .ReadAsync(files, QuotaCheck.Of(session)?.LargestContent ?? long.MaxValue, cancellation)
+            .ReadAsync(files, QuotaCheck.Of(session).LargestContent, cancellation)
             .ConfigureAwait(false);
         DeviceState state = session.State;
         Step[] steps = Plan(source, state);
@@ -34,7 +34,7 @@ internal sealed class ImportFlow(VaultSession session)
 
         // A crash between the two steps leaves items at the top. The next import files them, but puts none into the trash.
         await new ImportUpload(session, state).StoreAsync(versions, progress, cancellation).ConfigureAwait(false);
-        bool canFile = _folders.State is FoldersState.Ready or FoldersState.Damaged;
+        bool canFile = _folders.State != FoldersState.Newer;
         FolderReport? filing = canFile ? await _folders.EditAsync(edits, cancellation).ConfigureAwait(false) : null;
 
         int stored = steps.Count(step => step.Versions.Length > 0);
@@ -86,7 +86,8 @@ internal sealed class ImportFlow(VaultSession session)
     private void RequireRoom(NewVersion[] versions)
     {
         long size = versions.Sum(version => Content.SizeOf(version.File.Size) + ObjectBytes);
-        if (versions.Length > 0 && QuotaCheck.Of(session) is { } quota && quota.Used + size > quota.Limit)
+        VaultQuota quota = QuotaCheck.Of(session);
+        if (versions.Length > 0 && quota.Used + size > quota.Limit)
         {
             throw VaultException.Full(
                 $"nothing was imported: it needs {ByteCount.Text(size)}, and {ByteCount.Text(quota.Used)} of {ByteCount.Text(quota.Limit)} are used"

@@ -5,7 +5,7 @@ using Custodian.Vault.Folders;
 
 namespace Custodian.Vault.Imports;
 
-/// <summary>One version in the list of an export. Times are in Unix ms. The list of an older app has no sizes.</summary>
+/// <summary>One version in the list of an export. Times are in Unix ms. A <c>contents.json</c> has no sizes.</summary>
 internal sealed record ListedItem(string Path, AttributeId Id, uint Version, VaultCard Card, long? Size, long Changed)
 {
     internal string? Renamed { get; init; }
@@ -25,7 +25,7 @@ internal sealed partial record ImportList(IReadOnlyList<ListedItem> Items, IRead
     private const int MostFolders = 10_000;
 
     /// <param name="json">The file.</param>
-    /// <param name="items">The field with the versions: <c>things</c> in the list of an older app.</param>
+    /// <param name="items">The field with the versions: <c>things</c> in a <c>contents.json</c>.</param>
     /// <exception cref="VaultFormatException">A field is wrong.</exception>
     internal static ImportList Read(ReadOnlyMemory<byte> json, string items)
     {

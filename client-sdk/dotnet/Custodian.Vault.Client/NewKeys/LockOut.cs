@@ -8,9 +8,6 @@ public enum LoginsEnded
     /// <summary>The server did not answer, or refused to end the logins.</summary>
     Failed,
 
-    /// <summary>The server's version cannot end logins. A thief's login works there until it expires.</summary>
-    Unsupported,
-
     /// <summary>The server now refuses the user's older logins.</summary>
     Ended,
 }
@@ -42,7 +39,5 @@ public sealed class LockOut
     internal VaultException? VaultError { get; init; }
 
     internal static LoginsEnded ResultOf(NodeOutcome outcome) =>
-        outcome.Condition == NodeCondition.Answered ? LoginsEnded.Ended
-        : outcome.IsUnknownCall ? LoginsEnded.Unsupported
-        : LoginsEnded.Failed;
+        outcome.Condition == NodeCondition.Answered ? LoginsEnded.Ended : LoginsEnded.Failed;
 }

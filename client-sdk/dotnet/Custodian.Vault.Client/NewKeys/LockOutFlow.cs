@@ -29,9 +29,8 @@ internal static class LockOutFlow
         LoginsEnded? vault =
             servers.Vault is null ? null
             : failure is null ? LoginsEnded.Ended
-            : failure.IsUnknownCall ? LoginsEnded.Unsupported
             : LoginsEnded.Failed;
-        return new LockOut(vault, outcomes, isSharingEnded) { VaultError = vault == LoginsEnded.Failed ? failure : null };
+        return new LockOut(vault, outcomes, isSharingEnded) { VaultError = failure };
     }
 
     /// <summary>

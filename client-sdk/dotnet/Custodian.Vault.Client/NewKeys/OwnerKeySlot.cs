@@ -18,10 +18,7 @@ internal static class OwnerKeySlot
     /// <param name="recovered">The recovery of the root.</param>
     /// <param name="isAlone">Whether the caller has destroyed all other records since the recovery.</param>
     /// <param name="cancellation">Cancels.</param>
-    /// <returns>
-    /// Whether the vault has the owner key now. False also if another device changed the vault first, or if the vault's version cannot
-    /// store owner keys.
-    /// </returns>
+    /// <returns>Whether the vault has the owner key now. False also if another device changed the vault first.</returns>
     internal static async Task<bool> StoreAsync(VaultSession session, RecoverResult recovered, bool isAlone, CancellationToken cancellation)
     {
         SettlementReport settlement = await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
@@ -155,9 +152,7 @@ internal static class OwnerKeySlot
             return await PutAsync(session, owned, cancellation).ConfigureAwait(false);
         }
         catch (VaultException refused)
-            when (SlotDelivery.IsTooOld(refused)
-                || refused.Reason is RefusalReason.Changed or RefusalReason.BadSignature or RefusalReason.RecordNotFound
-            )
+            when (refused.Reason is RefusalReason.Changed or RefusalReason.BadSignature or RefusalReason.RecordNotFound)
         {
             return false;
         }
@@ -208,7 +203,7 @@ internal static class OwnerKeySlot
             key = slot is not null && slot.Set == set && slot.Record == record ? slot.Open(root.Span) : null;
             return key is null ? null : new SecretBytes(key);
         }
-        catch (Exception none) when (none is VaultFormatException or VaultException { IsUnknownCall: true })
+        catch (VaultFormatException)
         {
             return null;
         }

@@ -42,7 +42,7 @@ internal sealed class SealedOwnerKey(AccountId account, RecordId record, ulong g
         return payload is null ? null : new(payload.Secret);
     }
 
-    /// <summary>Whether a text claims to be for this record. A text of version 1.5 names no record.</summary>
+    /// <summary>Whether a text claims to be for this record. A stored text whose whole nonce is random names no record.</summary>
     internal bool IsNamedIn(string text) =>
         EnvelopeIn(text) is { } envelope && envelope.AsSpan(1).StartsWith(record.ToArray().AsSpan(..IdInNonce));
 

@@ -11,35 +11,21 @@ internal static class Passes
     internal static async Task<ImmutableArray<ListedPass>> ListAsync(VaultCalls calls, CancellationToken cancellation)
     {
         VaultAccount account = await calls.AccountAsync(cancellation).ConfigureAwait(false);
-        try
-        {
-            GetSlotsResponse slots = await calls.GetSlotsAsync(cancellation).ConfigureAwait(false);
-            return
-            [
-                .. from jws in slots.Passes
-                let pass = SheetPass.ReadListed(jws, account)
-                where pass is not null
-                select new ListedPass(SheetPass.IdOf(jws), pass),
-            ];
-        }
-        catch (VaultException old) when (old.IsUnknownCall)
-        {
-            return [];
-        }
+        GetSlotsResponse slots = await calls.GetSlotsAsync(cancellation).ConfigureAwait(false);
+        return
+        [
+            .. from jws in slots.Passes
+            let pass = SheetPass.ReadListed(jws, account)
+            where pass is not null
+            select new ListedPass(SheetPass.IdOf(jws), pass),
+        ];
     }
 
     /// <summary>Stores a sheet's pass.</summary>
-    /// <exception cref="VaultException">The vault has no passes yet, or the account's root is being replaced.</exception>
-    internal static async Task AddAsync(VaultSession session, SheetSummary sheet, CancellationToken cancellation)
+    /// <exception cref="VaultException">The vault fails, or the account's root is being replaced.</exception>
+    internal static Task AddAsync(VaultSession session, SheetSummary sheet, CancellationToken cancellation)
     {
-        try
-        {
-            await SlotDelivery.PutAsync(session, Sign, cancellation).ConfigureAwait(false);
-        }
-        catch (VaultException old) when (SlotDelivery.IsTooOld(old))
-        {
-            throw VaultException.TooOldForSheets(old);
-        }
+        return SlotDelivery.PutAsync(session, Sign, cancellation);
 
         string Sign(Keyring keyring, ObjectHash change, long timeMs) =>
             new SheetPass(session.Account, change, sheet.Set, sheet.Record, sheet.PassPublicKey, timeMs).Sign(keyring.Signing);

@@ -5,27 +5,18 @@ namespace Custodian.Vault.Transport;
 // The index of folders, names and the trash.
 internal sealed partial class VaultCalls
 {
-    /// <summary>Reads the index, unless it has the hash <paramref name="known"/>. Returns null if the vault is too old to keep one.</summary>
-    internal async Task<GetIndexResponse?> GetIndexAsync(ObjectHash? known, CancellationToken cancellation)
+    /// <summary>Reads the index, unless it has the hash <paramref name="known"/>.</summary>
+    internal Task<GetIndexResponse> GetIndexAsync(ObjectHash? known, CancellationToken cancellation)
     {
         var request = new GetIndexRequest { VaultId = _vault, Known = ByteString.CopyFrom(known?.ToArray() ?? []) };
-        try
-        {
-            return await _connection
-                .CallWithAnyTokenAsync(
-                    async call =>
-                    {
-                        using var running = call.Stub.GetIndexAsync(request, call.Options);
-                        return await running.ResponseAsync.ConfigureAwait(false);
-                    },
-                    cancellation
-                )
-                .ConfigureAwait(false);
-        }
-        catch (VaultException early) when (early.IsUnknownCall)
-        {
-            return null;
-        }
+        return _connection.CallWithAnyTokenAsync(
+            async call =>
+            {
+                using var running = call.Stub.GetIndexAsync(request, call.Options);
+                return await running.ResponseAsync.ConfigureAwait(false);
+            },
+            cancellation
+        );
     }
 
     /// <summary>Replaces the index. Sending the same one twice does no harm.</summary>

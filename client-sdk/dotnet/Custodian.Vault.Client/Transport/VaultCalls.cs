@@ -207,7 +207,7 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
     internal Task<GetSlotsResponse> GetSlotsAsync(CancellationToken cancellation) =>
         UnaryAsync((stub, headers) => stub.GetSlotsAsync(new GetSlotsRequest { VaultId = _vault }, headers), cancellation);
 
-    /// <summary>Asks for a further part of the grants, but without grants. Every released vault sends only the state then.</summary>
+    /// <summary>Asks for a further part of the grants, but without grants. The vault sends only the state then.</summary>
     internal Task<Protocol.Wire.AccountState> StateAsync(CancellationToken cancellation) =>
         _connection.CallWithAnyTokenAsync(
             async call =>

@@ -221,7 +221,7 @@ internal static class AttentionRule
         ];
 
     private static Attention OfMissingPass(SheetSummary sheet, VaultException? error) =>
-        new(SheetWithoutPass, error?.Cause == VaultCause.TooOldForSheets ? NextStep.TellOperator : NextStep.AskAgain, sheet, Error: error);
+        new(SheetWithoutPass, NextStep.AskAgain, sheet, Error: error);
 
     private static NextStep StepForVault(Exception error, bool mayBeginVault) =>
         error switch

@@ -1,8 +1,8 @@
 namespace Custodian.Cli.Secrets;
 
 /// <summary>
-/// Asks whether a secret that began with the byte-order mark of a text editor, and was wrong without it, may be tried with it. Earlier
-/// versions enrolled it so. Where nobody can be asked, the attempts that are left decide.
+/// Asks whether a secret that began with the byte-order mark of a text editor, and was wrong without it, may be tried with it. Some
+/// records were enrolled with the mark. Where nobody can be asked, the attempts that are left decide.
 /// </summary>
 internal sealed class ByteOrderMarkQuestion(CommandEnvironment environment, Reporter reporter)
 {

@@ -157,20 +157,13 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
     }
 
     public override Task<DismissResponse> Dismiss(DismissRequest request, ServerCallContext context) =>
-        script.DismissStatus is { } status
-            ? throw new RpcException(new Status(status, ""))
-            : Task.FromResult(Answer(context, caller => vault.Dismiss(caller, request.Dismissal)));
+        Task.FromResult(Answer(context, caller => vault.Dismiss(caller, request.Dismissal)));
 
     public override Task<PutSlotResponse> PutSlot(PutSlotRequest request, ServerCallContext context) =>
         Task.FromResult(Answer(context, caller =>
             {
                 MemoryAccount account = Find(caller.Issuer, caller.Subject);
                 var slot = Slot.Verify(request.Slot, caller, account.Signing!);
-                if ((script.LacksOwnerSlots && slot.Kind == SlotKind.OwnerKey) || (script.LacksPasses && slot.Kind == SlotKind.Pass))
-                {
-                    throw new VaultFormatException($"{Slot.Type}.typ", Slot.Type);
-                }
-
                 account.Slots.Put(slot, request.Slot, account.LastChange);
                 return new PutSlotResponse();
             }));
@@ -187,19 +180,17 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
         Task.FromResult(Answer(context, caller => vault.Account(caller).Slots.Read()));
 
     public override Task<GetIndexResponse> GetIndex(GetIndexRequest request, ServerCallContext context) =>
-        script.LacksIndex
-            ? base.GetIndex(request, context)
-            : Task.FromResult(AnswerAlsoPass(context, (caller, pass) => vault.GetIndex(caller, request.Known, pass)));
+        Task.FromResult(AnswerAlsoPass(context, (caller, pass) => vault.GetIndex(caller, request.Known, pass)));
 
     public override Task<PutIndexResponse> PutIndex(PutIndexRequest request, ServerCallContext context) =>
-        script.LacksIndex ? base.PutIndex(request, context) : Task.FromResult(Answer(context, caller => vault.PutIndex(caller, request)));
+        Task.FromResult(Answer(context, caller => vault.PutIndex(caller, request)));
 
     public override Task<EndLoginsResponse> EndLogins(EndLoginsRequest request, ServerCallContext context) =>
-        script.LacksEndLogins ? base.EndLogins(request, context) : Task.FromResult(Answer(context, caller =>
-                {
-                    vault.EndedLogins.EndBefore(LoginOf(context));
-                    return new EndLoginsResponse { Paused = vault.Account(caller).PauseIfTwoRoots() };
-                }));
+        Task.FromResult(Answer(context, caller =>
+            {
+                vault.EndedLogins.EndBefore(LoginOf(context));
+                return new EndLoginsResponse { Paused = vault.Account(caller).PauseIfTwoRoots() };
+            }));
 
     public override Task<NoticeState> GetNotices(GetNoticesRequest request, ServerCallContext context) =>
         Task.FromResult(Answer(context, _ => vault.Notices.Get(LoginOf(context))));
@@ -268,7 +259,13 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
     /// <summary>Does a call for the account that the token names, one call at a time.</summary>
     private T Answer<T>(ServerCallContext context, Func<VaultAccount, T> call)
     {
-        script.Calls.Enqueue(context.Method.Split('/')[^1]);
+        string method = context.Method.Split('/')[^1];
+        script.Calls.Enqueue(method);
+        if (script.Failures.TryGetValue(method, out Exception? failure))
+        {
+            throw failure;
+        }
+
         string token = TokenOf(context);
         if (KeyToken.Read(token, KeyToken.PassType) is not null)
         {

@@ -9,6 +9,9 @@ internal sealed class VaultScript
     /// <summary>The method of each call with a login, in order. A call that works in several steps is listed for each.</summary>
     internal ConcurrentQueue<string> Calls { get; } = [];
 
+    /// <summary>The exception with which each call of a method fails, by the method's name. It applies to calls with a login.</summary>
+    internal ConcurrentDictionary<string, Exception> Failures { get; } = [];
+
     /// <summary>Each Read waits for this.</summary>
     internal Func<Task> BeforeRead { get; set; } = () => Task.CompletedTask;
 
@@ -21,8 +24,8 @@ internal sealed class VaultScript
     /// <summary>Changes what an Open answers.</summary>
     internal Func<IEnumerable<OpenResponse>, IEnumerable<OpenResponse>> Open { get; set; } = honest => honest;
 
-    /// <summary>The quota that each Open tells. By default there is none, as at an early vault.</summary>
-    internal Quota? Quota { get; set; }
+    /// <summary>The quota that each Open tells. The vault counts no bytes, and enforces no limit itself.</summary>
+    internal Quota Quota { get; set; } = new() { AccountBytes = 1UL << 40, VersionBytes = 1UL << 40 };
 
     /// <summary>Changes what a Read begins with, and its content.</summary>
     internal Func<ReadStart, byte[], byte[]> Read { get; set; } = (_, content) => content;
@@ -62,21 +65,6 @@ internal sealed class VaultScript
 
     /// <summary>Changes what a GetGrant answers.</summary>
     internal Action<GetGrantResponse> Grant { get; set; } = _ => { };
-
-    /// <summary>The status with which each Dismiss fails; an early vault says Unimplemented. By default none fails.</summary>
-    internal Grpc.Core.StatusCode? DismissStatus { get; set; }
-
-    /// <summary>Whether it does not know EndLogins, as older vaults.</summary>
-    internal bool LacksEndLogins { get; set; }
-
-    /// <summary>Whether it refuses an owner slot, as older vaults.</summary>
-    internal bool LacksOwnerSlots { get; set; }
-
-    /// <summary>Whether it refuses a pass, as older vaults.</summary>
-    internal bool LacksPasses { get; set; }
-
-    /// <summary>Whether it keeps no index of folders, as older vaults.</summary>
-    internal bool LacksIndex { get; set; }
 
     /// <summary>Changes a page of the log.</summary>
     internal Action<HistoryResponse> History { get; set; } = _ => { };

@@ -187,7 +187,6 @@ internal sealed partial class ObjectionCases(DeviceWithVault device) : IDisposab
     public async Task<ObjectionCase> UnconfirmedExtension()
     {
         OperatorsDesk desk = Keep(new OperatorsDesk());
-        desk.WriteExtension();
         await desk.MustMakeAsync();
         string[] folders = ["--app", desk.Folder["custodian-app"], "--out", desk.Folder["packages"]];
         return new("", ["deployment", "extension", desk.Folder["out/current/published"], .. folders]);

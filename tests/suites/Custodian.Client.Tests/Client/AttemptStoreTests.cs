@@ -85,22 +85,6 @@ public sealed class AttemptStoreTests : IDisposable
         Assert.Equal(set.Nodes.ToDictionary(n => n.Id, _ => 1), next.ForeignAttempts);
     }
 
-    /// <summary>
-    /// Nodes of version 1.0 list no attempts, so only their numbers can be compared. These include the attempts from before a restart of
-    /// the app.
-    /// </summary>
-    [Fact]
-    public async Task Describe_NodesListNoAttempts_ComparesNumbers()
-    {
-        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
-        set.Nodes.ToList().ForEach(node => node.Script.Describe = answer => answer.Records[0].Attempts.Clear());
-        await GuessAsync(set, new FileAttemptStore(Path));
-
-        AccountDescription described = await NewClient(set, new FileAttemptStore(Path)).DescribeAsync();
-
-        Assert.Equal(set.Nodes.ToDictionary(n => n.Id, _ => 1), described.ForeignAttempts);
-    }
-
     [Fact]
     public async Task Describe_RestoredNodes_ReportListedAttemptsAndNotThoseThatTheRestoreAdded()
     {

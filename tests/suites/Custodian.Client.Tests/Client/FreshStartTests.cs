@@ -64,7 +64,7 @@ public sealed class FreshStartTests
         Assert.Empty(await freshStart.DescribeRestartsAsync());
     }
 
-    /// <summary>Nodes of version 1.0 refuse these names, so the client cannot know whether one is free.</summary>
+    /// <summary>If the nodes refuse these names, the client cannot know whether one is free.</summary>
     [Fact]
     public async Task DescribeRestarts_NodesRefuseTheNames_CallsNoneFree()
     {

@@ -97,21 +97,4 @@ public sealed class LockOutTests
         Assert.True(await anna.OpensAsync(anna.Root) && await anna.OpensAsync(second));
         await anna.AssertOverAsync(await anna.WalkAsync(NewKeyGoal.Theft, RootHolder.Custodians), RootHolder.Custodians);
     }
-
-    [Fact]
-    [Trait("Stage", "client")]
-    public async Task ReplaceKey_AtServersThatLackTheNewCalls_SaysSoAndGoesOn()
-    {
-        await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
-        (anna.Vault.Script.LacksEndLogins, anna.Vault.Script.LacksOwnerSlots) = (true, true);
-        anna.Custodians.Nodes[0].Scripted.Script.LacksEndLogins = true;
-
-        byte[] key = await anna.WalkAsync(NewKeyGoal.Theft, RootHolder.Custodians);
-
-        Assert.Equal(
-            (LoginsEnded.Unsupported, LoginsEnded.Unsupported),
-            (anna.LockOut!.Vault, anna.LockOut.Nodes[anna.Custodians.Nodes[0].Id])
-        );
-        await anna.AssertOverAsync(key, RootHolder.Custodians);
-    }
 }

@@ -28,7 +28,7 @@ public sealed class SealedOwnerKeyTests
     }
 
     [Fact]
-    public void IsNamedIn_NewTextAndOneOfVersion15_OnlyTheNewOneNamesItsRecord()
+    public void IsNamedIn_NewTextAndOneWithARandomNonce_OnlyTheNewOneNamesItsRecord()
     {
         using SecretBytes key = new(Bytes("key"));
         using SecretBytes ownerKey = new(Bytes("owner_key"));

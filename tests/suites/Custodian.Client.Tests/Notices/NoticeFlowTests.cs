@@ -1,6 +1,5 @@
 using Custodian.Protocol.Wire;
 using Custodian.Vault;
-using Grpc.Core;
 
 namespace Custodian.Client.Tests.Notices;
 
@@ -100,24 +99,19 @@ public sealed class NoticeFlowTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Change_ServersThatAreOldOrSendNoMail_LearnNoAddressAndAreNoFailure()
+    public async Task Change_ServerThatSendsNoMail_LearnsNoAddressAndIsNoFailure()
     {
-        (Node(0).Notices.IsTooOld, _vault.Memory.Notices.IsTooOld, Node(1).Notices.SendsMail) = (true, true, false);
+        Node(1).Notices.SendsMail = false;
         Node(1).Notices.Edit = state => state.Webhook = true;
 
         NoticeOverview changed = await Servers.ChangeAddressesAsync(Add(Anna));
 
         Assert.Equal(
-            [
-                (NoticeProblem.TooOld, false, false),
-                (NoticeProblem.None, false, true),
-                (NoticeProblem.None, true, false),
-                (NoticeProblem.TooOld, false, false),
-            ],
-            changed.Servers.Select(server => (server.Problem, server.SendsMail, server.HasWebhook))
+            [(true, false), (false, true), (true, false), (true, false)],
+            changed.Servers.Select(server => (server.SendsMail, server.HasWebhook))
         );
         Assert.Empty(changed.Failed);
-        Assert.Equal(0, Node(0).Script.Count("SetAddresses") + Node(1).Script.Count("SetAddresses"));
+        Assert.Equal(0, Node(1).Script.Count("SetAddresses"));
     }
 
     [Fact]
@@ -210,13 +204,12 @@ public sealed class NoticeFlowTests : IAsyncLifetime
     {
         await Servers.ChangeAddressesAsync(Add(Anna));
         Plant(0);
-        Node(1).Script.Refuse(new RpcException(new Grpc.Core.Status(StatusCode.Unimplemented, "")), "SendTestMail");
         Node(2).Script.Refuse(RefusedCall.Because(RefusalReason.Delayed, TimeSpan.FromHours(3)), "SendTestMail");
 
         NoticeOverview tested = await Servers.SendTestMailAsync();
 
         Assert.Equal(
-            [NoticeProblem.None, NoticeProblem.TooOld, NoticeProblem.Delayed, NoticeProblem.None],
+            [NoticeProblem.None, NoticeProblem.None, NoticeProblem.Delayed, NoticeProblem.None],
             tested.Servers.Select(server => server.Problem)
         );
         Assert.Equal([$"-{Anna}", Anna, Anna, Anna], Texts(tested));

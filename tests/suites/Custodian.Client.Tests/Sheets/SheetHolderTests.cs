@@ -176,7 +176,6 @@ public sealed class SheetHolderTests
         await using ScriptedSet set = await ThreeNodesAsync();
         using SheetCode code = SheetCode.Draw(5);
         await using SheetHolder holder = set.NewHolder(code.ToGroups(), configure: o => o.MaxRetries = 0);
-        set[2].Script.LacksSheets = true;
         await Assert.ThrowsAsync<UnknownSheetException>(() => holder.ClaimAsync());
 
         set.Break("Describe", 0, 1);

@@ -1,3 +1,4 @@
+using Grpc.Core;
 using static Custodian.Client.Tests.Sheets.SheetSteps;
 
 namespace Custodian.Client.Tests.Sheets;
@@ -76,15 +77,24 @@ public sealed class SheetMakingTests
     }
 
     [Fact]
-    public async Task Begin_NodeSilentOrTooOld_IsRefusedUnlessItIsRetired()
+    public async Task Sheets_NodeDoesNotKnowTheCall_IsALastingFailureAndNoEmptyList()
+    {
+        await using ScriptedSet set = await ThreeNodesAsync();
+        set[2].Script.Refuse(new RpcException(new Status(StatusCode.Unimplemented, "")), "Sheets");
+
+        SheetOverview overview = await set.NewClient().SheetsAsync();
+
+        NodeOutcome outcome = overview.Nodes[Assert.Single(overview.Silent)];
+        Assert.EndsWith("does not know this call; its operator must upgrade it", outcome.Explanation, StringComparison.Ordinal);
+        Assert.Equal((false, 1), (outcome.IsTransient, set[2].Script.Count("Sheets")));
+    }
+
+    [Fact]
+    public async Task Begin_NodeIsSilent_IsRefusedUnlessItIsRetired()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(4, 3);
         set.Break("Sheets", 3);
         Assert.Equal(3, (await Assert.ThrowsAsync<TooFewNodesException>(() => set.NewClient().BeginAsync())).Answered);
-
-        set[3].Script.LacksSheets = true;
-        Assert.Equal(SheetRefusal.NodeTooOld, (await Assert.ThrowsAsync<SheetRefusedException>(() => set.NewClient().BeginAsync())).Reason);
-        Assert.Equal(set[3].Id, Assert.Single((await set.NewClient().SheetsAsync()).TooOld));
 
         await set.NewClient(custodians: set.Custodians(retired: 3)).MakeAsync();
         Assert.Equal([1, 1, 1, 0], set.Counts("Deposit"));

@@ -115,7 +115,7 @@ public sealed class SheetScenarioTests
             var answers = Answering(scenario!)
                 .ToImmutableDictionary(
                     n => n.Node,
-                    n => SheetAnswerCheck.ReadForHolder(Account(n.Node, set.Id, n.Reports ?? []), n.Node, set, claim).Shown!.Value
+                    n => SheetAnswerCheck.ReadForHolder(Account(n.Node, set.Id, n.Reports), n.Node, set, claim).Shown!.Value
                 );
             AccountId? login = (string?)scenario!["login"] is { } user ? AccountOf(set.Id, user) : null;
             Assert.Equal(scenario["expect"]!.ToJsonString(), Standing(new HolderView(set, answers, [], login)).ToJsonString());
@@ -185,27 +185,21 @@ public sealed class SheetScenarioTests
 
     private static string NameOf(SheetState state) => state.ToString().ToLowerInvariant();
 
-    /// <summary>The nodes that are not silent. The reports are null for a node that is too old.</summary>
-    private static IEnumerable<(NodeId Node, JsonArray? Reports)> Answering(JsonNode scenario) =>
-        scenario["shown"]!
-            .AsObject()
-            .Where(node => node.Value is not null)
-            .Select(node => (NodeId.Parse(node.Key), node.Value as JsonArray));
+    /// <summary>The nodes that are not silent.</summary>
+    private static IEnumerable<(NodeId Node, JsonArray Reports)> Answering(JsonNode scenario) =>
+        scenario["shown"]!.AsObject().Where(node => node.Value is not null).Select(node => (NodeId.Parse(node.Key), node.Value!.AsArray()));
 
-    private static NodeSheets OwnersAnswer(CustodianSet set, NodeId node, JsonArray? reports)
+    private static NodeSheets OwnersAnswer(CustodianSet set, NodeId node, JsonArray reports)
     {
         Wire.SheetsResponse response = new()
         {
-            Accounts =
-            {
-                (reports ?? []).GroupBy(report => Headers[(string)report!["sheet"]!].SetId, (name, same) => Account(node, name, same)),
-            },
+            Accounts = { reports.GroupBy(report => Headers[(string)report!["sheet"]!].SetId, (name, same) => Account(node, name, same)) },
         };
         Assert.Null(SheetAnswerCheck.WhyFaulty(response, node, set.Id));
         var accounts = response.Accounts.Select(a =>
             SheetAnswerCheck.Read(a, node, set.MinThreshold, AccountOf(SetId.Parse(a.SetId), "owner"))
         );
-        return reports is null ? NodeSheets.TooOld : new NodeSheets([.. accounts], TimeSpan.FromDays(1));
+        return new NodeSheets([.. accounts], TimeSpan.FromDays(1));
     }
 
     private static Wire.DescribeResponse Account(NodeId node, SetId name, IEnumerable<JsonNode?> reports) =>

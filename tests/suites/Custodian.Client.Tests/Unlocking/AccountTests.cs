@@ -209,14 +209,14 @@ public sealed class AccountTests : IAsyncLifetime
             new() { Kind = SheetKind.Trusted, SheetLabel = "Erik" }
         );
         await draft.FinishAsync(draft.Code.ToGroups().AsSpan()[^4..]);
-        _vault.Script.LacksPasses = true;
+        _vault.Script.Failures["PutSlot"] = RefusedCall.Because(RefusalReason.InvalidRequest);
 
         Attention entry = Assert.Single(await created.AttentionAsync());
 
-        Assert.Equal((AttentionKind.SheetWithoutPass, NextStep.TellOperator, "Erik"), (entry.Kind, entry.Next, entry.Sheet!.SheetLabel));
-        Assert.Equal(VaultCause.TooOldForSheets, Assert.IsType<VaultException>(entry.Error).Cause);
+        Assert.Equal((AttentionKind.SheetWithoutPass, NextStep.AskAgain, "Erik"), (entry.Kind, entry.Next, entry.Sheet!.SheetLabel));
+        Assert.Equal(VaultFailure.Refused, Assert.IsType<VaultException>(entry.Error).Failure);
         Assert.Single((await created.Sheets.ListAsync()).WithoutPass);
-        _vault.Script.LacksPasses = false;
+        _vault.Script.Failures.Clear();
         Assert.Empty(await created.AttentionAsync());
     }
 

@@ -67,7 +67,6 @@ public sealed class ConfirmedContactTests : VaultUserTests
         await AssertRefusedAsync(await _people.DeviceOf("anna"), _thief);
     }
 
-    /// <summary>An early vault does the same: it does not keep the list.</summary>
     [Fact]
     public async Task Share_WhileTheVaultWithholdsTheList_WorksOnlyOnTheDeviceThatConfirmed()
     {

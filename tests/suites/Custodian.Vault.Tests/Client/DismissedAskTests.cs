@@ -1,3 +1,5 @@
+using Custodian.Client.Testing;
+
 namespace Custodian.Vault.Tests.Client;
 
 /// <summary>An ask that the user has answered or declined does not come back.</summary>
@@ -19,29 +21,25 @@ public sealed class DismissedAskTests : RequestedUserTests
         _anna = await RestartAsync();
     }
 
-    [Theory]
-    [InlineData(false, "address")]
-    [InlineData(true, "passport, address, salary")]
-    public async Task Asks_AnsweredOrDeclined_KeepTheirPlacesHereAndAreGoneElsewhereUnlessTheVaultIsEarly(bool isEarly, string elsewhere)
+    [Fact]
+    public async Task Asks_AnsweredOrDeclined_KeepTheirPlacesHereAndAreGoneElsewhere()
     {
-        _vault.Script.DismissStatus = isEarly ? Grpc.Core.StatusCode.Unimplemented : null;
-
         await _anna.DeclineAsync((await _anna.AsksAsync())[2]);
         await AnswerAsync(await RestartAsync(), 0);
 
         Assert.Equal("passport answered, address, salary declined", await ListAsync(await RestartAsync()));
-        Assert.Equal(elsewhere, await ListAsync(await DeviceAsync()));
+        Assert.Equal("address", await ListAsync(await DeviceAsync()));
     }
 
     [Fact]
     public async Task Answer_WhoseDismissalFails_SharesAndIsDismissedWithTheNext()
     {
-        _vault.Script.DismissStatus = Grpc.Core.StatusCode.Internal;
+        _vault.Script.Failures["Dismiss"] = RefusedCall.Because(RefusalReason.InvalidRequest);
         await AnswerAsync(_anna, 0);
         await Assert.ThrowsAsync<VaultException>(async () => await _anna.DeclineAsync((await _anna.AsksAsync())[1]));
         Assert.Equal("passport answered, address, salary", await ListAsync(_anna));
 
-        _vault.Script.DismissStatus = null;
+        _vault.Script.Failures.Clear();
         await AnswerAsync(await RestartAsync(), 2);
 
         Assert.Equal("address", await ListAsync(await DeviceAsync()));

@@ -136,15 +136,24 @@ public sealed class VaultFoldersTests : VaultUserTests
         Assert.Equal(["Before", "Then"], _folders.ListFolders());
     }
 
+    [Fact]
+    public async Task Open_VaultDoesNotKnowTheCall_IsALastingFailureAndNoEmptyIndex()
+    {
+        _people.Vault.Script.Failures["GetIndex"] = new Grpc.Core.RpcException(new(Grpc.Core.StatusCode.Unimplemented, ""));
+
+        var failure = await Assert.ThrowsAsync<VaultException>(() => VaultFolders.OpenAsync(_anna));
+
+        Assert.EndsWith("does not know this call; its operator must upgrade it", failure.Message, StringComparison.Ordinal);
+        Assert.False(failure.IsTransient);
+    }
+
     [Theory]
     [InlineData("{\"v\":1}", FoldersState.Damaged)]
     [InlineData("{\"v\":2}", FoldersState.Newer)]
-    [InlineData("", FoldersState.Unsupported)]
     public async Task Index_ThatCannotBeUsed_HidesNothing_AndOnlyADamagedOneIsReplaced(string json, FoldersState state)
     {
         using Keyring keyring = _anna.Session.OpenKeyring();
         Account.Folders = PaddedText.Seal(Encoding.UTF8.GetBytes(json), padded => Jwe.Seal(FolderIndex.Type, padded, keyring.Own));
-        _people.Vault.Script.LacksIndex = state == FoldersState.Unsupported;
         await _folders.RefreshAsync();
         Assert.Equal((state, _passport), (_folders.State, Assert.Single(_folders.List())));
 

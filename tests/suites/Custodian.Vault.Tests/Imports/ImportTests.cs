@@ -186,7 +186,7 @@ public sealed class ImportTests : VaultUserTests
     }
 
     [Fact]
-    public async Task Import_OfTheReleasedAppsZip_AtAVaultWithoutAnIndex_StoresItsItems()
+    public async Task Import_OfAZipWithContentsJson_AtANewerIndex_StoresItsItems()
     {
         const string Entry =
             """ "id": "AAAAAAAAAAAAAAAAAAAAAA", "name": "Address", "type": "text/plain", "changed": "2026-12-27T10:00:00.000Z" """;
@@ -194,7 +194,10 @@ public sealed class ImportTests : VaultUserTests
             { "missing": [{ {{Entry}}, "reason": "damaged" }], "contacts": ["Ben"], "shares": [],
               "things": [{ {{Entry}}, "path": "Ablage/Address.txt", "version": 3 }, { {{Entry}}, "path": "Früher/Address v1.txt", "version": 1 }] }
             """;
-        _people.Vault.Script.LacksIndex = true;
+        using Keyring keyring = _anna.Session.OpenKeyring();
+        _people.Vault.Memory.Account(_anna.Session.Account).Folders = PaddedText.Seal([.. """{"v":2}"""u8], padded =>
+            Jwe.Seal(Vault.Folders.FolderIndex.Type, padded, keyring.Own)
+        );
 
         VaultImport done = await _anna.ImportAsync(
             Write(

@@ -1,4 +1,5 @@
 using Custodian.Client;
+using Custodian.Client.Testing;
 using Custodian.Vault.Tests.Client;
 
 namespace Custodian.Vault.Tests.Sheets;
@@ -37,11 +38,11 @@ public sealed class SheetMakingTests : SheetOwnerTests
     [Fact]
     public async Task Draft_WhosePassFailed_IsDeletedWhenItIsGivenUp()
     {
-        Vault.Script.LacksPasses = true;
+        Vault.Script.Failures["PutSlot"] = RefusedCall.Because(RefusalReason.InvalidRequest);
         await using (UserSheetDraft draft = await _servers.BeginSheetAsync(_root, Drawer, Mail))
         {
             var refused = await Assert.ThrowsAsync<VaultException>(() => draft.FinishAsync(LastGroup(draft.Code)));
-            Assert.Equal((VaultCause.TooOldForSheets, (1, 0, 0)), (refused.Cause, await CountAsync()));
+            Assert.Equal((VaultFailure.Refused, (1, 0, 0)), (refused.Failure, await CountAsync()));
         }
 
         Assert.Equal((0, 0, 0), await CountAsync());

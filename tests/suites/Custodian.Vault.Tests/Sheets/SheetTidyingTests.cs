@@ -32,13 +32,13 @@ public sealed class SheetTidyingTests : SheetOwnerTests
         await MakeAtNodesAsync();
 
         TidiedSheets walking = await _servers.SheetsOf(_root).TidyAsync(isWalking: true, CancellationToken.None);
-        Vault.Script.LacksPasses = true;
-        TidiedSheets tooOld = await _servers.TidySheetsAsync(_root);
+        Vault.Script.Failures["PutSlot"] = RefusedCall.Because(RefusalReason.InvalidRequest);
+        TidiedSheets refused = await _servers.TidySheetsAsync(_root);
         Vault.Script.Accepts = _ => false;
         TidiedSheets unread = await _servers.TidySheetsAsync(_root);
 
         Assert.True(walking is { WithoutPass: [{ Number: 2 }], VaultError: null });
-        Assert.True(tooOld is { WithoutPass: [{ Number: 2 }], VaultError.Cause: VaultCause.TooOldForSheets });
+        Assert.True(refused is { WithoutPass: [{ Number: 2 }], VaultError.Reason: RefusalReason.InvalidRequest });
         Assert.True(unread is { WithoutPass: [], VaultError.Cause: VaultCause.TokenRejected });
     }
 

@@ -26,7 +26,7 @@ public sealed class FullVaultTests : IAsyncLifetime
     public async Task Put_OneByteOverTheLimit_IsRefusedBeforeAnythingIsRead()
     {
         using VaultClient anna = await OpenAsync();
-        using var data = new MemoryStream(new byte[anna.Quota!.LargestContent + 1]);
+        using var data = new MemoryStream(new byte[anna.Quota.LargestContent + 1]);
 
         VaultException refused = await Assert.ThrowsAsync<VaultException>(() => anna.PutAsync(data, new VaultCard("Film")));
 

@@ -57,11 +57,6 @@ internal sealed class DeploymentExtensionCommand(CommandEnvironment environment)
         (PublishedApp published, string fingerprint) = await ReadAsync(new SetSource(environment, reporter), source, cancellation);
         var package = AppPackage.Read(parsed.GetValue(_app) ?? AppPackage.Installed);
         ImmutableArray<Extension> extensions = Extension.AllOf(published, published.Origins(source), package);
-        if (extensions.IsEmpty)
-        {
-            throw CommandFailedException.Usage("this release of the app has no extension", "name the operator's release with --app");
-        }
-
         await ConfirmAsync(parsed, reporter, published.Custodians, cancellation);
         ExtensionCheck? check = parsed.GetValue(_compare) is { } file ? ExtensionCheck.Of(file, extensions) : null;
         var archives = extensions.ToDictionary(one => one.ArchiveName, one => one.Zip());

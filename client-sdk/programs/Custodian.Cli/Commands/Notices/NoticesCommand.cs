@@ -12,10 +12,9 @@ internal static class NoticesCommand
         If you see an address that is not yours, somebody has had your login. Change its password, and run custody notices remove ADDRESS.
 
         With --json, this command, add and remove give servers, each with name, role, mail, webhook, problem, explanation and addresses. An
-        address has address, language, removed and ends. A problem is null, too_old, unreachable, refused, faulty, two_addresses,
-        four_addresses or delayed. A change fails at any problem but too_old, and its failure has servers too. The errors, with their exit
-        status, are no_mail (1), address_delayed (4), servers_failed (5), token_refused (6), not_found (7), two_addresses and four_addresses
-        (8).
+        address has address, language, removed and ends. A problem is null, unreachable, refused, faulty, two_addresses, four_addresses or
+        delayed. A change fails at any problem, and its failure has servers too. The errors, with their exit status, are no_mail (1),
+        address_delayed (4), servers_failed (5), token_refused (6), not_found (7), two_addresses and four_addresses (8).
         """;
 
     private const string AddDetails = """

@@ -101,7 +101,7 @@ internal static class SetCheckCommand
         string.Create(
             CultureInfo.InvariantCulture,
             $"{(probe.IsReady ? "ready" : "NOT READY, its operator sees why")}, certificate until {probe.CertificateEnds:yyyy-MM-dd}"
-        ) + (probe.IsNamed ? "" : "; it is of an older version, which does not tell its name");
+        );
 
     /// <summary>The operators compare the pin that was seen with the node's own log.</summary>
     private static string Explain(NodeProbe probe) =>
@@ -118,7 +118,6 @@ internal static class SetCheckCommand
                     new JsonObject
                     {
                         ["ready"] = probe.IsReady,
-                        ["named"] = probe.IsNamed,
                         ["spki_sha256"] = probe.Pin,
                         ["certificate_ends"] = probe.CertificateEnds is { } end ? Wording.Iso(end) : null,
                     }

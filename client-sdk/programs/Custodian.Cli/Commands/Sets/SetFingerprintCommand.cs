@@ -28,14 +28,6 @@ internal static class SetFingerprintCommand
                 files.VaultKeys,
                 files.Place is { } vault ? [NodeId.Parse(vault.Id.Value)] : []
             );
-            foreach (CustodianNode gone in input.Set.Gone.Where(node => login?.Nodes.ContainsKey(node.Id) == false))
-            {
-                reporter.Warn(
-                    $"{CustodianLogin.FileName} has no entry for the gone node {gone.Id}",
-                    "add it, or older clients refuse the file"
-                );
-            }
-
             Report(reporter, SetupFingerprint.Of(input.Set, login, files), files, hasLogin: login is not null);
         });
         return command;

@@ -18,8 +18,7 @@ internal static class SheetMakeCommand
         If this device has no file with your key, custody asks for your secret.
 
         With --json, file names the page, and not_telling lists the custodians that will not tell you of a claim. The errors, with their
-        exit status, include nodes_too_old and vault_too_old (1), key_not_random (2), and no_place_left and
-        silent_sheet (8).
+        exit status, include key_not_random (2), and no_place_left and silent_sheet (8).
         """;
 
     internal static Command Build(CommandEnvironment environment)

@@ -57,15 +57,6 @@ internal sealed class LockOutReport(KeyCommandContext call)
             call.Reporter.Step($"your older logins have ended at {ended}");
         }
 
-        if (Servers(safe, LoginsEnded.Unsupported) is { Length: > 0 } early)
-        {
-            string life = call.Tokens.IsBound ? "usually an hour at custodians, and 12 hours at a vault" : "until its access token expires";
-            call.Reporter.LeaveUndone(
-                $"logins cannot be ended at {early}, so a thief's login may last there: {life}",
-                "these servers are too old for that; tell the makers of the app"
-            );
-        }
-
         if (Servers(safe, LoginsEnded.Failed) is { Length: > 0 } failed)
         {
             call.Reporter.LeaveUndone($"a thief's login may still work at {failed}: the call to end it failed there");

@@ -29,10 +29,10 @@ internal static class StolenCommand
         If a service keeps your key, this command cannot replace it: press "My device was stolen" in the app.
 
         A script needs tokens from after the change of the password. With --json, the result has key_file, former_key_files, vault, resumed
-        and logins. For the vault and each custodian, logins says ended, failed, or unsupported at an old server. If custodians are missing,
-        the failure has logins and sharing_ended. After the errors former_record and logins_not_ended, run it again. The exit status is 11
-        if the key is replaced, but a server has not ended the logins, or a sheet of the stolen key is left. To go on after
-        other_records, add --remove-others; after former_key_needed, --discard-former-key; after vault_needs_key, --without-vault.
+        and logins. For the vault and each custodian, logins says ended or failed. If custodians are missing, the failure has logins and
+        sharing_ended. After the errors former_record and logins_not_ended, run it again. The exit status is 11 if the key is replaced, but
+        a server has not ended the logins, or a sheet of the stolen key is left. To go on after other_records, add --remove-others; after
+        former_key_needed, --discard-former-key; after vault_needs_key, --without-vault.
         """;
 
     private static readonly InterruptionHint Interrupted = new(
@@ -120,7 +120,7 @@ internal static class StolenCommand
     private static async Task EndLoginsAsync(KeyCommandContext call, UserServers servers, CancellationToken cancellation)
     {
         LockOut safe = await servers.LockOutAsync(root: null, cancellation);
-        if (safe.Vault is not (null or LoginsEnded.Ended) || safe.Nodes.Values.Any(node => node != LoginsEnded.Ended))
+        if (safe.Vault == LoginsEnded.Failed || safe.Nodes.Values.Contains(LoginsEnded.Failed))
         {
             new LockOutReport(call).Tell(safe);
             throw new CommandFailedException(

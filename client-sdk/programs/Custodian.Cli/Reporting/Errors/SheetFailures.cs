@@ -37,12 +37,6 @@ internal static class SheetFailures
                 $"this device's clock is {Wording.Duration(clock.ClockAhead.Duration())} {(clock.ClockAhead > TimeSpan.Zero ? "ahead of" : "behind")} the custodians'",
                 "set its date, time and time zone"
             ),
-            SheetRefusedException { Reason: SheetRefusal.NodeTooOld } => (
-                ExitCode.Failed,
-                "nodes_too_old",
-                "a custodian is too old for recovery sheets",
-                "ask the makers of the app to have it updated"
-            ),
             SheetRefusedException { Reason: SheetRefusal.NoFreeNumber } => (
                 ExitCode.Conflict,
                 "no_place_left",

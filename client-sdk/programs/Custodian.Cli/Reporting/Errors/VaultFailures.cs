@@ -105,7 +105,6 @@ internal static class VaultFailures
                 message,
                 "nothing in your vault is deleted; ask the makers of the app, or your help desk"
             ),
-            VaultCause.TooOldForSheets => new(ExitCode.Failed, "vault_too_old", message, "ask the makers of the app to update the vault"),
             VaultCause.ExportRefused => new(
                 ExitCode.Usage,
                 "export_refused",

@@ -80,7 +80,6 @@ internal static class SheetWarnings
                 + (error is null ? "" : $": {Wording.Of(error)}"),
             error switch
             {
-                { Cause: VaultCause.TooOldForSheets } => "ask your vault's operator for the upgrade; then run custody sheet list",
                 { Failure: VaultFailure.WrongRoot } => "make a new sheet with your vault's key: custody sheet make sheet.html --key FILE",
                 null => "finish any change of your key, and run custody sheet list when all custodians answer",
                 _ => "run custody sheet list again later",

@@ -13,7 +13,7 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
 {
     private const string FileName = "vault.json";
 
-    /// <summary>Recognises the root that the person has named: a salt and an HMAC. Null if version 1.4 or earlier saved the root.</summary>
+    /// <summary>Recognises the root that the person has named: a salt and an HMAC. Null if the saved file has only a path.</summary>
     public string? RootMac { get; init; }
 
     /// <summary>The place of the vault.</summary>

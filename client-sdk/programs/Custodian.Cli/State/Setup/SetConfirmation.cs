@@ -125,7 +125,7 @@ internal sealed class SetConfirmation(Caller caller)
         {
             NodeVote.Agrees => "with this set",
             NodeVote.Disagrees => "with another set",
-            NodeVote.Unable => "too old, or without a set file",
+            NodeVote.Unable => "without a set file",
             _ => "no answer",
         };
 }

@@ -123,7 +123,6 @@ public sealed class DeploymentMakeTests : IDisposable
     [InlineData("app.stretching", "{ 'memory_kib': 65536, 'iterations': 3 }", "app.stretching.parallelism should be there")]
     [InlineData("app.extension", "{ 'firefox': 'javascript:x' }", "app.extension.firefox should be")]
     [InlineData("app.extension", "{ 'safari': 'https://store.example' }", "app.extension.safari should be left out")]
-    [InlineData("app.extension", "{ 'firefox': 'https://store.example' }", "this release of the app has no extension")]
     [InlineData("app.timeout_s", "0", "app.timeout_s should be")]
     [InlineData("app.listen", "'443'", "app.listen should be an IP address")]
     [InlineData("app.listen", "'[::1%a;b]:443'", "app.listen should be an IP address")]
@@ -151,13 +150,9 @@ public sealed class DeploymentMakeTests : IDisposable
     }
 
     [Fact]
-    public async Task Make_WithAContact_WritesItOnlyForAnAppThatAcceptsIt()
+    public async Task Make_WithAContact_PublishesIt()
     {
         _desk.Set("app.contact", "'help@acme.example'");
-        await _desk.MustRefuseAsync("app.contact should be left out");
-        _desk.WriteExtension("1.4.0");
-        await _desk.MustRefuseAsync("app.contact should be left out");
-        _desk.WriteExtension();
 
         await _desk.MustMakeAsync();
 
@@ -166,15 +161,12 @@ public sealed class DeploymentMakeTests : IDisposable
     }
 
     [Fact]
-    public async Task Make_WithAClosingDate_GivesItOnlyToAnAppThatAcceptsIt()
+    public async Task Make_WithAClosingDate_GivesItOnlyToTheApp()
     {
         string[] unchanged = ["servers.json", "published/custodians.json", "published/login.json", "published/vault.json"];
-        _desk.WriteExtension("1.5.0");
         await _desk.MustMakeAsync();
         string[] before = [.. unchanged.Select(name => _desk.MadeJson(name).ToJsonString())];
         _desk.Set("app.closing_date", "'2040-12-31'");
-        await _desk.MustRefuseAsync("app.closing_date should be left out");
-        _desk.WriteExtension("1.6.0");
 
         await _desk.MustMakeAsync();
 

@@ -19,8 +19,6 @@ public sealed class ExtensionTests : IDisposable
 
     private readonly OperatorsDesk _desk = new();
 
-    public ExtensionTests() => _desk.WriteExtension();
-
     public void Dispose() => _desk.Dispose();
 
     [Fact]

@@ -58,17 +58,12 @@ internal sealed class OperatorsDesk : IDisposable
             .. more,
         ];
         WriteListed("custodian-app", files);
-    }
-
-    /// <summary>Makes the app one of a release with the extension.</summary>
-    internal void WriteExtension(string release = "1.5.0")
-    {
         Directory.CreateDirectory(Folder["custodian-app/extension"]);
         WriteListed(
             "custodian-app/extension",
             [
                 ("background.js", "// rules"),
-                ("chromium.json", $$"""{ "policy": "connect-src @ORIGINS@", "description": "Built from Custodian {{release}}." }"""),
+                ("chromium.json", """{ "policy": "connect-src @ORIGINS@" }"""),
                 ("firefox.json", """{ "policy": "connect-src @ORIGINS@", "browser_specific_settings": { "gecko": {} } }"""),
             ]
         );

@@ -11,7 +11,7 @@ public sealed class NoticesCommandTests : DeviceWithVaultTests
     public async Task Notices_WithCustodiansAndAVault_AddsShowsAndRemoves()
     {
         await Device.DoAsync("", "vault", "setup", Device.VaultFile);
-        (Node(0).Notices.IsTooOld, Node(1).Notices.SendsMail) = (true, false);
+        Node(0).Notices.SendsMail = Node(1).Notices.SendsMail = false;
         Node(1).Notices.Edit = state => state.Webhook = true;
         AssertSays(ExitCode.Done, "next: custody notices add ADDRESS", await NoticesAsync());
 
@@ -19,7 +19,7 @@ public sealed class NoticesCommandTests : DeviceWithVaultTests
         await Device.DoAsync("", "notices", "remove", "old@example.com");
         var shown = await NoticesAsync();
 
-        Assert.Matches($"^{Node(0).Id} +too old for notices\n{Node(1).Id} +sends no mail\n +tells the app\n", shown.Output);
+        Assert.Matches($"^{Node(0).Id} +sends no mail\n{Node(1).Id} +sends no mail\n +tells the app\n", shown.Output);
         Assert.Matches($@"\nyour vault +mails {Anna}\n +mails old@example.com until [\d :-]+ \(removed\)\n$", shown.Output);
         Assert.Equal((ExitCode.Done, ""), (shown.Status, shown.Messages));
     }

@@ -331,7 +331,6 @@ public sealed class SetCommandTests : IDisposable
 
         Assert.Equal(ExitCode.Done, await _console.RunAsync("set", "fingerprint", Out));
 
-        Assert.True(Warned("login.json has no entry for the gone node node-3"));
         Assert.False(Warned("has no keys"));
     }
 

@@ -110,11 +110,11 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
         await other.DoAsync("", "vault", "setup", other.VaultFile);
 
         AssertSays(ExitCode.Partial, "may not open your vault yet", await other.ScriptAsync("", "sheet", "resume", "1"));
-        Device.Vault.Script.LacksPasses = true;
+        Device.Vault.Script.Failures["PutSlot"] = RefusedCall.Because(RefusalReason.InvalidRequest);
         var listed = await Device.ScriptAsync("", "sheet", "list");
-        AssertSays(ExitCode.Done, "your recovery sheet 1 would give your key, but not open your vault: the vault is too old", listed);
-        AssertSays(ExitCode.Done, "hint: ask your vault's operator", listed);
-        Device.Vault.Script.LacksPasses = false;
+        AssertSays(ExitCode.Done, "your recovery sheet 1 would give your key, but not open your vault: the vault failed", listed);
+        AssertSays(ExitCode.Done, "hint: run custody sheet list again later", listed);
+        Device.Vault.Script.Failures.Clear();
         await WaitOutAsync(page, days: 1);
         AssertSays(ExitCode.Done, "does not open with this sheet", await HolderAsync(page, "claim", Recovered));
         AssertSays(ExitCode.Done, "somebody opened your recovery sheet 1", await other.ScriptAsync("secret\n", "check"));
@@ -129,7 +129,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
         await BeginAsync();
         await MakeAsync();
         await Device.DoAsync("", "sheet", "stop", "1");
-        Device.Vault.Script.LacksPasses = true;
+        Device.Vault.Script.Failures["PutSlot"] = RefusedCall.Because(RefusalReason.InvalidRequest);
         AssertSays(ExitCode.Partial, "is resumed", await Device.ScriptAsync("", "sheet", "resume", "1"));
 
         AssertSays(ExitCode.Done, "sheet 1 would give your key, but not open your vault", await Device.ScriptAsync("secret\n", "check"));

@@ -76,18 +76,14 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     {
         using TheftStory theft = await TheftStory.CommitAsync(Device);
         await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Device.Folder["private.pem"]);
-        Device.Custodians.Set[0].Script.LacksEndLogins = true;
+        Device.Custodians.Set[0].Script.Refuse(RefusedCall.Because(RefusalReason.InvalidRequest), "EndLogins");
         Device.Custodians.Set[3].Script.Before = Device.Custodians.Set[4].Script.Before = (_, _) =>
             throw RefusedCall.Because(RefusalReason.InvalidRequest);
 
         var ran = await Device.PersonAsync(["stolen"]);
 
         AssertSays(ExitCode.TooFewNodes, "ended at your vault and node-2, node-3, and nobody can read what you shared", ran);
-        AssertSays(
-            ExitCode.TooFewNodes,
-            "cannot be ended at node-1, so a thief's login may last there: until its access token expires",
-            ran
-        );
+        AssertSays(ExitCode.TooFewNodes, "a thief's login may still work at node-1, node-4, node-5", ran);
         Assert.DoesNotContain("--allow-missing", ran.Messages, StringComparison.Ordinal);
         Assert.False(await theft.IsSharedAsync());
     }
@@ -99,8 +95,8 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         int changes = Device.Vault.Script.AppliedChanges;
 
         AssertSays(ExitCode.Done, "have ended at your vault and all custodians", await Device.ScriptAsync("", "stolen", "--logins-only"));
-        Device.Vault.Script.LacksEndLogins = true;
-        AssertSays(ExitCode.TooFewNodes, "\"vault\":\"unsupported\"", await Device.ScriptAsync("", "stolen", "--logins-only", "--json"));
+        Device.Vault.Script.Failures["EndLogins"] = RefusedCall.Because(RefusalReason.InvalidRequest);
+        AssertSays(ExitCode.TooFewNodes, "\"vault\":\"failed\"", await Device.ScriptAsync("", "stolen", "--logins-only", "--json"));
 
         Assert.Equal((changes, 2), (Device.Vault.Script.AppliedChanges, Device.Custodians.Set[0].Script.Count("EndLogins")));
     }

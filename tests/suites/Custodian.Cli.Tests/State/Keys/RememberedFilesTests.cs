@@ -50,7 +50,7 @@ public sealed class RememberedFilesTests : DeviceWithVaultTests
         await Device.DoAsync("", "vault", "contact");
     }
 
-    /// <summary>Version 1.4 has saved such a path, or sudo has closed the pipe.</summary>
+    /// <summary>The saved vault has such a path, or sudo has closed the pipe.</summary>
     [Fact]
     public async Task Contact_RootIsADescriptorOfTheProgramItself_BeginsNoVault()
     {

@@ -20,14 +20,14 @@ public sealed class SetVoteTests : DeviceWithVaultTests
 
     private string Fingerprint => CustodianSet.Fingerprint(CustodianSet.Load(Next), null);
 
-    /// <summary>A vote is + for the new set, - for the former one, o for "other", n for "none", . without the call, and ? silent.</summary>
+    /// <summary>A vote is + for the new set, - for the former one, o for "other", n for "none", and ? silent.</summary>
     [Theory]
     [InlineData("+++?-", ExitCode.Done, "the former custodians confirm this set")]
     [InlineData("+++-+", ExitCode.Usage, "do not confirm this set; with another set: node-4 (operator-3);")]
-    [InlineData("++..?", ExitCode.Usage, "no answer: node-5 (operator-4)")]
+    [InlineData("++nn?", ExitCode.Usage, "no answer: node-5 (operator-4)")]
     [InlineData("+o--+", ExitCode.Usage, "follow another set, so this one may be false")]
-    [InlineData("nn.+-", ExitCode.Usage, "with another set: node-5")]
-    [InlineData("nn.?+", ExitCode.Done, "cannot confirm a set")]
+    [InlineData("nnn+-", ExitCode.Usage, "with another set: node-5")]
+    [InlineData("nnn?+", ExitCode.Done, "cannot confirm a set")]
     public async Task Setup_OneNodeRetires_NeedsAFingerprintAsTheVotesSay(string votes, int status, string phrase)
     {
         Publish(nodes => nodes[4]!["retired"] = true);
@@ -135,7 +135,7 @@ public sealed class SetVoteTests : DeviceWithVaultTests
 
         AssertSays(ExitCode.Usage, "change: node-1 gets other pins", await Device.ScriptAsync("", check));
         await Device.DoAsync("", [.. check, "--fingerprint", Fingerprint]);
-        await VoteAsync("+++..");
+        await VoteAsync("+++nn");
         await Device.DoAsync("", check);
     }
 
@@ -294,8 +294,7 @@ public sealed class SetVoteTests : DeviceWithVaultTests
                 '+' => CustodianSet.Load(Next).Digest,
                 '-' => CustodianSet.Load(Former).Digest,
                 'o' => FollowedSet.Other,
-                'n' => FollowedSet.None,
-                _ => null,
+                _ => FollowedSet.None,
             };
             await (vote == '?' ? node.StopAsync() : Task.CompletedTask);
         }

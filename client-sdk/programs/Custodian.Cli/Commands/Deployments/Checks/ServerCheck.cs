@@ -47,13 +47,7 @@ internal static class ServerCheck
         findings.AddRange(
             answer.Problem is null && ServerFacts.Read(answer.Body) is { } facts
                 ? [ServerRules.OfLogin(deployment.Login, facts.Login), ServerRules.OfWitnesses(server, facts)]
-                :
-                [
-                    Finding.Unsure(
-                        "settings",
-                        $"issuer and witnesses are not checked; it may be of an older version: {answer.Problem ?? "its answer has another form"}"
-                    ),
-                ]
+                : [Finding.Unsure("settings", $"issuer and witnesses are not checked: {answer.Problem ?? "its answer has another form"}")]
         );
         if (deployment.Site?.Origin is { } origin)
         {

@@ -10,8 +10,8 @@ namespace Custodian.Cli.Commands.Deployments.Making;
 /// unpacked to disk, so its own names and links lead nowhere.
 /// </summary>
 /// <param name="Site">The files of <c>public/</c> and the template of <c>nginx.conf</c>, by their paths.</param>
-/// <param name="Extension">The files of the folder <c>extension</c>, by their names. Null in a release before the extension.</param>
-internal sealed partial record AppPackage(Dictionary<string, byte[]> Site, Dictionary<string, byte[]>? Extension)
+/// <param name="Extension">The files of the folder <c>extension</c>, by their names.</param>
+internal sealed partial record AppPackage(Dictionary<string, byte[]> Site, Dictionary<string, byte[]> Extension)
 {
     /// <summary>The folder of the Debian package.</summary>
     internal const string Installed = "/usr/share/custodian-app";
@@ -21,12 +21,6 @@ internal sealed partial record AppPackage(Dictionary<string, byte[]> Site, Dicti
 
     private const string List = Making.Site.ListName;
     private const int MostBytes = (int)ReadLimit.Package;
-
-    /// <summary>An app before 1.5 does not start with the setting <c>contact</c>. Only its extension names its release.</summary>
-    internal bool AcceptsContact => Extension is not null && Extension["chromium.json"].AsSpan().IndexOf("Custodian 1.4."u8) < 0;
-
-    /// <summary>An app before 1.6 does not start with the setting <c>closing_date</c>.</summary>
-    internal bool AcceptsClosingDate => AcceptsContact && Extension!["chromium.json"].AsSpan().IndexOf("Custodian 1.5."u8) < 0;
 
     /// <summary>The option that names the package.</summary>
     internal static Option<string> NewOption() =>
@@ -66,17 +60,14 @@ internal sealed partial record AppPackage(Dictionary<string, byte[]> Site, Dicti
     {
         const string folder = Making.Extension.Folder + "/";
         string[] ofExtension = [Making.Extension.ScriptName, .. Making.Extension.Browsers.Select(browser => $"{browser}.json")];
-        return new AppPackage(
-            Listed(read, "", [Making.Site.TemplateName, Making.Site.ManifestName]),
-            read(folder + List) is null ? null : Listed(read, folder, ofExtension)
-        );
+        return new AppPackage(Listed(read, "", [Making.Site.TemplateName, Making.Site.ManifestName]), Listed(read, folder, ofExtension));
     }
 
     /// <summary>The files that the list in a folder names: the needed ones, and those of <c>public/</c>.</summary>
     private static Dictionary<string, byte[]> Listed(Func<string, byte[]?> read, string folder, string[] needed)
     {
         Dictionary<string, byte[]> files = [];
-        byte[] list = read(folder + List) ?? throw new FormatException($"it has no {List}");
+        byte[] list = read(folder + List) ?? throw new FormatException($"it has no {folder}{List}");
         foreach (string line in Encoding.UTF8.GetString(list).Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries))
         {
             Match match = Line().Match(line);

@@ -24,16 +24,16 @@ internal sealed record Extension(string Browser, SortedDictionary<string, byte[]
 
     internal string ArchiveName => $"{Browser}.zip";
 
-    /// <summary>One for each browser; none if the app is of a release without the extension.</summary>
+    /// <summary>One for each browser.</summary>
     /// <param name="servers">See <see cref="PublishedApp.Origins"/>.</param>
     internal static ImmutableArray<Extension> AllOf(PublishedApp published, ImmutableArray<string> servers, AppPackage package)
     {
-        return package.Extension is { } templates ? [.. Browsers.Select(Make)] : [];
+        return [.. Browsers.Select(Make)];
 
         Extension Make(string browser)
         {
             var app = package.Site.Where(file => file.Key.StartsWith(Public, StringComparison.Ordinal));
-            string template = Site.FillIn(templates[$"{browser}.json"], servers);
+            string template = Site.FillIn(package.Extension[$"{browser}.json"], servers);
             SortedDictionary<string, byte[]> files = new(
                 app.ToDictionary(file => file.Key[Public.Length..], file => file.Value),
                 StringComparer.Ordinal
@@ -42,7 +42,7 @@ internal sealed record Extension(string Browser, SortedDictionary<string, byte[]
                 // It takes the place of the site's manifest, which is for home screens.
                 [ManifestName] = Encoding.UTF8.GetBytes(JsonText.Indented(Manifest(template, published.App, servers))),
                 ["settings.json"] = Encoding.UTF8.GetBytes(JsonText.Indented(Settings(published))),
-                [ScriptName] = templates[ScriptName],
+                [ScriptName] = package.Extension[ScriptName],
             };
             return new Extension(browser, files);
         }

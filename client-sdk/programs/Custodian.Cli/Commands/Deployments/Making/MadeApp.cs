@@ -14,21 +14,6 @@ internal sealed record MadeApp(PublishedApp Published, bool HasNewExtension)
     )
     {
         AppDescription app = description.App!;
-        if (package.Extension is null && app.Settings.ContainsKey("extension"))
-        {
-            throw description.Root.Wrong("app.extension", "left out: this release of the app has no extension", "install a newer app");
-        }
-
-        if (!package.AcceptsContact && app.Settings.ContainsKey("contact"))
-        {
-            throw description.Root.Wrong("app.contact", "left out: an app before 1.5 does not start with it", "install a newer app");
-        }
-
-        if (!package.AcceptsClosingDate && app.Settings.ContainsKey("closing_date"))
-        {
-            throw description.Root.Wrong("app.closing_date", "left out: an app before 1.6 does not start with it", "install a newer app");
-        }
-
         var former = AppFile.Newest(output, description.From);
         PublishedApp published = await PublishedApp.ReadAsync(AppFile.Of(app, former), ReadPublished, CancellationToken.None);
         ImmutableArray<string> servers = published.Origins(description.Root.File);

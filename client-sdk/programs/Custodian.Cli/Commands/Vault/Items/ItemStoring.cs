@@ -66,7 +66,7 @@ internal static class ItemStoring
             await call.Folders.RefreshAsync(cancellation);
             VaultItem[] arrived = [.. call.List().Where(item => folders.ContainsKey(item.Id))];
 
-            // An item arrives at the top if its folder was deleted meanwhile, or if a released client has edited the index.
+            // An item arrives at the top if its folder was deleted meanwhile, or if another client has dropped its entry from the index.
             FolderEdit[] moves =
             [
                 .. arrived

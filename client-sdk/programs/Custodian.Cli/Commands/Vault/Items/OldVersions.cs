@@ -34,35 +34,32 @@ internal static class OldVersions
         old.Any() ? string.Concat(old.Append(newest).Reverse().Select(version => Line(version, version == newest))) : "";
 
     /// <summary>The last line of a list. Empty if there are no old versions and much room, unless the person asks.</summary>
-    /// <param name="quota">Null if the vault does not tell it.</param>
     /// <param name="areShown">Whether the list shows the versions.</param>
-    internal static string Summary(VaultQuota? quota, IReadOnlyList<VaultItem> old, bool areShown)
+    internal static string Summary(VaultQuota quota, IReadOnlyList<VaultItem> old, bool areShown)
     {
         List<string> parts = [];
-        if (quota is not null && (areShown || old.Count > 0 || quota.Used >= NearlyFull * quota.Limit))
+        if (areShown || old.Count > 0 || quota.Used >= NearlyFull * quota.Limit)
         {
             parts.Add($"your vault uses {VaultWording.Size(quota.Used)} of {VaultWording.Size(quota.Limit)}");
         }
 
         if (old.Count > 0)
         {
-            parts.Add($"old versions take {VaultWording.Size(quota?.OldVersions ?? old.Sum(version => version.Size))}");
+            parts.Add($"old versions take {VaultWording.Size(quota.OldVersions)}");
             parts.Add(areShown ? "custody vault remove NAME --version N removes one" : "custody vault list --versions shows them");
         }
 
         return parts.Count == 0 ? "" : $"{string.Join("; ", parts)}\n";
     }
 
-    internal static JsonObject? ToJson(VaultQuota? quota) =>
-        quota is null
-            ? null
-            : new()
-            {
-                ["used"] = quota.Used,
-                ["limit"] = quota.Limit,
-                ["old_versions"] = quota.OldVersions,
-                ["largest_file"] = quota.LargestContent,
-            };
+    internal static JsonObject ToJson(VaultQuota quota) =>
+        new()
+        {
+            ["used"] = quota.Used,
+            ["limit"] = quota.Limit,
+            ["old_versions"] = quota.OldVersions,
+            ["largest_file"] = quota.LargestContent,
+        };
 
     private static string Line(VaultItem item, bool isNewest) =>
         $"  version {item.Version}  {VaultWording.Size(item.Size), 9}  {Wording.Time(item.Changed)}{(isNewest ? "  newest" : "")}\n";

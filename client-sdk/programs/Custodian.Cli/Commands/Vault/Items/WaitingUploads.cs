@@ -108,7 +108,7 @@ internal static class WaitingUploads
 
     /// <summary>
     /// A person knows items by their names. So a later item of the same name takes the place of an upload, as a later version does.
-    /// An upload that an earlier release began has no folder, so a later namesake in any folder may have taken its place.
+    /// A stored upload may name no folder. Then a later item of the same name in any folder may have taken its place.
     /// </summary>
     private static string? FindObjection(ListedUpload waiting, IEnumerable<ListedUpload> later, IEnumerable<VaultItem> items)
     {

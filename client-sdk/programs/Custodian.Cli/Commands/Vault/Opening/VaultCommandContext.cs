@@ -43,8 +43,7 @@ internal sealed record VaultCommandContext(
 
     /// <summary>Without the index, every item seems to be live and at the top, so a name could lead to another secret.</summary>
     /// <exception cref="CommandFailedException">The index cannot be read.</exception>
-    internal void RequireFolders() =>
-        Caller.Object(Folders.State is FoldersState.Damaged or FoldersState.Newer ? [Objections.FoldersUnreadable] : []);
+    internal void RequireFolders() => Caller.Object(Folders.State == FoldersState.Ready ? [] : [Objections.FoldersUnreadable]);
 
     /// <summary>
     /// As <see cref="Find"/>, for a deletion. It prefers no item to its namesakes: a command that is repeated would delete the next one.

@@ -67,7 +67,7 @@ internal static class VaultCommandRunner
 
     private static void WarnOfIndex(Reporter reporter, FoldersState state)
     {
-        if (state is FoldersState.Damaged or FoldersState.Newer)
+        if (state != FoldersState.Ready)
         {
             reporter.Warn(
                 "your folders cannot be read, so everything is shown at the top and under its stored name, also what is in the trash",

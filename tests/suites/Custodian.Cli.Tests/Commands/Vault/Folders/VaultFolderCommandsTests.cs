@@ -142,11 +142,6 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
         (_, string output, string messages) = await _anna.SayAsync(["list"]);
         Assert.StartsWith("Note ", output, StringComparison.Ordinal);
         Assert.Contains("your folders cannot be read", messages, StringComparison.Ordinal);
-
-        _vault.Script.LacksIndex = true;
-        await AssertFailsAsync(1, "too old for folders", "put", "--name", "Other", "--text", "b", "--folder", "B");
-        await AssertFailsAsync(1, "too old for folders", "trash", "Note");
-        Assert.Equal(1, (await _anna.DoAsync("list")).GetProperty("items").GetArrayLength());
     }
 
     private Task<string> PutAsync(string name, string text, string folder) =>
