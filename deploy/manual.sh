@@ -41,7 +41,8 @@ docfx="$root/artifacts/docfx-$docfx_version/docfx"
 quiet_build "$root/custodian/testing/Custodian.Client.Testing" --artifacts-path "$work/build" --output "$work/sdk" \
   -p:CopyLocalLockFileAssemblies=true
 cat >"$work/docfx.json" <<'JSON'
-{ "metadata": [{ "src": [{ "src": "sdk", "files": ["Custodian.*.dll"], "exclude": ["Custodian.Core.dll"] }], "dest": "described" }] }
+{ "metadata": [{ "dest": "described",
+  "src": [{ "src": "sdk", "files": ["Custodian.*.dll"], "exclude": ["Custodian.Core.dll", "Custodian.Platform.dll"] }] }] }
 JSON
 "$docfx" metadata "$work/docfx.json" --disableGitFeatures >"$work/docfx.log" || {
   tail -n 20 "$work/docfx.log" >&2

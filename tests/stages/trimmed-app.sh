@@ -39,7 +39,7 @@ cat >app.csproj <<XML
     <PackageReference Include="Custodian.Vault.Client" Version="$version" />
   </ItemGroup>
   <ItemGroup Condition="'\$(KeepsWholeSdk)' == 'true'">
-    <TrimmerRootAssembly Include="Custodian.Cryptography;Custodian.Protocol;Custodian.Client" />
+    <TrimmerRootAssembly Include="Custodian.Cryptography;Custodian.Platform;Custodian.Protocol;Custodian.Client" />
     <TrimmerRootAssembly Include="Custodian.Vault.Protocol;Custodian.Vault.Client" />
   </ItemGroup>
 </Project>

@@ -19,7 +19,7 @@ cache=$(dotnet nuget locals global-packages --list | sed 's/^[^:]*: //')
 end() {
   [ -z "${trial_PID:-}" ] || kill "$trial_PID"
   rm -rf "$folder"
-  [ -z "$cache" ] || rm -rf "$cache"/custodian.{cryptography,protocol,client,client.testing,cli,vault.protocol,vault.client}/"$version"
+  [ -z "$cache" ] || rm -rf "$cache"/custodian.{cryptography,platform,protocol,client,client.testing,cli,vault.protocol,vault.client}/"$version"
 }
 trap end EXIT
 

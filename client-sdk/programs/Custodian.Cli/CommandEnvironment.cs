@@ -1,5 +1,5 @@
 using Custodian.Cli.Secrets;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 
 namespace Custodian.Cli;
 

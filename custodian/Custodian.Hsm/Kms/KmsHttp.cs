@@ -1,5 +1,5 @@
 using Amazon.Runtime;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 
 namespace Custodian.Hsm.Kms;
 

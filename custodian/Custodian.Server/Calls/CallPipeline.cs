@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Custodian.Server.Tokens;
 using Google.Protobuf;
 using Grpc.Core;

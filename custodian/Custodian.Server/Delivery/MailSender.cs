@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;

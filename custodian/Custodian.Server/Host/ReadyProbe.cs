@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Custodian.Server.Limits;
 using Custodian.Server.Tls;
 

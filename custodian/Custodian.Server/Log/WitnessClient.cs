@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Custodian.Protocol.Sets;
 
 namespace Custodian.Server.Log;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Security.Cryptography.X509Certificates;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
 namespace Custodian.Server.Tokens;

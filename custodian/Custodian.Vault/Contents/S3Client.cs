@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Amazon.Runtime;
 using Amazon.Runtime.Internal;
 using Amazon.S3;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Custodian.Server.Settings;
 
 namespace Custodian.Vault.Service.Contents;

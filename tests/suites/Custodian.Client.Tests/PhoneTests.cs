@@ -25,7 +25,7 @@ public sealed class PhoneTests
     [Fact]
     public void Packages_EveryMethod_ImportsPrivateKeysOnlyWithTheirPublicPoint()
     {
-        Type[] packages = [typeof(P256), typeof(PemKey), typeof(CustodianClient), typeof(VaultId), typeof(VaultClient)];
+        Type[] packages = [typeof(P256), typeof(DiskSync), typeof(PemKey), typeof(CustodianClient), typeof(VaultId), typeof(VaultClient)];
 
         Assert.Equal(["P256.ImportPair", "PemKey.Read"], packages.SelectMany(Importers).Order(StringComparer.Ordinal));
     }

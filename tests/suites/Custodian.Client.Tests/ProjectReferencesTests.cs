@@ -22,7 +22,11 @@ public sealed class ProjectReferencesTests
         Assert.All(references, reference => Assert.Contains(allowed, path => reference.Used.StartsWith(path, StringComparison.Ordinal)));
     }
 
-    /// <summary>A linked file would be a reference that the test above misses. Tests share their helpers in Custodian.Testing.</summary>
+    [Fact]
+    public void Platform_References_AreNoProjectOfOurs() =>
+        Assert.DoesNotContain(Includes("ProjectReference"), reference => reference.Project.Contains("/Custodian.Platform/", StringComparison.Ordinal));
+
+    /// <summary>A linked file would be a reference that the tests above miss. Tests share their helpers in Custodian.Testing.</summary>
     [Fact]
     public void Projects_OfTheSolution_LinkNoSourceFile() => Assert.Empty(Includes("Compile"));
 

@@ -10,7 +10,7 @@ namespace Custodian.Fuzzing;
 /// </summary>
 internal sealed class Coverage
 {
-    private static readonly string[] Assemblies = ["Cryptography", "Protocol", "Client", "Vault.Protocol", "Vault.Client"];
+    private static readonly string[] Assemblies = ["Cryptography", "Platform", "Protocol", "Client", "Vault.Protocol", "Vault.Client"];
 
     /// <summary>The field arithmetic has no branch that depends on its input. Counters in it would only slow the search.</summary>
     private static readonly string[] Arithmetic = ["Limb", "Residue", "P256Field", "P256Order"];

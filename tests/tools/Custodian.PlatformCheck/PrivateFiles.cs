@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
 using System.Security.AccessControl;
 using System.Security.Principal;
-using Custodian.Protocol;
+using Custodian.Platform;
 
 namespace Custodian.PlatformCheck;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Duende.IdentityModel;
 using Duende.IdentityModel.Client;
 using Duende.IdentityModel.OidcClient;

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Net.Sockets;
 using System.Security.Authentication;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;

@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Custodian.Client.Access;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Custodian.Protocol.Wire;
 using Grpc.Core;
 using Microsoft.Extensions.Logging;

@@ -2,7 +2,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Custodian.Protocol.Sets;
 
 namespace Custodian.Client.Transport;

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 
 namespace Custodian.Client.Transport;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Polly.Timeout;

@@ -1,5 +1,5 @@
 using Custodian.Client.Transport;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Google.Protobuf;
 using Grpc.Core;
 

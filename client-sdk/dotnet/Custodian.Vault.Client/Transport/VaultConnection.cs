@@ -1,6 +1,6 @@
 using Custodian.Client;
 using Custodian.Client.Transport;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Grpc.Core;
 using Polly;
 using Polly.Timeout;

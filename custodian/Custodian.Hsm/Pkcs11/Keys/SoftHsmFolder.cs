@@ -1,4 +1,4 @@
-using Custodian.Protocol;
+using Custodian.Platform;
 
 namespace Custodian.Hsm.Pkcs11.Keys;
 

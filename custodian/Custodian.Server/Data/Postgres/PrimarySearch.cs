@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Npgsql;
 
 namespace Custodian.Server.Data.Postgres;

@@ -49,13 +49,4 @@ public sealed class BoundaryTests
             module.GetTypes().SelectMany(type => type.Methods).Where(m => m.HasPInvokeInfo).Select(m => m.PInvokeInfo.EntryPoint)
         );
     }
-
-    [Fact]
-    public void PublicTypes_AskedOfTheAssemblyThatReleasedThem_AreFound()
-    {
-        Type[] released = s_cryptography.GetExportedTypes();
-
-        Assert.Contains(typeof(NodeId), released);
-        Assert.All(released, type => Assert.Same(type, Type.GetType($"{type.FullName}, Custodian.Protocol")));
-    }
 }

@@ -1,4 +1,4 @@
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Transport;
 using Grpc.Core;

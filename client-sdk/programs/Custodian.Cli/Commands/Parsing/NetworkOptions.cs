@@ -1,4 +1,4 @@
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 
 namespace Custodian.Cli.Commands.Parsing;
 

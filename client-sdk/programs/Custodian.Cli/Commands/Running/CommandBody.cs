@@ -1,5 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 
 namespace Custodian.Cli.Commands.Running;
 

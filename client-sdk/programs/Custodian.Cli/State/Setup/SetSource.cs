@@ -1,7 +1,7 @@
 using System.Net;
 using System.Security.Authentication;
 using Custodian.Cli.Kit;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 
 namespace Custodian.Cli.State.Setup;
 

@@ -1,6 +1,6 @@
 using Custodian.Cli.Commands;
 using Custodian.Cli.Commands.Parsing;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 
 namespace Custodian.Cli.Tests.Commands.Parsing;
 

@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 
 namespace Custodian.Client.Tests.Connecting;
 

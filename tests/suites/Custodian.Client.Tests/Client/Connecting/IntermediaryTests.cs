@@ -1,6 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using Custodian.Client.Transport;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Custodian.Protocol.Wire;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Custodian.Client.Transport;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 using Custodian.Protocol.Wire;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Custodian.Protocol.Connecting;
+using Custodian.Platform.Connecting;
 
 namespace Custodian.Client.Tests.Connecting;
 

@@ -2,7 +2,7 @@ using System.Runtime.Versioning;
 using System.Security.AccessControl;
 using System.Security.Principal;
 
-namespace Custodian.Protocol;
+namespace Custodian.Platform;
 
 /// <summary>
 /// Makes files and folders that admit only their owner from the start. On Unix they get the mode 0600 or 0700. On Windows they get an

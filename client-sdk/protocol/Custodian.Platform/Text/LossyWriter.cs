@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Custodian.Protocol;
+namespace Custodian.Platform;
 
 /// <summary>Drops the text that it cannot write. A log on a full disk must not stop a command in the middle of its work.</summary>
 internal sealed class LossyWriter(TextWriter writer) : TextWriter

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text;
 using Microsoft.Win32.SafeHandles;
 
-namespace Custodian.Protocol;
+namespace Custodian.Platform;
 
 /// <summary>The disk has not stored a file, or the names in a folder.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace Custodian.Protocol;
+namespace Custodian.Platform;
 
 /// <summary>
 /// Decides whether a program may remember a path. A shell gives <c>/dev/fd/63</c> for <c>&lt;(command)</c>. In the next process, that path

@@ -1,4 +1,4 @@
-namespace Custodian.Protocol;
+namespace Custodian.Platform;
 
 /// <summary>
 /// Reads, renames and deletes files that other programs may have open, such as a virus scanner, a sync client or an editor. On Windows,

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 
-namespace Custodian.Protocol.Connecting;
+namespace Custodian.Platform.Connecting;
 
 /// <summary>
 /// Looks a name up for each connection, but uses its last known addresses if the name server is slow or fails (RFC 8767). A lookup goes on

@@ -1,6 +1,6 @@
 using System.Security.Authentication;
 
-namespace Custodian.Protocol.Connecting;
+namespace Custodian.Platform.Connecting;
 
 /// <summary>
 /// Fails a request that stalls. The timeout of <see cref="HttpClient"/> would include the lookup, end an answer that still arrives, and

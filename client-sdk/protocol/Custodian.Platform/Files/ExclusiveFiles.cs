@@ -1,4 +1,4 @@
-namespace Custodian.Protocol;
+namespace Custodian.Platform;
 
 /// <summary>
 /// Opens files with <see cref="FileShare.None"/>. On iOS, .NET takes no lock for that, not even within one process. Two calls could then

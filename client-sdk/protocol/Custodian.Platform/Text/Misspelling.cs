@@ -1,6 +1,9 @@
-namespace Custodian.Protocol;
+namespace Custodian.Platform;
 
 /// <summary>Guesses which name a person meant, for the command lines of both sides.</summary>
+/// <remarks>
+/// System.CommandLine only prints its guesses, and allows three mistakes in a word of any length, so it offers <c>rm</c> for <c>x</c>.
+/// </remarks>
 internal static class Misspelling
 {
     /// <summary>

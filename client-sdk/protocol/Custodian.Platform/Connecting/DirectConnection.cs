@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace Custodian.Protocol.Connecting;
+namespace Custodian.Platform.Connecting;
 
 /// <summary>
 /// A plain connection to a host, over IPv6 and IPv4 side by side (RFC 8305): a dead route delays it by a quarter of a second.

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 
-namespace Custodian.Protocol.Connecting;
+namespace Custodian.Platform.Connecting;
 
 /// <summary>
 /// Makes plain connections through a proxy, with CONNECT (RFC 9110 section 9.3.6) or SOCKS 5. The proxy looks up the server's name.

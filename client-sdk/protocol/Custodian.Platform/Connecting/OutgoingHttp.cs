@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 
-namespace Custodian.Protocol.Connecting;
+namespace Custodian.Platform.Connecting;
 
 /// <summary>Makes every HTTP client of servers, SDK and commands. BannedSymbols.Connecting.txt forbids any other way.</summary>
 internal static class OutgoingHttp

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 
-namespace Custodian.Protocol.Connecting;
+namespace Custodian.Platform.Connecting;
 
 /// <summary>
 /// Asks a SOCKS proxy for a connection (RFC 1928), with a password if it wants one (RFC 1929). The framework has SOCKS only inside its HTTP

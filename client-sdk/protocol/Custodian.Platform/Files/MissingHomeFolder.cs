@@ -1,6 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 
-namespace Custodian.Protocol;
+namespace Custodian.Platform;
 
 /// <summary>
 /// Lets a program run under a user id that has no home, as in many containers. For each chain of certificates, .NET looks into stores in

@@ -1,4 +1,4 @@
-namespace Custodian.Protocol.Tests;
+namespace Custodian.Platform.Tests;
 
 public sealed class MisspellingTests
 {

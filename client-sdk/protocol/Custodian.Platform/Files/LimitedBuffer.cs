@@ -1,4 +1,4 @@
-namespace Custodian.Protocol;
+namespace Custodian.Platform;
 
 /// <summary>Collects what is copied into it, up to a limit. It counts the bytes, because a pipe or a device has no length.</summary>
 internal sealed class LimitedBuffer(string name, ReadLimit limit) : MemoryStream

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Custodian.Protocol.Connecting;
+namespace Custodian.Platform.Connecting;
 
 /// <summary>The network settings of the device or server.</summary>
 /// <param name="Resolve">Gives the addresses of a host, the preferred one first.</param>

@@ -1,4 +1,4 @@
-namespace Custodian.Protocol;
+namespace Custodian.Platform;
 
 /// <summary>How many bytes a device reads of a file or of a command's output. docs/custody/rare-cases.md lists the limits.</summary>
 internal enum ReadLimit

@@ -1,9 +1,12 @@
 using System.Text;
 using System.Text.Json;
 
-namespace Custodian.Protocol;
+namespace Custodian.Platform;
 
 /// <summary>Names the mistakes in JSON that people make because other files allow them. Pure.</summary>
+/// <remarks>
+/// The message of a <see cref="JsonException"/> does not name a comment as the cause, and can quote the rest of the file with its secrets.
+/// </remarks>
 internal static class JsonMistake
 {
     /// <summary>The end of a message about a text that is no JSON, such as "; JSON allows no comments". Empty for other causes.</summary>

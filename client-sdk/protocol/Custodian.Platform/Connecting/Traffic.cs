@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 
-namespace Custodian.Protocol.Connecting;
+namespace Custodian.Platform.Connecting;
 
 /// <summary>Tells each <see cref="StallGuard"/> of a client what happens on the client's connections. Thread-safe.</summary>
 internal sealed class Traffic

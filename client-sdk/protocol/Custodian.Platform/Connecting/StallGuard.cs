@@ -1,4 +1,4 @@
-namespace Custodian.Protocol.Connecting;
+namespace Custodian.Platform.Connecting;
 
 /// <summary>
 /// Ends a call that has stalled. Each byte that moves earns a millisecond, and a call can save up no more than the allowed silence. So a

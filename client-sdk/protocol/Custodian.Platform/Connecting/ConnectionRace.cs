@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 
-namespace Custodian.Protocol.Connecting;
+namespace Custodian.Platform.Connecting;
 
 /// <summary>
 /// Tries the addresses of one host side by side (RFC 8305 section 5). The next attempt begins when one has failed, or when the latest has
