@@ -17,9 +17,6 @@ internal sealed record ClaimKeyHolder(ReadOnlyMemory<byte> Row, ReadOnlyMemory<b
 /// <summary>Finds the sheet of a token's claim key (sheets.md section 5).</summary>
 internal sealed class ClaimKeys(NodeProfile profile, NodeStore store) : IKeyDirectory
 {
-    /// <summary>Saves PostgreSQL a query for each token, once the table is there.</summary>
-    private volatile bool _hasTable;
-
     public string TokenType => KeyToken.SheetType;
 
     public string Audience => profile.Node.Value;
@@ -30,7 +27,7 @@ internal sealed class ClaimKeys(NodeProfile profile, NodeStore store) : IKeyDire
     {
         byte[] name = store.NameOfClaimKey(token.PublicKey);
         SheetRow? found = await store.Database.ReadAsync(
-            sql => (_hasTable = _hasTable || SheetTable.Exists(sql)) ? SheetTable.Find(sql, name) : null,
+            sql => SheetTable.Find(sql, name),
             waiting
         );
         return found is { Account.Length: RowMacs.Size } ? new ClaimKeyHolder(found.Account, token.PublicKey) : null;

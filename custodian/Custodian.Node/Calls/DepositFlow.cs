@@ -27,11 +27,6 @@ internal sealed class DepositFlow(
         AccountId account = name.Id;
         SealedDeposit call = DepositParser.Parse(wire, account, profile.Node);
         Deposit deposit = call.Deposit with { Sheet = DepositParser.ParseSheet(wire, name, profile.ShortestWait) };
-        if (deposit.Sheet is not null)
-        {
-            await store.Database.ReadAsync(RequireSheetTable, scope.Waiting);
-        }
-
         if (CheckWithoutHsm(await store.ReadCorrectedAsync(account, scope.Waiting), account, deposit) is { } early)
         {
             return early;
@@ -51,12 +46,6 @@ internal sealed class DepositFlow(
             auditLog.TakesEntries
                 ? writes.Limit(scope, DepositRule.Decide(now, deposit, sealedPart, account, profile.Node, store.NowMs())).By(scope.Login)
                 : Decision<StateAnswer>.Refuse(RefusalReason.StorageUnavailable);
-    }
-
-    private bool RequireSheetTable(Sql sql)
-    {
-        store.RequireMigrated(sql);
-        return true;
     }
 
     /// <summary>The answer or refusal, if the HSM is not needed for it. Otherwise null.</summary>

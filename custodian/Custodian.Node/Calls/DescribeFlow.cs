@@ -26,19 +26,13 @@ internal sealed class DescribeFlow(NodeProfile profile, NodeStore store, OwnLog 
     internal async Task<Outcome<SheetsResponse>> SheetsAsync(SheetsRequest wire, Caller caller, CallScope scope)
     {
         AccountName[] names = [.. RequestParser.Sheets(profile.NameOf(caller, wire.SetId))];
-        bool[] areStored = await store.Database.ReadAsync(FindStored, scope.Waiting);
+        bool[] areStored = await store.Database.ReadAsync(sql => store.AreStored(sql, names.Select(name => name.Id)), scope.Waiting);
         DescribeResponse[] accounts = await Task.WhenAll(names.Where((_, i) => areStored[i]).Select(name => DescribeAsync(name, scope)));
         return new SheetsResponse
         {
             Accounts = { accounts.Where(account => account.Records.Count > 0) },
             ShortestWaitS = (uint)profile.ShortestWait.TotalSeconds,
         };
-
-        bool[] FindStored(Sql sql)
-        {
-            store.RequireMigrated(sql);
-            return store.AreStored(sql, names.Select(name => name.Id));
-        }
     }
 
     private async Task<DescribeResponse> DescribeAsync(AccountName name, CallScope scope) =>

@@ -40,7 +40,7 @@ internal sealed partial class ReminderLoop(
 
         try
         {
-            bool mayWrite = leadership.IsLeader && auditLog.TakesEntries && await store.Database.ReadAsync(store.IsMigrated, stop);
+            bool mayWrite = leadership.IsLeader && auditLog.TakesEntries;
             return mayWrite ? await AdvanceAsync(stop) : HeldPause;
         }
         catch (StorageException)

@@ -46,7 +46,7 @@ internal sealed class WarningLoop(
         try
         {
             List<SheetRow> next = await store.Database.ReadAsync(
-                sql => SheetTable.Exists(sql) ? SheetTable.ReadNextDue(sql, PageSize) : [],
+                sql => SheetTable.ReadNextDue(sql, PageSize),
                 stop
             );
             long nowMs = store.NowMs();

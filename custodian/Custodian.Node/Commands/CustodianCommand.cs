@@ -23,7 +23,7 @@ internal static class CustodianCommand
           custodian keys    list|rotate|reseal|adopt|retire|import --config node.json    manages the HSM's keys
           custodian verify  --config node.json                checks the whole database
           custodian move    --config node.json --to postgres|sqlite   moves a stopped node to the other database
-          custodian migrate --config node.json                upgrades the schema in PostgreSQL, once all replicas have the new program
+          custodian migrate --config node.json                upgrades an older schema in PostgreSQL
 
         Environment variables (CUSTODIAN_HSM__SESSIONS=8) replace settings of the file, and --override hsm:sessions=8 replaces both.
         The HSM's PIN comes from the file hsm:pin_file (mode 0600), the variable CUSTODIAN_PIN or the systemd credential 'custodian-pin'.

@@ -40,7 +40,7 @@ internal sealed record LoginInventory(IReadOnlyList<ListedAccount> Accounts, lon
         }
 
         long addresses = await store.Database.ReadAsync(
-            sql => RowsOf(store, sql, mains).Sum(row => AddressTable.Count(sql, row)),
+            sql => RowsOf(store, mains).Sum(row => AddressTable.Count(sql, row)),
             cancellation
         );
         return accounts.Count > 0 || addresses > 0
@@ -53,7 +53,7 @@ internal sealed record LoginInventory(IReadOnlyList<ListedAccount> Accounts, lon
         store.Database.WriteAsync(
             sql =>
             {
-                Array.ForEach(RowsOf(store, sql, mains), row => AddressTable.Erase(sql, row));
+                Array.ForEach(RowsOf(store, mains), row => AddressTable.Erase(sql, row));
                 return new Written<bool>(true, WriteEffect.Destroyed);
             },
             WriteTurn.Patient,
@@ -71,7 +71,7 @@ internal sealed record LoginInventory(IReadOnlyList<ListedAccount> Accounts, lon
         text.WriteLine($"{"addresses".PadRight(width)}{Addresses} for notices");
     }
 
-    /// <summary>The rows that addresses belong to. There are none before <c>migrate</c>.</summary>
-    private static byte[][] RowsOf(NodeStore store, Sql sql, AccountName[] mains) =>
-        store.IsMigrated(sql) ? Array.ConvertAll(mains, main => store.RowOf(main.Id).ToArray()) : [];
+    /// <summary>The rows that addresses belong to.</summary>
+    private static byte[][] RowsOf(NodeStore store, AccountName[] mains) =>
+        Array.ConvertAll(mains, main => store.RowOf(main.Id).ToArray());
 }

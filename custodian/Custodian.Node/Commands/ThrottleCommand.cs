@@ -69,9 +69,7 @@ internal static class ThrottleCommand
         long untilMs = store.NowMs() + (long)time.TotalMilliseconds;
         bool wasThrottled = await store.Database.WriteApartAsync(
             sql =>
-                store.IsMigrated(sql)
-                    ? ThrottleList.Write(sql, store, name, untilMs)
-                    : throw new OperatorException("the database has an older schema; run 'custodian migrate' first"),
+ThrottleList.Write(sql, store, name, untilMs),
             cancellation
         );
         if (time == TimeSpan.Zero && !wasThrottled)

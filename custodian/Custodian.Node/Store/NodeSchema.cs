@@ -34,8 +34,8 @@ internal static class NodeSchema
     /// <summary>The first schema with the tables for the log's tree.</summary>
     internal const int WithLogTree = 4;
 
-    /// <summary>The first schema with the <see cref="EndedLoginTable"/>, the <see cref="NoticeTables"/> and the <see cref="SheetTable"/>.</summary>
-    internal const int WithEndedLogins = 6;
+    /// <summary>The first schema with the <see cref="SheetTable"/>.</summary>
+    internal const int WithSheets = 6;
 
     /// <summary>All migrations in order.</summary>
     internal static ImmutableArray<Migration> Migrations { get; } =

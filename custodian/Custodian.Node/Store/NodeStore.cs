@@ -155,8 +155,6 @@ internal sealed class NodeStore : ServerStore
     /// <inheritdoc cref="RowMacs.NameOfClaimKey"/>
     internal byte[] NameOfClaimKey(ReadOnlySpan<byte> publicKey) => RowMacs.NameOfClaimKey(_secrets, publicKey);
 
-    internal override bool IsMigrated(Sql sql) => sql.SchemaVersion >= NodeSchema.WithEndedLogins;
-
     internal override byte[] Seal(byte[] plain, byte[] context) => BodyCipher.SealWhole(_secrets, plain, context);
 
     internal override byte[]? Open(byte[] stored, byte[] context) => BodyCipher.OpenWhole(_secrets, stored, context);

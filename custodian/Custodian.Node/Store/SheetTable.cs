@@ -43,8 +43,8 @@ internal static class SheetTable
     /// <summary>A restore can copy a tombstone whose key a sheet in another account has. That sheet keeps the row.</summary>
     private static readonly string WriteDestroyed = $"{WriteLive} WHERE sheet_keys.account = ?2";
 
-    /// <summary>Whether the database has this table. Replicas also serve the schema before it.</summary>
-    internal static bool Exists(Sql sql) => sql.SchemaVersion >= NodeSchema.WithEndedLogins;
+    /// <summary>Whether the database has this table. A backup of an older schema lacks it.</summary>
+    internal static bool Exists(Sql sql) => sql.SchemaVersion >= NodeSchema.WithSheets;
 
     /// <summary>The row with this name; null if there is none.</summary>
     internal static SheetRow? Find(Sql sql, byte[] name) =>
@@ -91,13 +91,7 @@ internal static class SheetTable
     }
 
     /// <summary>Removes the rows of an account that cannot be read. This reads the whole table.</summary>
-    internal static void RemoveAll(Sql sql, byte[] account)
-    {
-        if (Exists(sql))
-        {
-            sql.Run("DELETE FROM sheet_keys WHERE account = ?1", account);
-        }
-    }
+    internal static void RemoveAll(Sql sql, byte[] account) => sql.Run("DELETE FROM sheet_keys WHERE account = ?1", account);
 
     private static IEnumerable<ReadOnlyMemory<byte>> ClaimKeysOf(Account account)
     {

@@ -17,7 +17,7 @@ internal static class ThrottleList
     /// <summary>The throttles that have not ended. One that ends in more than a week was set under a wrong clock, and does not count.</summary>
     internal static Dictionary<string, long> Read(Sql sql, NodeStore store)
     {
-        if (!store.IsMigrated(sql) || new SealedNotes(sql, store).Read(Place) is not { } note)
+        if (new SealedNotes(sql, store).Read(Place) is not { } note)
         {
             return [];
         }

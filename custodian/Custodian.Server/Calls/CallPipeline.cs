@@ -27,7 +27,6 @@ internal sealed class CallPipeline(
     private const string Cancelled = "CANCELLED";
     private const string Internal = "INTERNAL";
     private const string Ok = "OK";
-    private const string Unimplemented = "UNIMPLEMENTED";
 
     /// <summary>Answers a request, and zeroes its bytes.</summary>
     /// <exception cref="RpcException">The call was refused; gRPC sends the status.</exception>
@@ -73,9 +72,9 @@ internal sealed class CallPipeline(
             result = outcome.Refusal?.Reason.WireName() ?? Ok;
             return outcome.Answer ?? throw Refuse(method, outcome.Refusal!, scope);
         }
-        catch (RpcException status) when (status.StatusCode is StatusCode.Cancelled or StatusCode.Unimplemented)
+        catch (RpcException status) when (status.StatusCode == StatusCode.Cancelled)
         {
-            result = status.StatusCode == StatusCode.Cancelled ? Cancelled : Unimplemented;
+            result = Cancelled;
             throw;
         }
         finally
@@ -145,7 +144,7 @@ internal sealed class CallPipeline(
             // The stop did not wait any longer for this call, and has closed the database or the HSM.
             return new Refusal(RefusalReason.StorageUnavailable);
         }
-        catch (Exception failure) when (failure is not RpcException { StatusCode: StatusCode.Unimplemented })
+        catch (Exception failure)
         {
             if (failures(failure, method, scope) is { } refusal)
             {

@@ -16,7 +16,7 @@ internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migra
     /// <summary>The number of the last migration.</summary>
     internal int Newest => Migrations[^1].To;
 
-    /// <summary>The same schema as an earlier program knew it.</summary>
+    /// <summary>The schema of a database that has taken only the steps up to a version.</summary>
     internal Schema UpTo(int version) => this with { Migrations = [.. Migrations.Where(step => step.To <= version)] };
 
     /// <summary>
@@ -83,16 +83,15 @@ internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migra
     }
 
     /// <summary>
-    /// Refuses a database with an older schema. Most commands do not upgrade it, because an older server may be running beside them. A
-    /// shared database may have the schema before the newest.
+    /// Refuses a database with an older schema. Most commands do not upgrade it, because an older server may be running beside them.
     /// </summary>
     /// <param name="upgrade">The command that upgrades a file.</param>
     /// <exception cref="StorageException"><see cref="StorageFault.Unavailable"/>.</exception>
     internal void RefuseOlder(Sql sql, string upgrade)
     {
-        if (sql.SchemaVersion is var found && found < OldestServed(sql))
+        if (sql.SchemaVersion is var found && found < Newest)
         {
-            string advice = sql.IsShared ? "stop all replicas, and run 'migrate'" : $"start '{upgrade}' once";
+            string advice = sql.IsShared ? "run 'migrate'" : $"start '{upgrade}' once";
             throw new StorageException(
                 StorageFault.Unavailable,
                 $"the database {sql.Name} has the older schema {found}; {advice} to upgrade it"
@@ -104,7 +103,7 @@ internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migra
     /// <exception cref="StorageException"><see cref="StorageFault.Tampered"/>.</exception>
     internal void RefuseChanged(Sql sql)
     {
-        if (!sql.HasTablesOf(UpTo(Math.Max(sql.SchemaVersion, OldestServed(sql))).Migrations))
+        if (!sql.HasTablesOf(Migrations))
         {
             throw new StorageException(StorageFault.Tampered, $"the tables of {sql.Name} are not those that this program makes");
         }
@@ -119,7 +118,4 @@ internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migra
     /// <summary>The indexes and constraints that a shared database lacks, of those that its own version has.</summary>
     internal IReadOnlyList<IndexShape> FindMissingIndexes(Sql sql) =>
         sql.FindMissingIndexes(UpTo(sql.SchemaVersion % MoveMark.Offset).Migrations);
-
-    /// <summary>Replicas get a new program one by one, and the schema changes after the last.</summary>
-    private int OldestServed(Sql sql) => sql.IsShared && Migrations is [.., { Postgres: not null } former, _] ? former.To : Newest;
 }

@@ -72,7 +72,7 @@ internal abstract partial class DeliveryLoop(DeliveryContext context, string way
 
     /// <summary>Counts what waits, for the metrics. Only the leader does, so that a sum over the replicas is right.</summary>
     internal async Task MeasureAsync(CancellationToken stop) =>
-        Metrics.Backlog = IsLeader ? await Store.Database.ScanAsync(sql => Store.IsMigrated(sql) ? Measure(sql) : null, stop) : null;
+        Metrics.Backlog = IsLeader ? await Store.Database.ScanAsync(Measure, stop) : null;
 
     protected override async Task TurnAsync(CancellationToken stop)
     {
@@ -96,11 +96,11 @@ internal abstract partial class DeliveryLoop(DeliveryContext context, string way
 
     protected abstract Backlog Measure(Sql sql);
 
-    /// <summary>Reads the rows that are due. There are none for a replica that does not lead, and none before <c>migrate</c>.</summary>
+    /// <summary>Reads the rows that are due. There are none for a replica that does not lead.</summary>
     protected async Task<List<T>> ReadDueAsync<T>(Func<Sql, (long, long), List<T>> read, CancellationToken stop) =>
         IsLeader
             ? await Store.Database.ReadAsync<List<T>>(
-                sql => Store.IsMigrated(sql) ? [.. DeliveryPace.DueAt(NowMs).SelectMany(range => read(sql, range))] : [],
+                sql => [.. DeliveryPace.DueAt(NowMs).SelectMany(range => read(sql, range))],
                 stop
             )
             : [];

@@ -23,7 +23,7 @@ internal sealed class MailLoop(NoticeSettings settings, DeliveryContext context)
     /// <summary>Deletes a page of the addresses that have ended. Returns false if there was none, and then writes nothing.</summary>
     internal async Task<bool> TryRemoveEndedAsync(CancellationToken stop)
     {
-        if (!IsLeader || !await Store.Database.ScanAsync(sql => Store.IsMigrated(sql) && MailQueue.HasEnded(sql, NowMs), stop))
+        if (!IsLeader || !await Store.Database.ScanAsync(sql => MailQueue.HasEnded(sql, NowMs), stop))
         {
             return false;
         }

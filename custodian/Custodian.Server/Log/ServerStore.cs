@@ -1,7 +1,6 @@
 using Custodian.Server.Data;
 using Custodian.Server.Replicas;
 using Custodian.Server.Restore;
-using Grpc.Core;
 
 namespace Custodian.Server.Log;
 
@@ -24,18 +23,6 @@ internal abstract class ServerStore : IAsyncDisposable
 
     /// <summary>The name of a person in all their accounts: 32 bytes that only this server can derive.</summary>
     internal abstract byte[] NameOf(Caller caller);
-
-    /// <summary>Whether the database has the tables of ended logins and notices. Ask this inside the transaction that needs them.</summary>
-    internal abstract bool IsMigrated(Sql sql);
-
-    /// <exception cref="RpcException">UNIMPLEMENTED, as from an earlier program: the operator has not run <c>migrate</c> yet.</exception>
-    internal void RequireMigrated(Sql sql)
-    {
-        if (!IsMigrated(sql))
-        {
-            throw new RpcException(new Status(StatusCode.Unimplemented, "the operator must first run 'migrate'"));
-        }
-    }
 
     /// <summary>Protects bytes that name a person, before they go into a table. Only the same context opens them.</summary>
     internal virtual byte[] Seal(byte[] plain, byte[] context) => plain;

@@ -13,7 +13,6 @@ namespace Custodian.Server.Notices;
 /// <param name="time">The clock of the store's other times.</param>
 internal sealed class AddressCalls(ServerStore store, OwnLog log, CallRates rates, TimeProvider time)
 {
-    /// <exception cref="Grpc.Core.RpcException">UNIMPLEMENTED: the operator has not run <c>migrate</c> yet.</exception>
     internal Task<NoticeState> GetAsync(NoticeAccount account, CallScope scope) =>
         store.Database.ReadAsync(sql => StateOf(account, Read(sql, account, NowMs())), scope.Waiting);
 
@@ -104,11 +103,8 @@ internal sealed class AddressCalls(ServerStore store, OwnLog log, CallRates rate
         notices.TellApp(NoticeKind.AddressesChanged);
     }
 
-    private List<StoredAddress> Read(Sql sql, NoticeAccount account, long nowMs)
-    {
-        store.RequireMigrated(sql);
-        return store.NoticeWays.Mail ? AddressTable.Read(sql, store, account.Row, nowMs) : [];
-    }
+    private List<StoredAddress> Read(Sql sql, NoticeAccount account, long nowMs) =>
+        store.NoticeWays.Mail ? AddressTable.Read(sql, store, account.Row, nowMs) : [];
 
     private NoticeState StateOf(NoticeAccount account, List<StoredAddress> addresses) =>
         new()

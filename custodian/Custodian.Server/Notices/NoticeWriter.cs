@@ -20,12 +20,9 @@ internal sealed class NoticeWriter
 
     private string MailToAddress => MailTo("id = ?1");
 
-    /// <summary>Whether the store keeps notices. While they are off, this runs no query.</summary>
-    internal static bool IsOn(Sql sql, ServerStore store) => !store.NoticeWays.AreOff && store.IsMigrated(sql);
-
-    /// <summary>Null while notices are off, and before <c>migrate</c>.</summary>
+    /// <summary>Null while notices are off.</summary>
     internal static NoticeWriter? For(Sql sql, ServerStore store, Func<NoticeAccount> account, long nowMs) =>
-        IsOn(sql, store) ? new NoticeWriter(sql, store, account(), nowMs) : null;
+        store.NoticeWays.AreOff ? null : new NoticeWriter(sql, store, account(), nowMs);
 
     /// <summary>Tells all addresses of the account, and the app.</summary>
     /// <param name="untilMs">When the event takes effect; 0 if it has no such time.</param>

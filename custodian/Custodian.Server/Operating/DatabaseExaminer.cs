@@ -110,6 +110,6 @@ internal static class DatabaseExaminer
         using Sql sql = database.OpenReader();
         database.Schema.RefuseNewer(sql);
         database.Schema.RefuseOlder(sql, "serve");
-        return $"{database.Name} has schema {sql.SchemaVersion}{(sql.SchemaVersion < database.Schema.Newest ? ", which 'migrate' upgrades" : "")}";
+        return $"{database.Name} has schema {sql.SchemaVersion}";
     }
 }

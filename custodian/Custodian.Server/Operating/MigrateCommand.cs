@@ -13,7 +13,7 @@ internal static class MigrateCommand
         options.Build(
             "migrate",
             """
-            Upgrades the schema in PostgreSQL. Run it after all replicas have the new program; they go on serving.
+            Upgrades the schema in PostgreSQL. 'serve' does not start on an older schema.
             It refuses while a replica runs a program that does not know the new schema. Afterwards, such a program does not start any more.
             An SQLite database needs no such step: 'serve' upgrades it.
             """,

@@ -12,8 +12,8 @@ internal sealed record EndedLogin(long Id, byte[] Person, long Time, bool IsAuth
 /// <remarks>
 /// <para>Each write gives its row a key above all others, and at least the time in Unix ms. So a replica finds what is new behind the last
 /// key that it has read, even after the database was put back.</para>
-/// <para>The row for <c>auth_time</c> has a zero byte after the person's name, and 2^32 added to its time. So it is never deleted as old,
-/// and a replica with an earlier program passes it over.</para>
+/// <para>The row for <c>auth_time</c> has a zero byte after the person's name, and 2^32 added to its time. So it is never deleted as
+/// old.</para>
 /// <para>The rows have no MAC. It could not show that a row was removed, and a forged row can only refuse logins.</para>
 /// </remarks>
 internal static class EndedLoginTable

@@ -39,7 +39,7 @@ internal sealed class EndedLoginWatch(ServerStore store, EndedLogins ended, ILog
         do
         {
             page = await store.Database.ReadAsync(
-                sql => store.IsMigrated(sql) ? EndedLoginTable.ReadBehind(sql, _lastId) : [],
+                sql => EndedLoginTable.ReadBehind(sql, _lastId),
                 cancellation
             );
             foreach (EndedLogin row in page)

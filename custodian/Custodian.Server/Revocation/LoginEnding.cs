@@ -26,7 +26,6 @@ internal sealed class LoginEnding(ServerStore store, EndedLogins ended)
 
     /// <summary>Ends the caller's older logins.</summary>
     /// <param name="answer">Makes the answer in the same transaction, and may write too.</param>
-    /// <exception cref="Grpc.Core.RpcException">UNIMPLEMENTED, as from an earlier program: the operator has not run <c>migrate</c> yet.</exception>
     /// <exception cref="StorageException">Nothing was written, or the outcome is unknown.</exception>
     internal async Task<T> EndAsync<T>(Caller caller, CallScope scope, Func<Sql, Written<T>> answer)
     {
@@ -49,7 +48,6 @@ internal sealed class LoginEnding(ServerStore store, EndedLogins ended)
 
     private Written<T> Write<T>(Sql sql, byte[] person, CallScope scope, Func<Sql, Written<T>> answer)
     {
-        store.RequireMigrated(sql);
         Written<T> written = answer(sql);
         long nowMs = store.Database.Options.Clock.GetUtcNow().ToUnixTimeMilliseconds();
         bool isChanged = EndedLoginTable.TryAdd(sql, person, scope.Issued, nowMs);

@@ -85,7 +85,6 @@ internal sealed class IndexFlow(
 
     private GetIndexResponse Read(Sql sql, byte[] row, PassHolder? holder, bool withIndex)
     {
-        store.RequireMigrated(sql);
         long account = (holder is null ? AccountTable.Find(sql, row) : PassAccess.AccountOf(sql, holder)).LiveId;
         return new GetIndexResponse
         {
@@ -96,7 +95,6 @@ internal sealed class IndexFlow(
 
     private AccountHead FindOwner(Sql sql, byte[] row)
     {
-        store.RequireMigrated(sql);
         AccountHead head = AccountTable.Find(sql, row);
         return head.Keys.Length == 0 ? throw new RefusedException(RefusalReason.RecordNotFound) : head;
     }

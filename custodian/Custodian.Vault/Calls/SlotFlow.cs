@@ -77,7 +77,7 @@ internal sealed class SlotFlow(
         store.Database.WriteAsync(
             sql =>
             {
-                AccountHead head = FindAgain(sql, owner, call.Kind);
+                AccountHead head = FindAgain(sql, owner);
                 List<KnownSlot> known = SlotTable.ReadKnown(sql, head.Id);
                 SlotStep step = decide(head, known);
                 if (step == SlotStep.Nothing)
@@ -93,14 +93,9 @@ internal sealed class SlotFlow(
             call.Scope.Waiting
         );
 
-    private AccountHead FindAgain(Sql sql, AccountHead owner, SlotKind kind)
+    private AccountHead FindAgain(Sql sql, AccountHead owner)
     {
         database.Require();
-        if (kind != SlotKind.Passkey && !SlotTable.HasKinds(sql))
-        {
-            // An earlier program gives the same reason, and clients go on without the slot.
-            throw RefusedException.Invalid("slot", "that of a passkey, until the vault's operator has run 'migrate'");
-        }
 
         // The account may have got other keys since the signature was checked, or another account may have taken its place.
         AccountHead head = AccountTable.Find(sql, owner.Row);

@@ -27,11 +27,7 @@ internal sealed class TabHalfFlow(VaultProfile profile, VaultStore store, Rollba
 
         store.Contents.Spare.ReleaseIfNeeded();
         return await store.Database.WriteAsync(
-            sql =>
-            {
-                store.RequireMigrated(sql);
-                return wire.KeepMs == 0 ? End(sql, row, wire.Name.ToByteArray()) : Keep(sql, row, wire, caller);
-            },
+            sql => wire.KeepMs == 0 ? End(sql, row, wire.Name.ToByteArray()) : Keep(sql, row, wire, caller),
             WriteTurn.IfRoom,
             scope.Waiting
         );

@@ -22,8 +22,8 @@ internal sealed class OperatedAccount : IAsyncDisposable
     private readonly byte[] _row;
     private readonly bool _isNamed;
 
-    /// <exception cref="OperatorException">The database is another vault's, or has an older schema.</exception>
-    /// <exception cref="StorageException">The database cannot be opened.</exception>
+    /// <exception cref="OperatorException">The database is another vault's.</exception>
+    /// <exception cref="StorageException">The database cannot be opened, or has an older schema.</exception>
     internal OperatedAccount(VaultConfiguration configuration, Caller person)
     {
         configuration.RequireDatabase();
@@ -98,12 +98,6 @@ internal sealed class OperatedAccount : IAsyncDisposable
         }
 
         VaultSchema.Current.RefuseOlder(sql, "custodian-vault serve");
-        if (!SuspensionColumn.Exists(sql))
-        {
-            throw new OperatorException(
-                $"the database {sql.Name} has the older schema {sql.SchemaVersion}; run 'custodian-vault migrate' first"
-            );
-        }
     }
 
     /// <summary>A mistyped subject must neither look like success nor fill the log.</summary>

@@ -23,7 +23,7 @@ internal static class VaultCommand
           custodian-vault account show|suspend|resume|destroy --config vault.json   shows, locks out or erases one user
           custodian-vault log keys --config vault.json            prints the keys that verify the log
           custodian-vault move    --config vault.json --to postgres|sqlite   moves a stopped vault to the other database
-          custodian-vault migrate --config vault.json             upgrades the schema in PostgreSQL, once all replicas have the new program
+          custodian-vault migrate --config vault.json             upgrades an older schema in PostgreSQL
 
         Environment variables (CUSTODIAN_QUOTA__ACCOUNT_MIB=10240) replace settings of the file, and --override quota:account_mib=10240
         replaces both.

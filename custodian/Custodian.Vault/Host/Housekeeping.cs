@@ -101,11 +101,7 @@ internal sealed partial class Housekeeping(
         await new ResetReminders(store, gate, time, Logger).RunAsync(stop);
         await RepeatAsync(sql => ForgetSomeUploads(sql, now), stop);
         await ForgetAsync("reads", "0", "logged_ms", now - (3 * GrantedReading.Freshness), stop);
-        if (await store.Database.ReadAsync(store.IsMigrated, stop))
-        {
-            await ForgetAsync("tab_halves", "0", "ends_ms", now, stop);
-        }
-
+        await ForgetAsync("tab_halves", "0", "ends_ms", now, stop);
         // On a full disk, this makes room for the writes that follow.
         await removal.RunAsync(gate.Require);
         DateTimeOffset trusted = await _clock.AdvanceAsync(store, gate.Require, stop);

@@ -45,14 +45,12 @@ internal sealed partial class ResetReminders(VaultStore store, RollbackGate gate
     }
 
     private List<long> ReadDue(Sql sql, long from) =>
-        store.IsMigrated(sql)
-            ? sql.ReadAll(
+        sql.ReadAll(
                 $"SELECT id FROM accounts WHERE {IsDue} AND id >= ?2 ORDER BY id LIMIT {Paging.Size}",
                 found => found.Number(0),
                 NowMs(),
                 from
-            )
-            : [];
+            );
 
     /// <summary>The reset may have been cancelled since it was listed.</summary>
     private void Remind(Sql sql, long account)

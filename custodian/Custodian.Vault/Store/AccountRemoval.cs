@@ -102,7 +102,6 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
 
         if (
             !Parts
-                .Where(part => part.Table != IndexTable.Name || store.IsMigrated(sql))
                 .Any(part => DeleteSome(sql, events, part.Table, part.Rows, account))
         )
         {

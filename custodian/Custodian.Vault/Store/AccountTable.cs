@@ -47,7 +47,7 @@ internal static class AccountTable
     {
         const string Holders =
             "row >= ?1 AND row < ?2 AND length(keys) > 0 AND EXISTS (SELECT 1 FROM slots WHERE account = accounts.id AND pass_key = ?3)";
-        return SlotTable.HasKinds(sql) && Read(sql, Holders, row, EndOfReplaced(row), key.ToArray()).MinBy(head => head.Id) is { } oldest
+        return Read(sql, Holders, row, EndOfReplaced(row), key.ToArray()).MinBy(head => head.Id) is { } oldest
             ? oldest with
             {
                 Row = row,
@@ -69,7 +69,7 @@ internal static class AccountTable
     internal static List<long> ReadAside(Sql sql, long beforeMs) =>
         DeletionStep.Read(
             sql,
-            $"SELECT id, length(keys) FROM accounts WHERE reset_ms <> 0 AND reset_ms < ?1 AND {SuspensionColumn.IsClear(sql)}",
+            "SELECT id, length(keys) FROM accounts WHERE reset_ms <> 0 AND reset_ms < ?1 AND suspended_ms = 0",
             found => found.Number(0),
             beforeMs
         );

@@ -86,10 +86,8 @@ internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
     private (byte[] Row, bool GrantsCount) FindOwner(long account)
     {
         using Rows found = sql.Query(
-            $"""
-            SELECT row, length(keys) > 0 AND counter > restored_counter AND (reset_ms = 0 OR reset_ms > ?2) AND {SuspensionColumn.IsClear(
-                sql
-            )}
+            """
+            SELECT row, length(keys) > 0 AND counter > restored_counter AND (reset_ms = 0 OR reset_ms > ?2) AND suspended_ms = 0
             FROM accounts WHERE id = ?1
             """,
             account,

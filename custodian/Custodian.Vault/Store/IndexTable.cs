@@ -5,7 +5,6 @@ namespace Custodian.Vault.Service.Store;
 internal sealed record IndexHead(ObjectHash Hash, long Length);
 
 /// <summary>The rows of indexes: for each account, its encrypted folders, names and trash (docs/spec/folders.md).</summary>
-/// <remarks>Replicas serve the schema without this table until <c>migrate</c> has run.</remarks>
 internal static class IndexTable
 {
     internal const string Name = "indexes";

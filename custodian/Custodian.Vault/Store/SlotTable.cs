@@ -8,18 +8,19 @@ namespace Custodian.Vault.Service.Store;
 internal sealed record StoredPass(long Id, long Account, byte[] Key, string Jws);
 
 /// <summary>The rows of slots. A row whose <c>slot</c> is empty remembers a removal.</summary>
-/// <remarks>Replicas serve the schema without the column <c>kind</c> until <c>migrate</c> has run. It has only passkeys.</remarks>
 internal static class SlotTable
 {
     internal const string Name = "slots";
 
-    /// <summary>Whether the table takes other slots than passkeys. Ask this inside the transaction that needs it.</summary>
+    private static readonly string IsHybridKey = $"(kind = {(int)SlotKind.HybridKey} AND length(slot) > 0)";
+
+    /// <summary>Whether the table has the column <c>kind</c>. A backup of an older schema has only passkeys.</summary>
     internal static bool HasKinds(Sql sql) => sql.SchemaVersion >= VaultSchema.WithSlotKinds;
 
     /// <summary>The slots of an account as they were sent, by their kinds, and oldest first.</summary>
     internal static ILookup<SlotKind, string> Read(Sql sql, long account) =>
         sql.ReadAll(
-                $"SELECT {KindColumn(sql)}, slot FROM slots WHERE account = ?1 AND length(slot) > 0 ORDER BY id",
+                "SELECT kind, slot FROM slots WHERE account = ?1 AND length(slot) > 0 ORDER BY id",
                 found => (Kind: KindOf(found.Number(0)), Jws: Encoding.UTF8.GetString(found.Blob(1))),
                 account
             )
@@ -27,7 +28,7 @@ internal static class SlotTable
 
     internal static List<KnownSlot> ReadKnown(Sql sql, long account) =>
         sql.ReadAll(
-            $"SELECT hash, counter, length(slot), {KindColumn(sql)} FROM slots WHERE account = ?1",
+            "SELECT hash, counter, length(slot), kind FROM slots WHERE account = ?1",
             found => new KnownSlot(
                 ObjectHash.TryRead(found.Blob(0), out ObjectHash id) ? id : default,
                 found.Number(1),
@@ -73,24 +74,21 @@ internal static class SlotTable
 
     internal static void Remove(Sql sql, AccountHead head, ObjectHash id)
     {
-        string emptied = HasKinds(sql) ? "slot = ?3, pass_key = ?3" : "slot = ?3";
-        sql.Write($"UPDATE slots SET {emptied} WHERE account = ?1 AND hash = ?2", head.Id, id.ToArray(), Array.Empty<byte>());
+        sql.Write("UPDATE slots SET slot = ?3, pass_key = ?3 WHERE account = ?1 AND hash = ?2", head.Id, id.ToArray(), Array.Empty<byte>());
         ForgetOldRemovals(sql, head);
     }
 
     /// <summary>Deletes all rows of an account. Only a Change may do that, because it makes the remembered removals needless.</summary>
     internal static void DeleteAll(Sql sql, long account, bool keepsHybridKey) =>
-        sql.Run($"DELETE FROM slots WHERE account = ?1{(keepsHybridKey ? $" AND NOT {IsHybridKey(sql)}" : "")}", account);
+        sql.Run($"DELETE FROM slots WHERE account = ?1{(keepsHybridKey ? $" AND NOT {IsHybridKey}" : "")}", account);
 
     /// <summary>The JWS of the account's hybrid key; empty if it has published none.</summary>
     internal static string ReadHybridKey(Sql sql, long account) =>
         sql.ReadFirst(
-            $"SELECT slot FROM slots WHERE account = ?1 AND {IsHybridKey(sql)}",
+            $"SELECT slot FROM slots WHERE account = ?1 AND {IsHybridKey}",
             found => Encoding.UTF8.GetString(found.Blob(0)),
             account
         ) ?? "";
-
-    private static string IsHybridKey(Sql sql) => $"({KindColumn(sql)} = {(int)SlotKind.HybridKey} AND length(slot) > 0)";
 
     private static void Insert(Sql sql, AccountHead head, ObjectHash id, string jws)
     {
@@ -103,8 +101,6 @@ internal static class SlotTable
         );
         ForgetOldRemovals(sql, head);
     }
-
-    private static string KindColumn(Sql sql) => HasKinds(sql) ? "kind" : "CAST(0 AS BIGINT)";
 
     /// <summary>A number that no server writes gives a kind that no answer has.</summary>
     private static SlotKind KindOf(long stored) => (SlotKind)int.CreateSaturating(stored);

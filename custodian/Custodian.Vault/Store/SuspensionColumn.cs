@@ -4,7 +4,6 @@ namespace Custodian.Vault.Service.Store;
 /// The column <c>accounts.suspended_ms</c>: since when the operator has suspended a person, or 0. All accounts of the person have the same
 /// value, also the replaced ones.
 /// </summary>
-/// <remarks>Replicas serve the schema without this column until <c>migrate</c> has run. Nobody is suspended then.</remarks>
 internal static class SuspensionColumn
 {
     /// <summary>
@@ -14,14 +13,12 @@ internal static class SuspensionColumn
     internal static Refusal Refusal { get; } =
         new(RefusalReason.WrongState, new FieldFault("suspension", "ended by the vault's operator, who has suspended this account"));
 
+    /// <summary>Whether the database has this column. A backup of an older schema lacks it.</summary>
     internal static bool Exists(Sql sql) => sql.SchemaVersion >= VaultSchema.WithSuspensions;
-
-    /// <summary>SQL's condition that a row of <c>accounts</c> is not suspended.</summary>
-    internal static string IsClear(Sql sql) => Exists(sql) ? "suspended_ms = 0" : "1 = 1";
 
     /// <summary>Since when a person is suspended, in Unix ms; 0 if they are not.</summary>
     internal static long Read(Sql sql, byte[] row) =>
-        Exists(sql) ? sql.Number("SELECT coalesce(max(suspended_ms), 0) FROM accounts WHERE row = ?1", row) : 0;
+        sql.Number("SELECT coalesce(max(suspended_ms), 0) FROM accounts WHERE row = ?1", row);
 
     /// <exception cref="RefusedException">The person is suspended.</exception>
     internal static void Refuse(Sql sql, byte[] row)

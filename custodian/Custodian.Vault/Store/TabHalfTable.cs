@@ -1,7 +1,6 @@
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>The rows of the halves with which tabs stay unlocked (docs/spec/stay-unlocked.md).</summary>
-/// <remarks>Replicas serve the schema without this table until <c>migrate</c> has run. Deleting then does nothing.</remarks>
 internal static class TabHalfTable
 {
     /// <summary>How many halves a person can have.</summary>
@@ -53,16 +52,15 @@ internal static class TabHalfTable
     /// <summary>Whether the person has any, also one that has ended.</summary>
     internal static bool HasAny(Sql sql, byte[] row) => sql.Finds("SELECT 1 FROM tab_halves WHERE row = ?1 LIMIT 1", row);
 
-    internal static void DeleteOf(Sql sql, byte[] row) => DeleteWhere(sql, "row = ?1", row);
+    internal static void DeleteOf(Sql sql, byte[] row) => sql.Run("DELETE FROM tab_halves WHERE row = ?1", row);
 
     /// <summary>For a copy of the database. It may have halves that their tabs have ended since.</summary>
-    internal static void DeleteAll(Sql sql) => DeleteWhere(sql, "ends_ms <= ?1", long.MaxValue);
-
-    private static void DeleteWhere(Sql sql, string which, object value)
+    internal static void DeleteAll(Sql sql)
     {
-        if (sql.SchemaVersion >= VaultSchema.WithEndedLogins)
+        // A backup of an older schema lacks the table.
+        if (sql.SchemaVersion >= VaultSchema.WithTabHalves)
         {
-            sql.Run($"DELETE FROM tab_halves WHERE {which}", value);
+            sql.Run("DELETE FROM tab_halves WHERE ends_ms <= ?1", long.MaxValue);
         }
     }
 }

@@ -25,7 +25,7 @@ internal sealed class VaultNotices(Sql sql, VaultStore store, long nowMs)
     /// <summary>Follows a Change whose account was just written.</summary>
     internal void Note(ReadyChange ready)
     {
-        if (!NoticeWriter.IsOn(sql, store))
+        if (store.NoticeWays.AreOff)
         {
             return;
         }

@@ -39,11 +39,8 @@ internal static class VaultSchema
     /// <summary>The first schema with the columns <c>slots.kind</c> and <c>slots.pass_key</c>.</summary>
     internal const int WithSlotKinds = 7;
 
-    /// <summary>
-    /// The first schema with the <see cref="EndedLoginTable"/>, the <see cref="NoticeTables"/>, the <see cref="IndexTable"/>, the
-    /// <see cref="TabHalfTable"/> and <c>accounts.reminded_ms</c>.
-    /// </summary>
-    internal const int WithEndedLogins = 7;
+    /// <summary>The first schema with the <see cref="TabHalfTable"/>.</summary>
+    internal const int WithTabHalves = 7;
 
     /// <summary>The first schema with the <see cref="SuspensionColumn"/>.</summary>
     internal const int WithSuspensions = 7;

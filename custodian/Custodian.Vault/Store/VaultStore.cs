@@ -11,7 +11,8 @@ internal sealed partial class VaultStore : ServerStore
     /// Opens the database for a server, and upgrades the schema of a file. If the database is a copy, it awaits the operator's acceptance.
     /// </summary>
     /// <param name="bucket">Has the whole contents; null if they are in the data folder. The caller disposes it.</param>
-    /// <exception cref="StorageException">There is no vault's database, or it has a newer schema.</exception>
+    /// <exception cref="StorageException">There is no vault's database, it has a newer schema, or it is shared and has an older
+    /// one.</exception>
     internal VaultStore(DatabaseOptions options, StoreMetrics metrics, TimeProvider time, ILogger logger, BucketContents? bucket = null)
     {
         Contents = new ContentFolder(Path.GetDirectoryName(options.Path)!);
@@ -37,17 +38,7 @@ internal sealed partial class VaultStore : ServerStore
 
         void Prepare(Sql sql)
         {
-            if (options.IsShared)
-            {
-                // Other replicas may run an older program.
-                VaultSchema.Current.RefuseNewer(sql);
-                VaultSchema.Current.RefuseOlder(sql, "custodian-vault migrate");
-            }
-            else
-            {
-                VaultSchema.Upgrade(sql);
-            }
-
+            VaultSchema.Upgrade(sql);
             if (!VaultSchema.Current.Describes(sql))
             {
                 LogOtherTables(logger, options.Name);
@@ -80,8 +71,6 @@ internal sealed partial class VaultStore : ServerStore
     internal ReaderSignals Signals { get; } = new();
 
     internal override byte[] NameOf(Caller caller) => Rows.Of(new VaultAccount(Vault, caller.Issuer, caller.Subject));
-
-    internal override bool IsMigrated(Sql sql) => sql.SchemaVersion >= VaultSchema.WithEndedLogins;
 
     /// <summary>A write that has events for readers. Their waiting calls are woken after the commit.</summary>
     /// <exception cref="StorageException">Nothing was written, or the outcome is unknown.</exception>

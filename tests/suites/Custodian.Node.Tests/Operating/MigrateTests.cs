@@ -1,66 +1,21 @@
-using System.Diagnostics.Metrics;
 using Custodian.Node.Tests.Storage;
 using Custodian.Server;
 using Custodian.Server.Operating;
 using Custodian.Server.Replicas;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Custodian.Node.Tests.Operating;
 
-/// <summary>A rolling upgrade. This program is the older one; the newer one has a further step in its schema.</summary>
+/// <summary>An upgrade of a shared database. This program is the older one; the newer one has a further step in its schema.</summary>
 [Trait("Stage", "node")]
 public sealed class MigrateTests : IDisposable
 {
     private static readonly int Former = NodeSchema.Current.Newest;
 
     private readonly StoreFolder _folder = new(isShared: true);
-    private readonly Meter _meter = new("test");
 
     private DatabaseOptions Older => _folder.Options;
 
     private DatabaseOptions Newer => WithStep(Older);
-
-    [Fact]
-    public async Task Serve_NewProgramOnTheFormerSchema_MigratesNothingAndGoesOnAfterMigrate()
-    {
-        await using Database serving = Serve(Newer);
-        await serving.WriteAsync(sql => sql.Run("DELETE FROM free_slots"), WriteTurn.Patient, CancellationToken.None);
-        Assert.Equal(Former, NodeDatabase.SchemaOf(Older));
-
-        Assert.Equal(Former, MigrateCommand.Run(Newer));
-
-        await serving.WriteAsync(
-            sql => sql.Run($"INSERT INTO step_{Former + 1} (id) VALUES (1)"),
-            WriteTurn.Patient,
-            CancellationToken.None
-        );
-        Assert.Equal(Former + 1, MigrateCommand.Run(Newer));
-    }
-
-    [Fact]
-    public async Task Serve_OnTheSchemaWithoutEndedLoginsAndNotices_TakesWrites_AndHasTheTablesAfterMigrate()
-    {
-        _folder.Tamper(
-            $"DROP TABLE ended_logins, notice_addresses, notice_mails, notice_webhooks, sheet_keys; UPDATE log_head SET schema = {NodeSchema.WithEndedLogins - 1}"
-        );
-        await using NodeStore store = _folder.Open();
-        store.NoticeWays = new NoticeWays(Mail: true, [ClientRecord.Set.Value]);
-        await EnrolAndDestroyAsync("ann");
-        Assert.False(await store.Database.ReadAsync(store.IsMigrated, CancellationToken.None));
-
-        MigrateCommand.Run(_folder.Options);
-
-        await EnrolAndDestroyAsync("ben");
-        Assert.True(await store.Database.ReadAsync(store.IsMigrated, CancellationToken.None));
-        Assert.Equal(["key.deleted"], await store.TakeWebhookTypesAsync());
-
-        async Task EnrolAndDestroyAsync(string subject)
-        {
-            var name = new AccountName(ClientRecord.Set, ClientRecord.Issuer, subject);
-            await store.DecideAsync(name, account => Samples.Add(account, Samples.Record(name.Id)), CancellationToken.None);
-            await store.DecideAsync(name, DeleteRule.DecideForOperator, CancellationToken.None);
-        }
-    }
 
     [Fact]
     public void Migrate_WhileAnOlderReplicaIsLive_NamesItAndWaitsForItsEnd()
@@ -92,18 +47,6 @@ public sealed class MigrateTests : IDisposable
     }
 
     [Fact]
-    public async Task Serve_ProgramTwoSchemasAhead_AsksForMigrate()
-    {
-        DatabaseOptions ahead = WithStep(Newer);
-
-        Assert.Contains("run 'migrate'", Assert.Throws<StorageException>(() => Serve(ahead)).Message, StringComparison.Ordinal);
-
-        MigrateCommand.Run(ahead);
-        await using Database serving = Serve(ahead);
-        Assert.Equal(Former + 2, NodeDatabase.SchemaOf(Older));
-    }
-
-    [Fact]
     public void Migrate_StepFails_LeavesTheFormerSchema()
     {
         Assert.Throws<StorageException>(() => MigrateCommand.Run(WithStep(Newer, "SELECT 1 / 0")));
@@ -122,11 +65,7 @@ public sealed class MigrateTests : IDisposable
         Assert.Equal(Former, NodeDatabase.SchemaOf(file.Options));
     }
 
-    public void Dispose()
-    {
-        _meter.Dispose();
-        _folder.Dispose();
-    }
+    public void Dispose() => _folder.Dispose();
 
     private static DatabaseOptions WithStep(DatabaseOptions options, string? script = null)
     {
@@ -149,14 +88,4 @@ public sealed class MigrateTests : IDisposable
             throw;
         }
     }
-
-    /// <summary>Opens the database with the upgrade and the check of tables that a server has.</summary>
-    private Database Serve(DatabaseOptions options) =>
-        new(
-            options,
-            sql => options.Schema.Upgrade(sql),
-            new WriteChecks(options.Schema.RefuseChanged, _ => { }),
-            new StoreMetrics(_meter),
-            NullLogger.Instance
-        );
 }

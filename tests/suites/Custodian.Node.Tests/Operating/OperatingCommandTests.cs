@@ -46,6 +46,24 @@ public sealed class OperatingCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Commands_OnTheSchemaWithoutSheets_AskForMigrate_ButVerifyReadsIt()
+    {
+        Expect(0, "", await SharedAsync("init"));
+        Shared.Edit(
+            $"DROP TABLE ended_logins, notice_addresses, notice_mails, notice_webhooks, sheet_keys; UPDATE log_head SET schema = {NodeSchema.WithSheets - 1}"
+        );
+
+        Expect(1, "has the older schema 5; run 'migrate'", await SharedAsync("serve", "--override", "witness:answers_before_ready=0"));
+        Expect(1, "run 'migrate'", await SharedAsync("restore", "--mark"));
+        Expect(0, "sound", await SharedAsync("verify"));
+
+        Expect(0, "had schema 5", await SharedAsync("migrate"));
+
+        Expect(0, "marked", await SharedAsync("restore", "--mark"));
+        Expect(0, "sound", await SharedAsync("verify"));
+    }
+
+    [Fact]
     public async Task Move_OlderSchema_UpgradesItFirst()
     {
         Expect(0, "", await _node.RunAsync("init"));

@@ -1,12 +1,10 @@
 using Custodian.Node.Tests.Api.Node;
 using Custodian.Server.Limits;
-using Custodian.Server.Operating;
-using Grpc.Core;
 using static Custodian.Node.Tests.Sheets.TestSheet;
 
 namespace Custodian.Node.Tests.Sheets;
 
-/// <summary>Sheets at a node with rates, one that was found behind, or one with the former schema. Each test has a node of its own.</summary>
+/// <summary>Sheets at a node with rates, or at one that was found behind. Each test has a node of its own.</summary>
 [Trait("Database", "Both")]
 public sealed class SheetLimitTests
 {
@@ -55,35 +53,5 @@ public sealed class SheetLimitTests
         await own.Node.Store.Restore.AcceptAsync(CancellationToken.None);
         Assert.Equal("WRONG_STATE", await ResultAsync(open.EvaluateByToken()));
         Assert.Equal(SheetState.Waiting, (await open.Claim()).State);
-    }
-
-    [Fact]
-    [Trait("Stage", "node")]
-    [Trait("Database", "Sqlite")]
-    public async Task Replica_BeforeMigrate_HasNoSheetsLikeAnEarlierProgram_AndTakesThemAfterIt()
-    {
-        await using Limited own = await Limited.StartAsync(new TestNode { IsReplica = true });
-        DatabaseOptions database = own.Node.Store.Database.Options;
-        database.Edit(
-            "DROP TABLE ended_logins, notice_addresses, notice_mails, notice_webhooks, sheet_keys; UPDATE log_head SET schema = 5"
-        );
-        TestUser user = own.Node.NewUser();
-        TestSheet sheet = Of(own.Node, user);
-        DepositRequest deposit = await sheet.PrepareAsync();
-
-        RpcException[] refusals =
-        [
-            await Assert.ThrowsAsync<RpcException>(async () =>
-                await user.Node.SheetsAsync(new() { SetId = ClientRecord.Set.Value }, user.Token)
-            ),
-            await Assert.ThrowsAsync<RpcException>(async () => await user.Node.DepositAsync(deposit, user.Token)),
-        ];
-        Assert.All(refusals, refusal => Assert.Equal(StatusCode.Unimplemented, refusal.StatusCode));
-        Assert.Equal("TOKEN_REJECTED", await ResultAsync(sheet.Claim()));
-
-        MigrateCommand.Run(database);
-
-        await sheet.DepositAsync();
-        Assert.Equal(SheetState.Waiting, (await sheet.Claim()).State);
     }
 }
