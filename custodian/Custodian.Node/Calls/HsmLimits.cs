@@ -39,7 +39,7 @@ internal sealed record HsmLimits
     {
         int quarter = Math.Max(1, places / 4);
         int calls = settings.Number("limits:account_hsm_calls", 64, 0, 1_000_000);
-        int ofAccount = settings.Number(settings.Renamed("limits:account_hsm_share", "limits:account_hsm_places"), quarter, 0, 1_000_000);
+        int ofAccount = settings.Number("limits:account_hsm_places", quarter, 0, 1_000_000);
         return new()
         {
             CallsOfAccount = calls,

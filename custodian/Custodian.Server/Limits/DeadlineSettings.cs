@@ -38,7 +38,7 @@ internal sealed record DeadlineSettings(
             ReadSeconds(settings, "keep_alive", 120, Day),
             ReadSeconds(settings, "ping", 30, Day),
             ReadSeconds(settings, "ping_answer", 20, Minutes),
-            settings.Number(settings.Renamed("limits:lowest_rate", "limits:lowest_bytes_per_second"), 240, 1, 1_000_000)
+            settings.Number("limits:lowest_bytes_per_second", 240, 1, 1_000_000)
         );
 
     private static TimeSpan ReadSeconds(SettingsReader settings, string what, int fallback, int longest) =>

@@ -22,6 +22,13 @@ internal sealed record SettingMistake(string Setting, string Problem)
 /// <param name="filesOf">The sections whose files are read, such as <c>tls</c>; null for all. Other files may be missing.</param>
 internal sealed class SettingsReader(IConfiguration configuration, string folder, IReadOnlyList<string>? filesOf = null)
 {
+    /// <summary>The settings that were removed, each with the one that replaces it.</summary>
+    private static readonly Dictionary<string, string> Successors = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ["limits:account_hsm_share"] = "limits:account_hsm_places",
+        ["limits:lowest_rate"] = "limits:lowest_bytes_per_second",
+    };
+
     private readonly List<SettingMistake> _mistakes = [];
     private readonly List<SettingMistake> _warnings = [];
     private readonly HashSet<string> _asked = new(StringComparer.OrdinalIgnoreCase);
@@ -89,23 +96,6 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
     {
         OnAsked?.Invoke(section, new() { IsSection = true });
         return configuration.GetSection(section).GetChildren().Any();
-    }
-
-    /// <summary>The name under which a renamed setting has its value. The former name still counts; both together are a mistake.</summary>
-    internal string Renamed(string former, string name)
-    {
-        OnAsked?.Invoke(former, new() { NewName = name });
-        if (Optional(former) is null)
-        {
-            return name;
-        }
-
-        if (Optional(name) is not null)
-        {
-            Mistake(former, $"is the former name of {name}, which is set as well; remove one of the two");
-        }
-
-        return former;
     }
 
     internal string Required(string setting, string shouldBe)
@@ -228,10 +218,12 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
         {
             if (value is not null && !_asked.Contains(key))
             {
+                string advice = Successors.TryGetValue(key, out string? successor)
+                    ? $"rename it to {successor}"
+                    : "docs/reference/settings.md lists all settings";
                 Mistake(
                     key,
-                    $"is not a setting, in the file, as --override or as the variable {ConfigurationLoader.VariableOf(key)}; "
-                        + "docs/reference/settings.md lists all settings"
+                    $"is not a setting, in the file, as --override or as the variable {ConfigurationLoader.VariableOf(key)}; {advice}"
                 );
             }
         }

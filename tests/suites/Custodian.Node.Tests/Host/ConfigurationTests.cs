@@ -136,15 +136,16 @@ public sealed class ConfigurationTests : IDisposable
         Assert.Equal((ofToken, ofToken), (limits.CallsOfLogin, limits.PlacesOfLogin));
     }
 
-    [Fact]
-    public void Load_FormerNamesOfSettings_CountAsTheNewOnes()
+    [Theory]
+    [InlineData("limits:account_hsm_share", "limits:account_hsm_places")]
+    [InlineData("LIMITS:LOWEST_RATE", "limits:lowest_bytes_per_second")]
+    public void Load_RemovedSetting_NamesItsSuccessor(string removed, string successor)
     {
-        NodeConfiguration configuration = _settings.Load("limits:account_hsm_share=7", "limits:lowest_rate=8");
-        Assert.Equal((7, 8), (configuration.HsmLimits.PlacesOfAccount, configuration.Deadlines.LowestRate));
+        SettingMistake mistake = Assert.Single(_settings.Mistakes($"{removed}=7"));
 
-        SettingMistake both = Assert.Single(_settings.Mistakes("limits:account_hsm_share=7", "limits:account_hsm_places=7"));
-        Assert.Equal("limits:account_hsm_share", both.Setting);
-        Assert.Contains("limits:account_hsm_places", both.Problem, StringComparison.Ordinal);
+        Assert.Equal(removed, mistake.Setting, ignoreCase: true);
+        Assert.EndsWith($"; rename it to {successor}", mistake.Problem, StringComparison.Ordinal);
+        Assert.NotNull(_settings.Load($"{successor}=7"));
     }
 
     [Theory]
@@ -244,7 +245,7 @@ public sealed class ConfigurationTests : IDisposable
             "limits:keep_alive_s=4",
             "limits:ping_s=5",
             "limits:ping_answer_s=6",
-            "limits:lowest_rate=7",
+            "limits:lowest_bytes_per_second=7",
             "database:queue=8"
         );
 

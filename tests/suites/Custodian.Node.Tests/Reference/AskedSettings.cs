@@ -56,7 +56,6 @@ internal sealed record AskedSettings(string Server, (string Name, string Word)? 
             one.Default ?? other.Default,
             one.Range ?? other.Range,
             one.Words ?? other.Words,
-            one.NewName ?? other.NewName,
             one.IsRequired || other.IsRequired,
             one.IsList || other.IsList
         );

@@ -23,7 +23,6 @@ internal sealed class SettingEntry(string name, SettingComment comment, AskedSet
             Range(),
             server,
             Choice(),
-            FormerName(),
         ];
         return $"- **`{name}`**: {comment.Meaning}{string.Concat(facts.OfType<string>().Select(fact => $" {fact}."))}";
     }
@@ -78,7 +77,4 @@ internal sealed class SettingEntry(string name, SettingComment comment, AskedSet
             .Words!.Where((word, index) => index == 0 ? isUsual : _asking.Any(reading => reading.Choice == (choice, word)));
         return $"Only if `{choice}` is {string.Join(" or ", words.Select(Markdown.Code))}";
     }
-
-    private string? FormerName() =>
-        _asking[0].Forms.FirstOrDefault(other => other.Value.NewName == name).Key is { } former ? $"Another name: `{former}`" : null;
 }

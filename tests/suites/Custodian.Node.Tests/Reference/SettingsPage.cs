@@ -164,9 +164,9 @@ internal static class SettingsPage
         @ limits:call_wait_s limits:handshake_s limits:headers_s limits:keep_alive_s limits:ping limits:lowest_
         """;
 
-    /// <summary>The names of all settings, without former names.</summary>
+    /// <summary>The names of all settings.</summary>
     internal static string[] NamesIn(AskedSettings[] readings) =>
-        [.. readings.SelectMany(reading => reading.Forms).Where(one => one.Value.NewName is null).Select(one => one.Key).Distinct()];
+        [.. readings.SelectMany(reading => reading.Forms.Keys).Distinct()];
 
     internal static IEnumerable<string> Write(AskedSettings[] readings, SettingComment[] comments)
     {
