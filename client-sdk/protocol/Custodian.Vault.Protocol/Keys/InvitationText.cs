@@ -11,22 +11,22 @@ internal static partial class InvitationText
 {
     private const char ByteOrderMark = '\uFEFF';
 
-    /// <summary>The text of a file in UTF-8, UTF-16, UTF-32 or a code page of Windows, with or without a byte-order mark.</summary>
-    internal static string Decode(ReadOnlySpan<byte> file) =>
-        (
-            file switch
-            {
-                [0xFF, 0xFE, 0, 0, ..] or [_, 0, 0, 0, ..] => Encoding.UTF32,
-                [0, 0, ..] => new UTF32Encoding(bigEndian: true, byteOrderMark: false),
-                [0xFF, 0xFE, ..] or [_, 0, ..] => Encoding.Unicode,
-                [0xFE, 0xFF, ..] or [0, ..] => Encoding.BigEndianUnicode,
-                _ => System.Text.Unicode.Utf8.IsValid(file) ? Encoding.UTF8 : Encoding.Latin1,
-            }
-        ).GetString(file);
+    /// <summary>Stands for bytes that could not be decoded. In a contact file, it would name another account.</summary>
+    private const char Replacement = '\uFFFD';
+
+    /// <summary>The text of a file in UTF-8, or in the encoding that its byte-order mark names.</summary>
+    internal static string Decode(ReadOnlySpan<byte> file)
+    {
+        using StreamReader reader = new(new MemoryStream(file.ToArray()));
+        return reader.ReadToEnd();
+    }
 
     /// <summary>Reads a contact file, and no link: a website may answer with a page on which strangers write.</summary>
     /// <exception cref="VaultFormatException">It is no contact file.</exception>
-    internal static Invitation ReadFile(string text) => Invitation.ReadJson(Encoding.UTF8.GetBytes(Bare(text)));
+    internal static Invitation ReadFile(string text) =>
+        text.Contains(Replacement, StringComparison.Ordinal) || text.Contains('\0', StringComparison.Ordinal)
+            ? throw new VaultFormatException("invitation", "saved as UTF-8")
+            : Invitation.ReadJson(Encoding.UTF8.GetBytes(Bare(text)));
 
     /// <summary>Finds the one link in a text, or else the JSON of a contact file.</summary>
     /// <param name="text">The text.</param>

@@ -52,7 +52,6 @@ public sealed class InvitationTextTests
         Encoding.BigEndianUnicode,
         Encoding.UTF32,
         new UTF32Encoding(bigEndian: true, byteOrderMark: true),
-        Encoding.Latin1,
     ];
 
     [Fact]
@@ -90,7 +89,7 @@ public sealed class InvitationTextTests
         );
 
     [Fact]
-    public void Find_InAFileOfAnyEncoding_GivesTheInvitation()
+    public void Find_InAFileWithAByteOrderMark_GivesTheInvitation()
     {
         string json = Encoding.UTF8.GetString(Ben.ToJson());
         foreach (Encoding encoding in Encodings)
@@ -100,13 +99,27 @@ public sealed class InvitationTextTests
                     [Link, json, $"```json\n{json}\n```", $"\r\n{json.Replace(",", ",\r\n  ", StringComparison.Ordinal)}\r\n"]
             )
             {
-                Assert.Equal(Ben, InvitationText.Find(InvitationText.Decode(encoding.GetBytes(text)), Own.Account));
                 Assert.Equal(
                     Ben,
                     InvitationText.Find(InvitationText.Decode([.. encoding.Preamble, .. encoding.GetBytes(text)]), Own.Account)
                 );
             }
         }
+    }
+
+    [Theory]
+    [InlineData("utf-16")]
+    [InlineData("latin1")]
+    public void Find_InAnotherEncodingWithoutAByteOrderMark_GivesALink_AndRefusesAContactFile(string name)
+    {
+        var encoding = Encoding.GetEncoding(name);
+        string json = Encoding.UTF8.GetString(Of("j\u00fcrgen").ToJson());
+
+        Assert.Equal(Ben, Find($"Gr\u00fc\u00dfe\r\n{Link}"));
+        string unescaped = json.Replace("\\u00fc", "\u00fc", StringComparison.OrdinalIgnoreCase);
+        Assert.Contains("saved as UTF-8", Assert.Throws<VaultFormatException>(() => Find(unescaped)).Message, StringComparison.Ordinal);
+
+        Invitation Find(string text) => InvitationText.Find(InvitationText.Decode(encoding.GetBytes(text)), Own.Account);
     }
 
     [Fact]
