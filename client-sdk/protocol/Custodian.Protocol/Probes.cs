@@ -6,6 +6,6 @@ internal static class Probes
     /// <summary>Whether the node is ready: status 200, or 503 and the reason.</summary>
     internal const string ReadyPath = "/readyz";
 
-    /// <summary>The header of that answer with the node's <c>node_id</c>. Nodes of version 1.0 do not send it.</summary>
+    /// <summary>The header of that answer with the node's <c>node_id</c>.</summary>
     internal const string NodeIdHeader = "x-node-id";
 }

@@ -9,7 +9,7 @@ namespace Custodian.Node.Calls;
 /// </summary>
 internal sealed class Outage(Readiness readiness, WitnessedLog auditLog)
 {
-    /// <summary>The least delay that Describe shows in an outage. Older clients know only the delay, and hold back for it.</summary>
+    /// <summary>The least delay that Describe shows in an outage. The protocol prescribes it.</summary>
     internal const long RetryAfterMs = 30_000;
 
     private static readonly ReadinessPart[] NeededParts =

@@ -2,7 +2,7 @@ using Custodian.Server.Tokens;
 
 namespace Custodian.Node.Host;
 
-/// <summary>Guards the accounts of version 1.0, which named all users by <c>sub</c> and kept no <see cref="SubjectClaims"/>.</summary>
+/// <summary>Guards a database that has accounts but no <see cref="SubjectClaims"/>. All its accounts are named by <c>sub</c>.</summary>
 internal static class FirstSubjectClaim
 {
     private const string First = "sub";

@@ -114,7 +114,7 @@ internal sealed class RefusedPin(NodeConfiguration configuration, TimeProvider t
             return;
         }
 
-        // A file that was cut off or edited fits no PIN. Earlier releases noted the whole digest.
+        // A file that was cut off or edited fits no PIN. A file may have the whole digest, and then its beginning counts.
         string[] noted = File.ReadAllText(PathOf(configuration)).Split(' ');
         if (
             noted[0].Length <= 2 * SaltSize

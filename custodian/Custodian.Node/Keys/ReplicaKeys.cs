@@ -14,14 +14,14 @@ internal sealed record ReplicaKeys(string Name, KeyVersions? Used, KeyVersions? 
     private const int VersionsSize = 3 * sizeof(uint);
     private const int MarkSize = 8;
 
-    /// <summary>The marks of its newest keys. Earlier programs report none.</summary>
+    /// <summary>The marks of its newest keys.</summary>
     private string Marks { get; init; } = "";
 
     /// <summary>Whether its HSM has a key. Replicas on separate TPMs can have different keys of one version.</summary>
     internal bool Sees(TokenKey key) =>
         Seen?.Of(key.Purpose) is { } newest
         && (
-            newest > key.Version || (newest == key.Version && (Marks.Length == 0 || Marks.Contains(MarkOf(key), StringComparison.Ordinal)))
+            newest > key.Version || (newest == key.Version && Marks.Contains(MarkOf(key), StringComparison.Ordinal))
         );
 
     /// <summary>The report for <see cref="Presence.Report"/>. A later program may append to it.</summary>

@@ -9,8 +9,8 @@ namespace Custodian.Server.Files;
 /// A lock on a node's data folder. Every process that writes to the database shares it; <c>serve</c> holds it until it ends. A process that
 /// creates or replaces the database holds it alone.
 /// </summary>
-/// <remarks>This is flock on the folder itself. It ends with the process and leaves no file. Version 1.0 does not use it; a
-/// restore locks the database itself, which excludes that version.</remarks>
+/// <remarks>This is flock on the folder itself. It ends with the process and leaves no file. Other programs do not use it, so a
+/// restore also locks the database itself.</remarks>
 internal sealed class DataLock : IDisposable
 {
     private const int Shared = 1;

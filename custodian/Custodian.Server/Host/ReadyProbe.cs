@@ -15,7 +15,7 @@ internal sealed record ReadyAnswer(string Text, bool? IsReady, string? Warning =
     /// <summary>Whether the server was started with another <c>servers.json</c> than the installed one, or without one.</summary>
     internal bool NeedsRestart { get; init; }
 
-    /// <summary>The version of the running server. Null if it gave no answer, or is older than 1.7.</summary>
+    /// <summary>The version of the running server. Null if it did not answer, or could not be identified.</summary>
     internal string? Version { get; init; }
 
     internal bool HasHungCommit { get; init; }
@@ -88,7 +88,7 @@ internal static class ReadyProbe
             bool isReady = response.IsSuccessStatusCode;
             ReadyAnswer answer = warning is null ? new(text, isReady) : new(isReady ? "ready" : "not ready", isReady, warning);
 
-            // Servers before 1.6 do not send the header.
+            // A refusal, such as one for too many requests, does not have the header.
             string? inUse = Header(Deployment.Header);
             return answer with
             {

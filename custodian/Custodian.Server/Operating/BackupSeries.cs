@@ -169,7 +169,7 @@ internal sealed class BackupSeries : IDisposable
         }
     }
 
-    /// <summary>The newest comes first. Versions before 1.7 do not add to the list, so a backup that it lacks is newer than all in it.</summary>
+    /// <summary>The newest comes first. A backup that the list lacks counts as newer than all in it, so it is deleted last.</summary>
     private IEnumerable<string> ListPassed()
     {
         string? newest = new FileInfo(LinkToNewest).LinkTarget;

@@ -3,8 +3,8 @@ namespace Custodian.Vault.Protocol;
 /// <summary>The private numbers of an RSA key in a JWK (RFC 7518, section 6.3.2).</summary>
 /// <remarks>
 /// The RFC forbids leading zeros, and browsers refuse them. .NET wants each number at its full length: that of the modulus for <c>d</c>,
-/// and half of it for the others. Earlier versions of this SDK write and read only that form, and a person may still have one on another
-/// device. So new keys have only numbers that are the same in both forms, both forms are read, and a stored key is never written again.
+/// and half of it for the others. Stored keyrings have keys in both forms, so both are read, and a stored key is never written again.
+/// New keys have only numbers that are the same in both forms.
 /// </remarks>
 internal static class RsaNumbers
 {

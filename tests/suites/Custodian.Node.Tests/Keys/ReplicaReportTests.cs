@@ -20,9 +20,5 @@ public sealed class ReplicaReportTests
     }
 
     [Fact]
-    public void Sees_ReportOfAnEarlierProgram_GoesByTheVersion()
-    {
-        Assert.True(ReplicaKeys.Of("a replica", Report[..24]).Sees(Second));
-        Assert.False(ReplicaKeys.Of("a replica", []).Sees(First));
-    }
+    public void Sees_BeforeTheFirstReport_IsFalse() => Assert.False(ReplicaKeys.Of("a replica", []).Sees(First));
 }

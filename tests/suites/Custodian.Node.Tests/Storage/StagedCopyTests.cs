@@ -53,7 +53,7 @@ public sealed class StagedCopyTests : StoreTests
         Assert.Equal(backup, await File.ReadAllBytesAsync(_backup));
     }
 
-    /// <summary>A node of version 1.0 does not lock the data folder. SQLite's own lock protects the database from it.</summary>
+    /// <summary>Another program does not lock the data folder. SQLite's own lock protects the database from it.</summary>
     [Fact]
     public async Task Hold_NodeServes_IsRefusedAndChangesNothing()
     {
