@@ -26,10 +26,7 @@ internal sealed class ClaimKeys(NodeProfile profile, NodeStore store) : IKeyDire
     public async Task<KeyHolder?> FindAsync(KeyToken token, CancellationToken waiting)
     {
         byte[] name = store.NameOfClaimKey(token.PublicKey);
-        SheetRow? found = await store.Database.ReadAsync(
-            sql => SheetTable.Find(sql, name),
-            waiting
-        );
+        SheetRow? found = await store.Database.ReadAsync(sql => SheetTable.Find(sql, name), waiting);
         return found is { Account.Length: RowMacs.Size } ? new ClaimKeyHolder(found.Account, token.PublicKey) : null;
     }
 

@@ -45,10 +45,7 @@ internal sealed class WarningLoop(
 
         try
         {
-            List<SheetRow> next = await store.Database.ReadAsync(
-                sql => SheetTable.ReadNextDue(sql, PageSize),
-                stop
-            );
+            List<SheetRow> next = await store.Database.ReadAsync(sql => SheetTable.ReadNextDue(sql, PageSize), stop);
             long nowMs = store.NowMs();
             await Task.WhenAll(next.Where(row => row.DueMs <= nowMs).Select(row => WarnAsync(row, stop)));
             return next is [var first, ..]

@@ -39,10 +39,7 @@ internal sealed record LoginInventory(IReadOnlyList<ListedAccount> Accounts, lon
             }
         }
 
-        long addresses = await store.Database.ReadAsync(
-            sql => RowsOf(store, mains).Sum(row => AddressTable.Count(sql, row)),
-            cancellation
-        );
+        long addresses = await store.Database.ReadAsync(sql => RowsOf(store, mains).Sum(row => AddressTable.Count(sql, row)), cancellation);
         return accounts.Count > 0 || addresses > 0
             ? new LoginInventory(accounts, addresses)
             : throw new OperatorException($"the node holds nothing for this user; {LoginOptions.CheckNames}", ExitCode.NotFound);
@@ -72,6 +69,5 @@ internal sealed record LoginInventory(IReadOnlyList<ListedAccount> Accounts, lon
     }
 
     /// <summary>The rows that addresses belong to.</summary>
-    private static byte[][] RowsOf(NodeStore store, AccountName[] mains) =>
-        Array.ConvertAll(mains, main => store.RowOf(main.Id).ToArray());
+    private static byte[][] RowsOf(NodeStore store, AccountName[] mains) => Array.ConvertAll(mains, main => store.RowOf(main.Id).ToArray());
 }

@@ -67,11 +67,7 @@ internal static class ThrottleCommand
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
         NodeStore store = runtime.Store;
         long untilMs = store.NowMs() + (long)time.TotalMilliseconds;
-        bool wasThrottled = await store.Database.WriteApartAsync(
-            sql =>
-ThrottleList.Write(sql, store, name, untilMs),
-            cancellation
-        );
+        bool wasThrottled = await store.Database.WriteApartAsync(sql => ThrottleList.Write(sql, store, name, untilMs), cancellation);
         if (time == TimeSpan.Zero && !wasThrottled)
         {
             throw new OperatorException($"{name} is not throttled; 'custodian status' lists the accounts that are", ExitCode.NotFound);

@@ -20,9 +20,7 @@ internal sealed record ReplicaKeys(string Name, KeyVersions? Used, KeyVersions? 
     /// <summary>Whether its HSM has a key. Replicas on separate TPMs can have different keys of one version.</summary>
     internal bool Sees(TokenKey key) =>
         Seen?.Of(key.Purpose) is { } newest
-        && (
-            newest > key.Version || (newest == key.Version && Marks.Contains(MarkOf(key), StringComparison.Ordinal))
-        );
+        && (newest > key.Version || (newest == key.Version && Marks.Contains(MarkOf(key), StringComparison.Ordinal)));
 
     /// <summary>The report for <see cref="Presence.Report"/>. A later program may append to it.</summary>
     internal static byte[] ReportOf(KeyInventory keys)

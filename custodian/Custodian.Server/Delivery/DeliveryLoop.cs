@@ -99,10 +99,7 @@ internal abstract partial class DeliveryLoop(DeliveryContext context, string way
     /// <summary>Reads the rows that are due. There are none for a replica that does not lead.</summary>
     protected async Task<List<T>> ReadDueAsync<T>(Func<Sql, (long, long), List<T>> read, CancellationToken stop) =>
         IsLeader
-            ? await Store.Database.ReadAsync<List<T>>(
-                sql => [.. DeliveryPace.DueAt(NowMs).SelectMany(range => read(sql, range))],
-                stop
-            )
+            ? await Store.Database.ReadAsync<List<T>>(sql => [.. DeliveryPace.DueAt(NowMs).SelectMany(range => read(sql, range))], stop)
             : [];
 
     /// <summary>Adds a change to the write after this page.</summary>

@@ -38,10 +38,7 @@ internal sealed class EndedLoginWatch(ServerStore store, EndedLogins ended, ILog
         List<EndedLogin> page;
         do
         {
-            page = await store.Database.ReadAsync(
-                sql => EndedLoginTable.ReadBehind(sql, _lastId),
-                cancellation
-            );
+            page = await store.Database.ReadAsync(sql => EndedLoginTable.ReadBehind(sql, _lastId), cancellation);
             foreach (EndedLogin row in page)
             {
                 if (row.IsAuthentication)

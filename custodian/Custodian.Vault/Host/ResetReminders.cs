@@ -46,11 +46,11 @@ internal sealed partial class ResetReminders(VaultStore store, RollbackGate gate
 
     private List<long> ReadDue(Sql sql, long from) =>
         sql.ReadAll(
-                $"SELECT id FROM accounts WHERE {IsDue} AND id >= ?2 ORDER BY id LIMIT {Paging.Size}",
-                found => found.Number(0),
-                NowMs(),
-                from
-            );
+            $"SELECT id FROM accounts WHERE {IsDue} AND id >= ?2 ORDER BY id LIMIT {Paging.Size}",
+            found => found.Number(0),
+            NowMs(),
+            from
+        );
 
     /// <summary>The reset may have been cancelled since it was listed.</summary>
     private void Remind(Sql sql, long account)

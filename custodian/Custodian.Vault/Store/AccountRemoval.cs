@@ -100,10 +100,7 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
             return false;
         }
 
-        if (
-            !Parts
-                .Any(part => DeleteSome(sql, events, part.Table, part.Rows, account))
-        )
+        if (!Parts.Any(part => DeleteSome(sql, events, part.Table, part.Rows, account)))
         {
             sql.Run("DELETE FROM removed_accounts WHERE id = ?1", account);
             return false;

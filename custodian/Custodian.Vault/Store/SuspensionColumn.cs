@@ -17,8 +17,7 @@ internal static class SuspensionColumn
     internal static bool Exists(Sql sql) => sql.SchemaVersion >= VaultSchema.WithSuspensions;
 
     /// <summary>Since when a person is suspended, in Unix ms; 0 if they are not.</summary>
-    internal static long Read(Sql sql, byte[] row) =>
-        sql.Number("SELECT coalesce(max(suspended_ms), 0) FROM accounts WHERE row = ?1", row);
+    internal static long Read(Sql sql, byte[] row) => sql.Number("SELECT coalesce(max(suspended_ms), 0) FROM accounts WHERE row = ?1", row);
 
     /// <exception cref="RefusedException">The person is suspended.</exception>
     internal static void Refuse(Sql sql, byte[] row)

@@ -24,7 +24,9 @@ public sealed class ProjectReferencesTests
 
     [Fact]
     public void Platform_References_AreNoProjectOfOurs() =>
-        Assert.DoesNotContain(Includes("ProjectReference"), reference => reference.Project.Contains("/Custodian.Platform/", StringComparison.Ordinal));
+        Assert.DoesNotContain(Includes("ProjectReference"), reference =>
+            reference.Project.Contains("/Custodian.Platform/", StringComparison.Ordinal)
+        );
 
     /// <summary>A linked file would be a reference that the tests above miss. Tests share their helpers in Custodian.Testing.</summary>
     [Fact]

@@ -16,14 +16,7 @@ internal sealed class SettingEntry(string name, SettingComment comment, AskedSet
     internal string Write(bool namesServer)
     {
         string? server = namesServer && OnlyServer is { } only ? $"Only at a {only}" : null;
-        string?[] facts =
-        [
-            Form.IsList ? "A list" : null,
-            Form.IsRequired ? "Required" : Default(),
-            Range(),
-            server,
-            Choice(),
-        ];
+        string?[] facts = [Form.IsList ? "A list" : null, Form.IsRequired ? "Required" : Default(), Range(), server, Choice()];
         return $"- **`{name}`**: {comment.Meaning}{string.Concat(facts.OfType<string>().Select(fact => $" {fact}."))}";
     }
 

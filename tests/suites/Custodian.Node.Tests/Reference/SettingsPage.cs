@@ -165,8 +165,7 @@ internal static class SettingsPage
         """;
 
     /// <summary>The names of all settings.</summary>
-    internal static string[] NamesIn(AskedSettings[] readings) =>
-        [.. readings.SelectMany(reading => reading.Forms.Keys).Distinct()];
+    internal static string[] NamesIn(AskedSettings[] readings) => [.. readings.SelectMany(reading => reading.Forms.Keys).Distinct()];
 
     internal static IEnumerable<string> Write(AskedSettings[] readings, SettingComment[] comments)
     {
