@@ -20,8 +20,8 @@ internal static class RowMacs
     internal const int Size = HMACSHA256.HashSizeInBytes;
 
     /// <summary>
-    /// How many bytes of its two MACs an audit row keeps. That is enough against forgeries, and makes the log a tenth shorter. Rows from
-    /// before the log had a tree keep both MACs whole.
+    /// How many bytes of its two MACs an audit row keeps. That is enough against forgeries, and makes the log a tenth shorter. Older rows
+    /// may have both MACs whole.
     /// </summary>
     internal const int KeptSize = 16;
 

@@ -53,7 +53,11 @@ public sealed class OperatingCommandTests : IDisposable
             $"DROP TABLE ended_logins, notice_addresses, notice_mails, notice_webhooks, sheet_keys; UPDATE log_head SET schema = {NodeSchema.WithSheets - 1}"
         );
 
-        Expect(1, "has the older schema 5; run 'migrate'", await SharedAsync("serve", "--override", "witness:answers=0"));
+        Expect(
+            1,
+            "has the older schema 5; run 'migrate'",
+            await SharedAsync("serve", "--override", "database:postgres:accept_unnoticed_rollback=true")
+        );
         Expect(1, "run 'migrate'", await SharedAsync("restore", "--mark"));
         Expect(0, "sound", await SharedAsync("verify"));
 
