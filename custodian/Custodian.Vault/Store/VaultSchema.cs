@@ -292,7 +292,8 @@ internal static class VaultSchema
     /// <exception cref="StorageException">The database has a newer schema than this program.</exception>
     internal static void Upgrade(Sql sql)
     {
-        GrantEventUpgrade? events = sql.SchemaVersion is > 0 and < WithGrantEvents ? GrantEventUpgrade.ReadLog(sql) : null;
+        // The first schema on PostgreSQL has the events already.
+        GrantEventUpgrade? events = !sql.IsShared && sql.SchemaVersion is > 0 and < WithGrantEvents ? GrantEventUpgrade.ReadLog(sql) : null;
         Current.Upgrade(sql, step =>
         {
             if (step == WithGrantEvents)

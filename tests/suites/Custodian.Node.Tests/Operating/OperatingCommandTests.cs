@@ -53,11 +53,8 @@ public sealed class OperatingCommandTests : IDisposable
             $"DROP TABLE ended_logins, notice_addresses, notice_mails, notice_webhooks, sheet_keys; UPDATE log_head SET schema = {NodeSchema.WithSheets - 1}"
         );
 
-        Expect(
-            1,
-            "has the older schema 5; run 'migrate'",
-            await SharedAsync("serve", "--override", "database:postgres:accept_unnoticed_rollback=true")
-        );
+        var refused = await Assert.ThrowsAsync<StorageException>(() => WithStoreAsync(Task.FromResult));
+        Assert.Contains("has the older schema 5; run 'migrate'", refused.Message, StringComparison.Ordinal);
         Expect(1, "run 'migrate'", await SharedAsync("restore", "--mark"));
         Expect(0, "sound", await SharedAsync("verify"));
 
