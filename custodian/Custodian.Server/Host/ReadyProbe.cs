@@ -88,11 +88,9 @@ internal static class ReadyProbe
             bool isReady = response.IsSuccessStatusCode;
             ReadyAnswer answer = warning is null ? new(text, isReady) : new(isReady ? "ready" : "not ready", isReady, warning);
 
-            // A refusal, such as one for too many requests, does not have the header.
-            string? inUse = Header(Deployment.Header);
             return answer with
             {
-                NeedsRestart = inUse is not null && server.Deployment?.Content is { } file && file.Sha256 != inUse,
+                NeedsRestart = server.Deployment?.Content is { } file && file.Sha256 != Header(Deployment.Header),
                 Version = warning is null ? Header(ServerVersion.Header) : null,
                 HasHungCommit = text.Contains(HungCommitWatch.Fault, StringComparison.Ordinal),
             };
