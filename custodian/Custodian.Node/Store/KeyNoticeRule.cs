@@ -29,6 +29,6 @@ internal static class KeyNoticeRule
     private static NoticeKind[] OfActivation(Account before, Account after, bool isFreshStart) =>
         after.Active?.Id == before.Active?.Id ? []
         : before.Active is not null ? [NoticeKind.KeyReplaced]
-        : isFreshStart ? [NoticeKind.KeyStartedOver]
+        : isFreshStart ? [NoticeKind.KeyFreshStart]
         : [];
 }

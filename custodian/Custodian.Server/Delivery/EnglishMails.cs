@@ -87,7 +87,7 @@ internal sealed class EnglishMails : MailLanguage
                     "There is nothing to do if you have deleted your data, or have changed who keeps your key. "
                     + "The same holds if you have unlocked the app at that time, and this custodian is leaving.",
             },
-            NoticeKind.KeyStartedOver => new(
+            NoticeKind.KeyFreshStart => new(
                 "Somebody has made a fresh start with your sign-in",
                 "A fresh start was made: a key is stored under a new secret. Your former key and its secret are unchanged.",
                 SignOut,

@@ -95,7 +95,7 @@ internal sealed class GermanMails : MailLanguage
                     "Wenn Sie Ihre Daten gelöscht haben oder Ihren Schlüssel jetzt anders verwahren lassen, müssen Sie nichts tun. "
                     + "Das gilt auch, wenn Sie die App zu dieser Zeit entsperrt haben und dieser Verwahrer aufhört.",
             },
-            NoticeKind.KeyStartedOver => new(
+            NoticeKind.KeyFreshStart => new(
                 "Jemand hat mit Ihrer Anmeldung neu begonnen",
                 "Es gab einen Neubeginn: Ein Schlüssel ist unter einem neuen Geheimnis hinterlegt. "
                     + "Ihr bisheriger Schlüssel und sein Geheimnis sind unverändert.",

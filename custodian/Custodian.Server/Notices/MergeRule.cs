@@ -10,7 +10,7 @@ internal static class MergeRule
     [
         NoticeKind.KeyReplaced,
         NoticeKind.VaultKeysChanged,
-        NoticeKind.KeyStartedOver,
+        NoticeKind.KeyFreshStart,
         NoticeKind.VaultPasskeyAdded,
         NoticeKind.SheetMade,
         NoticeKind.VaultPassAdded,

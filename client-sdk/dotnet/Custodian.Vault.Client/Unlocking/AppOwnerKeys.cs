@@ -10,7 +10,7 @@ namespace Custodian.Vault.Unlocking;
 internal sealed class AppOwnerKeys(OwnerKeyStore? store, bool isKeyRandom, NoteStore notes)
 {
     /// <summary>
-    /// The name of the text that was saved last, whatever its key. Clients of version 1.5 and stores without names have only this text.
+    /// The name of the text that was saved last, whatever its key. A store has only this text if it was written without names.
     /// </summary>
     private const string DefaultName = "default";
 

@@ -49,7 +49,7 @@ internal static class CustodyCommand
         root.Add(RenewCommand.Build(environment));
         root.Add(ChangeSecretCommand.Build(environment));
         root.Add(StolenCommand.Build(environment));
-        root.Add(StartOverCommand.Build(environment));
+        root.Add(FreshStartCommand.Build(environment));
         root.Add(DeleteCommand.Build(environment));
         root.Add(LogoutCommand.Build(environment));
         root.Add(VaultCommand.Build(environment));

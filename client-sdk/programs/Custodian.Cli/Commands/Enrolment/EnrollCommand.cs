@@ -81,7 +81,7 @@ internal static class EnrollCommand
         };
 
     /// <summary>Reads the key, asks for a secret, and enrols the key. Later commands on this device use this key by default.</summary>
-    /// <param name="freshStart">For a person who starts over: the new copy's number, and the copy in use. Null for the first key.</param>
+    /// <param name="freshStart">For a fresh start: the new copy's number, and the copy in use. Null for the first key.</param>
     internal static async Task<EnrollResult> EnrolAsync(
         KeyCommandContext call,
         CustodianClient client,

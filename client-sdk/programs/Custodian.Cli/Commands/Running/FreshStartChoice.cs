@@ -21,7 +21,7 @@ internal sealed class FreshStartChoice : IDisposable
         (_isRemembered, _environment) = (given is null, environment);
         _first = new CustodianClient(input.Set, options);
         _later = Number > 0 ? _first.ForRestart(Number) : null;
-        State = _later is null ? input.State : input.State?.ForRestart(Number, _later.Custodians.Id);
+        State = _later is null ? input.State : input.State?.ForFreshStart(Number, _later.Custodians.Id);
     }
 
     /// <summary>The number of the copy of the key; 0 for the first one.</summary>

@@ -35,7 +35,7 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
     internal SecretBytes? OwnerKeyOf(RecordId record) => SavedAccount.OwnerKey(Folder, record);
 
     /// <summary>The same for a fresh start, which is another account.</summary>
-    internal CommandState ForRestart(int number, SetId freshStart) => this with { Set = freshStart, ChosenFreshStart = number };
+    internal CommandState ForFreshStart(int number, SetId freshStart) => this with { Set = freshStart, ChosenFreshStart = number };
 
     /// <summary>Remembers which key the user means from now on, so that no other command needs <c>--started-over</c>.</summary>
     internal void KeepFreshStart(Reporter reporter, int? number)

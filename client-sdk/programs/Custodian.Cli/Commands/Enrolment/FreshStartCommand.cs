@@ -1,7 +1,7 @@
 namespace Custodian.Cli.Commands.Enrolment;
 
 /// <summary><c>custody start-over</c>.</summary>
-internal static class StartOverCommand
+internal static class FreshStartCommand
 {
     private const string Details = """
         Use this if you forgot the secret and have no owner key, but still have the private key. Nobody can set a new secret for the copy
