@@ -2,11 +2,16 @@ using Custodian.Client;
 
 namespace Custodian.Vault;
 
-/// <summary>The kinds of warning that an unlocked account has for its user. More may be added.</summary>
+/// <summary>The kinds of warning that an unlocked account has for its user, the most urgent first. More may be added.</summary>
 public enum AttentionKind
 {
     /// <summary>No secret would bring the key back. This device may have the only copy.</summary>
     KeyNotKept,
+
+    /// <summary>
+    /// The account has renewed the record, and then failed to recover the key from the new record. This device may have the only copy.
+    /// </summary>
+    RenewalUnchecked,
 
     /// <summary>
     /// Somebody has claimed the recovery sheet in <see cref="Attention.Sheet"/>, and gets the key when its waiting time is over.
@@ -34,6 +39,12 @@ public enum AttentionKind
     /// <summary>The custodians keep a second record. Whoever knows its secret can replace or delete the present key.</summary>
     Leftover,
 
+    /// <summary>
+    /// This device has changed the secret, and the <see cref="Attention.Custodians"/> may still hold the former record. So the former
+    /// secret may still give the key.
+    /// </summary>
+    FormerSecret,
+
     /// <summary>The user has switched to keeping their key only in a file, and the custodians still keep a former key.</summary>
     FormerKey,
 
@@ -46,11 +57,20 @@ public enum AttentionKind
     /// </summary>
     OutdatedSet,
 
+    /// <summary>The custodians keep a record that the user cannot replace. The user must ask their operators to destroy it.</summary>
+    ForeignRecord,
+
     /// <summary>
     /// The nodes in <see cref="Attention.Nodes"/> lack the key or have left, and the account has not renewed the record by itself. Show
     /// <see cref="Attention.Custodians"/>, who would get a key share for the first time, and ask for the secret once.
     /// </summary>
     RenewalDue,
+
+    /// <summary>
+    /// Some custodians did not store their key share when this device sent it. <see cref="Attention.Count"/> says how many more custodians
+    /// can be lost while the key stays recoverable.
+    /// </summary>
+    SmallMargin,
 
     /// <summary>
     /// A recovery sheet recovers the key, but cannot read the vault, because the vault has no permission stored for it.
@@ -71,26 +91,6 @@ public enum AttentionKind
 
     /// <summary>Some servers did not answer, so the list of warnings may be incomplete.</summary>
     Unchecked,
-
-    /// <summary>
-    /// The account has renewed the record, and then failed to recover the key from the new record. This device may have the only copy.
-    /// </summary>
-    RenewalUnchecked,
-
-    /// <summary>The custodians keep a record that the user cannot replace. The user must ask their operators to destroy it.</summary>
-    ForeignRecord,
-
-    /// <summary>
-    /// Some custodians did not store their key share when this device sent it. <see cref="Attention.Count"/> says how many more custodians
-    /// can be lost while the key stays recoverable.
-    /// </summary>
-    SmallMargin,
-
-    /// <summary>
-    /// This device has changed the secret, and the <see cref="Attention.Custodians"/> may still hold the former record. So the former
-    /// secret may still give the key.
-    /// </summary>
-    FormerSecret,
 }
 
 /// <summary>The action that resolves a warning. More may be added.</summary>

@@ -99,22 +99,8 @@ internal static class AttentionRule
                 : null,
             isUnchecked ? new(Unchecked, NextStep.AskAgain) : null,
         ];
-        return [.. all.OfType<Attention>().OrderBy(entry => Urgency(entry.Kind))];
+        return [.. all.OfType<Attention>().OrderBy(entry => entry.Kind)];
     }
-
-    /// <summary>
-    /// The sort key of a warning. The enum is in order of urgency, but released values cannot be renumbered. So each kind that was appended
-    /// later is sorted like an earlier kind of the same urgency.
-    /// </summary>
-    private static AttentionKind Urgency(AttentionKind kind) =>
-        kind switch
-        {
-            RenewalUnchecked => KeyNotKept,
-            FormerSecret => Leftover,
-            ForeignRecord => OutdatedSet,
-            SmallMargin => RenewalDue,
-            _ => kind,
-        };
 
     private static CustodianNode[] Named(AccountFindings found, IEnumerable<NodeId> nodes) =>
         [.. found.Custodians.Where(node => nodes.Contains(node.Id))];
