@@ -121,7 +121,7 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
     private async Task GuessAsync(PersonAtTerminal thief, PersonAtTerminal warned)
     {
         await thief.RunAsync("custody check", ("secret: ", "maria's birthday"));
-        string warning = await warned.RunAsync(AsShown("custody status --check --quiet > /dev/null") + "; echo status $?");
+        string warning = await warned.RunAsync(AsShown("custody status --check --quiet") + " > /dev/null; echo status $?");
 
         Assert.Contains("1 attempt came from another device", warning, StringComparison.Ordinal);
         Assert.Contains("status 10\r\n", warning, StringComparison.Ordinal);
