@@ -1,4 +1,5 @@
 using Custodian.Client;
+using Custodian.Client.Access;
 using Custodian.Client.Notices;
 using Custodian.Vault.Flows;
 using Custodian.Vault.NewKeys;
@@ -32,6 +33,12 @@ public sealed partial class UserServers
     public IProgress<CustodyProgress>? Progress { get; init; }
 
     /// <summary>
+    /// The tokens that an account keeps while its calls run; null without an account. A call that ends logins asks the app anew, because a
+    /// token from before the user's new login would leave the thief's login valid.
+    /// </summary>
+    internal TokenCache? Tokens { get; init; }
+
+    /// <summary>
     /// Gives the user a new key, and treats the former one as stolen. With a vault, it also ends all sharing, replaces every key in the
     /// vault, and removes its passkeys. It deletes the recovery sheets of the former key. It cannot take back what a thief has read. After
     /// a theft, it begins with <see cref="LockOutAsync"/>.
@@ -48,6 +55,7 @@ public sealed partial class UserServers
     {
         ArgumentNullException.ThrowIfNull(options);
         RequireFit(options);
+        using IDisposable? call = Tokens?.BeginCall();
         using Walk walk = new(this, options);
         return await walk.RunAsync(cancellation).ConfigureAwait(false);
     }
@@ -61,8 +69,11 @@ public sealed partial class UserServers
     /// </remarks>
     /// <param name="root">The vault's root. If you give it, the call also ends all sharing. Default null.</param>
     /// <param name="cancellation">Cancels.</param>
-    public Task<LockOut> LockOutAsync(SecretBytes? root = null, CancellationToken cancellation = default) =>
-        LockOutFlow.RunAsync(this, root, cancellation);
+    public async Task<LockOut> LockOutAsync(SecretBytes? root = null, CancellationToken cancellation = default)
+    {
+        using IDisposable? call = Tokens?.BeginCall();
+        return await LockOutFlow.RunAsync(this, root, cancellation).ConfigureAwait(false);
+    }
 
     /// <summary>
     /// Whether a key opens any account of this login that the vault shows, also one that a reset has set aside. Ask before you destroy a

@@ -98,6 +98,7 @@ internal sealed class AccountDevice : IAsyncDisposable
             Service = withService ? Servers.Service : null,
             Vault = Servers.Vault,
             Progress = Progress,
+            Tokens = Tokens,
         };
 
     internal DateTimeOffset Now => (Servers.Custodians?.Options.TimeProvider ?? TimeProvider.System).GetUtcNow();

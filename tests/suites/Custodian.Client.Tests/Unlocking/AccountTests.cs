@@ -274,6 +274,32 @@ public sealed class AccountTests : IAsyncLifetime
         int[] EndLogins() => [.. _custodians.Nodes.Select(node => node.Scripted.Script.Count("EndLogins"))];
     }
 
+    [Fact]
+    public async Task LockOut_WhileACallFromBeforeTheNewLoginRuns_AsksForEveryTokenAgain()
+    {
+        int asked = 0;
+        CustodianClientOptions options = TestCustodians.OptionsFor("ben");
+        options.Token = (node, cancellation) =>
+        {
+            Interlocked.Increment(ref asked);
+            return TestCustodians.OptionsFor("ben").Token!(node, cancellation);
+        };
+        await using CustodianClient client = new(_custodians.Set, options);
+        await using CustodianAccount account = new(new UserServers { Custodians = client });
+        await using UnlockedAccount created = await account.CreateAsync(Secret);
+        var (reached, released) = Hold("Sheets");
+        Task running = created.AttentionAsync();
+        await reached;
+        int before = asked;
+
+        await created.Servers.LockOutAsync();
+        int after = asked;
+        released.SetResult();
+        await running;
+
+        Assert.InRange(after - before, _custodians.Nodes.Count, int.MaxValue);
+    }
+
     private static NewKeyOptions Theft(string next, string present = Secret) =>
         new()
         {
