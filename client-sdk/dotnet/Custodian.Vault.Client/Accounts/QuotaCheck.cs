@@ -9,10 +9,10 @@ internal static class QuotaCheck
     /// <summary>The vault's numbers are cut to this, so that no sum of them overflows.</summary>
     private const ulong MostBytes = 1UL << 60;
 
-    /// <summary>The account's space. An answer without a quota is malformed, and counts as no space.</summary>
+    /// <summary>The account's space. If the vault does not tell it, the client checks no limit, and leaves that to the vault.</summary>
     internal static VaultQuota Of(VaultSession session)
     {
-        Quota told = session.Received.State.Quota ?? new();
+        Quota told = session.Received.State.Quota ?? new() { AccountBytes = MostBytes, VersionBytes = MostBytes };
         return new VaultQuota(
             Cut(told.UsedBytes),
             Cut(told.AccountBytes),
