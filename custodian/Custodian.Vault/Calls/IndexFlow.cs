@@ -83,7 +83,7 @@ internal sealed class IndexFlow(
         }
     }
 
-    private GetIndexResponse Read(Sql sql, byte[] row, PassHolder? holder, bool withIndex)
+    private static GetIndexResponse Read(Sql sql, byte[] row, PassHolder? holder, bool withIndex)
     {
         long account = (holder is null ? AccountTable.Find(sql, row) : PassAccess.AccountOf(sql, holder)).LiveId;
         return new GetIndexResponse
@@ -93,7 +93,7 @@ internal sealed class IndexFlow(
         };
     }
 
-    private AccountHead FindOwner(Sql sql, byte[] row)
+    private static AccountHead FindOwner(Sql sql, byte[] row)
     {
         AccountHead head = AccountTable.Find(sql, row);
         return head.Keys.Length == 0 ? throw new RefusedException(RefusalReason.RecordNotFound) : head;

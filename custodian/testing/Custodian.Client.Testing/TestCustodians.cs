@@ -150,4 +150,7 @@ public sealed class TestCustodians : IAsyncDisposable
 
     /// <summary>Stops the nodes and forgets what they stored.</summary>
     public async ValueTask DisposeAsync() => await StopAsync(Nodes.Select(node => node.Scripted)).ConfigureAwait(false);
+
+    /// <summary>A client that may make records under the public secret, as the web app does at a service.</summary>
+    internal CustodianClient NewClientOfService(string user) => new ServiceCustody(Set, OptionsFor(user)).Client;
 }

@@ -85,8 +85,7 @@ public sealed class LevelCommandTests : RequestedUserTests
     private static async Task AddKeyAsync(TestCustodians nodes, byte[] key)
     {
         const string PublicSecret = "custodian/v1 the service keeps this key";
-        await using ServiceCustody service = new(nodes.Set, TestCustodians.OptionsFor("ben"));
-        CustodianClient app = service.Client;
+        await using CustodianClient app = nodes.NewClientOfService("ben");
         using RecoverResult former = await app.RecoverAsync(PublicSecret);
         (await app.ReplaceAsync(former, key, PublicSecret, new EnrollOptions { KeepFormerRecord = true })).Dispose();
     }
