@@ -106,7 +106,8 @@ public sealed partial class CustodianClient
     private static async Task<DeleteResult> DeleteAsync(Operation operation, SecretBytes utf8, CancellationToken cancellation)
     {
         using SecretBytes copy = new(utf8.Span); // The recovery zeroes the secret that it gets.
-        using RecoverResult recovered = await RecoverAsync(operation, copy, awaitsSettlement: true, cancellation).ConfigureAwait(false);
+        using RecoverResult recovered = await RecoverAtOnceAsync(operation, copy, awaitsSettlement: true, cancellation)
+            .ConfigureAwait(false);
         await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
         operation.Core.ThrowIfDisposed();
         using OwnerKeyRing owners = recovered.Owners();

@@ -190,7 +190,8 @@ public sealed partial class CustodianClient
 
         async Task<EnrollResult> ChangeAsync(Operation operation)
         {
-            using RecoverResult recovered = await RecoverAsync(operation, old, awaitsSettlement: true, cancellation).ConfigureAwait(false);
+            using RecoverResult recovered = await RecoverAtOnceAsync(operation, old, awaitsSettlement: true, cancellation)
+                .ConfigureAwait(false);
             using KeyMaterial key = KeyMaterial.Of(recovered, options ?? new());
             EnrollResult changed = await ChangeFlow
                 .RunAsync(operation, recovered, key, utf8, weakness: null, cancellation)

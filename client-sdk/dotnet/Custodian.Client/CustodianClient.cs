@@ -127,7 +127,7 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
     )
     {
         SecretBytes utf8 = Normalise(secret);
-        return CallAsync(progress, operation => RecoverAsync(operation, utf8, awaitsSettlement: false, cancellation), utf8);
+        return CallAsync(progress, operation => RecoverAtOnceAsync(operation, utf8, awaitsSettlement: false, cancellation), utf8);
     }
 
     /// <summary>
@@ -255,7 +255,7 @@ public sealed partial class CustodianClient : IAsyncDisposable, IDisposable
     }
 
     /// <summary>Recovers with a secret that is already typed, so it does not wait for slow nodes once a record can be tried.</summary>
-    private static async Task<RecoverResult> RecoverAsync(
+    private static async Task<RecoverResult> RecoverAtOnceAsync(
         Operation operation,
         SecretBytes utf8,
         bool awaitsSettlement,

@@ -37,9 +37,6 @@ internal sealed record RootComparisons(string? Record, ImmutableDictionary<strin
             ? Protocol.RecordId.Read(Convert.FromHexString(Record))
             : null;
 
-    /// <summary>Whether the custodians' key has ever opened one of the vaults.</summary>
-    internal bool HasKeptARoot => Vaults.Values.Any(comparison => comparison.State != RootMatch.Apart);
-
     internal bool IsSameAs(RootComparisons other) => Record == other.Record && Vaults.ToHashSet().SetEquals(other.Vaults);
 
     /// <summary>The last comparison for a vault; null if there was none.</summary>
