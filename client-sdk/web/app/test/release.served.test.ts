@@ -51,7 +51,6 @@ test("Release_FilledABrowserAndPostgres_ThisVersionGoesOnWithBoth", async () => 
   await tab.sees("this browser");
   expect(await tab.page.getByText("another device").count()).toBe(0);
 
-  await Promise.all([vault, ...nodes].map((server) => server.command("migrate")));
   const fresh = await app.newDevice();
   await fillIndexedDb(
     fresh,

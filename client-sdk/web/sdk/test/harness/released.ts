@@ -76,7 +76,11 @@ export async function serveCopy(program: string, stored: string, more: object = 
   };
   await writeFile(join(folder, "server.json"), JSON.stringify(settings));
   await writeFile(join(folder, "softhsm2.conf"), `directories.tokendir = ${folder}/tokens\nlog.level = ERROR\n`);
-  return { ...(await serve(program, folder)), command: (...words: string[]) => runCommand(program, folder, ...words) };
+  // A server upgrades its own file, but not a database in PostgreSQL.
+  if (settings.database?.postgres) {
+    await runCommand(program, folder, "migrate");
+  }
+  return serve(program, folder);
 }
 
 /** The calls to a node whose data is left out fail without reaching the network. */
