@@ -5,6 +5,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Writable } from "node:stream";
 import { expect, test } from "vitest";
+import { VaultFolders } from "../../sdk/src/entries/folders.js";
 import { furnish, viewOf } from "../../sdk/test/export/files.js";
 import { run } from "../../sdk/test/harness/servers.js";
 import { custody, realm, type User } from "../../sdk/test/harness/user.js";
@@ -31,8 +32,10 @@ async function contentsOf(folder: string) {
 }
 
 test("Export_OfTheAppAndOfTheCommand_IsTheSameAndImportsInTheOther", async () => {
-  const [{ anna, ben, toAnna, share }, carl, dora] = await Promise.all([friends(), opened(), opened()]);
+  const [{ anna, ben, toAnna, address, share }, carl, dora] = await Promise.all([friends(), opened(), opened()]);
   await Promise.all([share(), ben.vault.shares.share(await ben.vault.put("1980", { name: "Born" }), toAnna, WORDS, tomorrow())]);
+  // The furnishings have an "Address" too, and an import would give one of the two a number.
+  await (await VaultFolders.open(anna.vault)).edit([{ kind: "rename", item: address.id, name: "Shared address" }]);
   await furnish(anna.vault);
 
   const home = await command(anna, "export", "command");

@@ -168,6 +168,10 @@ function stepsOf(device: Device, draws: Draws, text: string): Step[] {
       item &&
       (async (world) => {
         const numbered = await items.rename(item, name);
+        if (world.items.get(item.id)?.name === name) {
+          // The item has this name already, so nothing changes, even if another device has put it into the trash.
+          return numbered;
+        }
         expect([item.name, numbered[0] ?? name], "the name that was replaced").toContain(liveItem(world, item).name);
         liveItem(world, item).name = name;
         return numbered;

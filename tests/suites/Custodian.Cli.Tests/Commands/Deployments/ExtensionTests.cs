@@ -265,7 +265,9 @@ public sealed class ExtensionTests : IDisposable
             try
             {
                 bool isSame = ExtensionCheck.Of(_desk.Folder["mutant.zip"], expected).Differences.IsEmpty;
-                Assert.True(!isSame || Unpack(new MemoryStream(mutant)).SequenceEqual(files));
+
+                // The comparison reads no checksum. If one is damaged, a browser finds the same files or refuses the package, as .NET does.
+                Assert.True(!isSame || HasDamagedChecksum(mutant) || Unpack(new MemoryStream(mutant)).SequenceEqual(files));
                 outcomes.Add(isSame ? "same" : "differs");
             }
             catch (CommandFailedException)
@@ -275,6 +277,14 @@ public sealed class ExtensionTests : IDisposable
         }
 
         Assert.Superset(new HashSet<string> { "differs", "refused" }, outcomes);
+
+        bool HasDamagedChecksum(byte[] mutant) => !ChecksumsOf(mutant).SetEquals(ChecksumsOf(Pack(files)));
+
+        static HashSet<uint> ChecksumsOf(byte[] package)
+        {
+            using ZipArchive archive = new(new MemoryStream(package));
+            return [.. archive.Entries.Select(entry => entry.Crc32)];
+        }
     }
 
     [Fact]
