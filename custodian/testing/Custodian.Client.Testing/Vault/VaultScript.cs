@@ -25,7 +25,7 @@ internal sealed class VaultScript
     internal Func<IEnumerable<OpenResponse>, IEnumerable<OpenResponse>> Open { get; set; } = honest => honest;
 
     /// <summary>The quota that each Open tells. The vault counts no bytes, and enforces no limit itself.</summary>
-    internal Quota Quota { get; set; } = new() { AccountBytes = 1UL << 40, VersionBytes = 1UL << 40 };
+    internal Quota? Quota { get; set; } = new() { AccountBytes = 1UL << 40, VersionBytes = 1UL << 40 };
 
     /// <summary>Changes what a Read begins with, and its content.</summary>
     internal Func<ReadStart, byte[], byte[]> Read { get; set; } = (_, content) => content;

@@ -89,6 +89,19 @@ public sealed class ManyFilesTests : CustodyVaultTests
         Assert.Equal("small\n", (await _anna.SayAsync(["get", "certs/small"])).Output);
     }
 
+    /// <summary>The trial vault of 1.7 tells none.</summary>
+    [Fact]
+    public async Task Put_VaultTellsNoQuota_StoresTheFiles()
+    {
+        Write("certs/small", "small");
+        Write("certs/large", s_large);
+        _vault.Script.Quota = null;
+
+        await _anna.DoAsync(["put", Certs]);
+
+        Assert.Equal("small\n", (await _anna.SayAsync(["get", "certs/small"])).Output);
+    }
+
     /// <summary>A Change for each file would make the time grow with the square of their number.</summary>
     [Fact]
     public async Task Put_SmallFiles_ShareOneChange()
