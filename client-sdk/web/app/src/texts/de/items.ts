@@ -77,7 +77,7 @@ export const editDialogs: typeof english.editDialogs = {
   saved: "Gespeichert",
   cancel: "Abbrechen",
   notUtf8:
-    "Dieser Text ist nicht als UTF-8 gespeichert, daher könnte eine Bearbeitung hier seine Buchstaben beschädigen. Laden Sie ihn herunter und bearbeiten Sie ihn in einem anderen Programm.",
+    "Brechen Sie ab, laden Sie den Text herunter und bearbeiten Sie ihn in einem anderen Programm. Er ist nicht als UTF-8 gespeichert, daher könnte eine Bearbeitung hier seine Buchstaben beschädigen.",
   changedElsewhere: "Ein anderes Gerät oder ein anderer Tab hat das geändert",
   saveOnTop: "Drücken Sie noch einmal „Speichern“, damit Ihre Version die neueste wird. Die andere bleibt als frühere Version und lautet:",
   deletedElsewhere: "Ein anderes Gerät oder ein anderer Tab hat das gelöscht",

@@ -77,7 +77,8 @@ export const editDialogs = {
   save: "Save",
   saved: "Saved",
   cancel: "Cancel",
-  notUtf8: "This text is not saved as UTF-8, so editing it here could damage its letters. Download it, and edit it in another program.",
+  notUtf8:
+    "Cancel, download the text, and edit it in another program. It is not saved as UTF-8, so editing it here could damage its letters.",
   changedElsewhere: "Another device or tab has changed this",
   saveOnTop: "Press Save again to make yours the newest version. The other one stays as an earlier version, and reads:",
   deletedElsewhere: "Another device or tab has deleted this",
