@@ -66,11 +66,11 @@ public sealed class LogTests(SingleNode one)
         AsyncUnaryCall<DescribeResponse> Describe(RawCaller caller, string set) =>
             caller.Client.DescribeAsync(new DescribeRequest { SetId = set }, caller.Headers);
 
+        await RepeatUntilLoggedAsync(() => Describe(altered, one.Realm.SetId));
+        await RepeatUntilLoggedAsync(() => Describe(garbage, one.Realm.SetId));
+        await RepeatUntilLoggedAsync(() => Describe(scopeless, one.Realm.SetId));
         WireRefusal[] refusals =
         [
-            await WireRefusal.OfAsync(Describe(altered, one.Realm.SetId)),
-            await WireRefusal.OfAsync(Describe(garbage, one.Realm.SetId)),
-            await WireRefusal.OfAsync(Describe(scopeless, one.Realm.SetId)),
             await WireRefusal.OfAsync(Describe(good, word)),
             await WireRefusal.OfAsync(
                 good.Client.PrepareAsync(
@@ -114,9 +114,7 @@ public sealed class LogTests(SingleNode one)
             ),
         ];
 
-        // The log has at most one line a second for rejected tokens, and one for missing scopes. So only the first such refusal must be
-        // there.
-        foreach (WireRefusal refusal in refusals.Where((r, i) => i == 0 || r.Reason is not ("TOKEN_REJECTED" or "SCOPE_MISSING")))
+        foreach (WireRefusal refusal in refusals)
         {
             await LineOfAsync(refusal);
         }
@@ -126,6 +124,20 @@ public sealed class LogTests(SingleNode one)
         Assert.All(forms, form => Assert.DoesNotContain(form, log, StringComparison.Ordinal));
         string pin = await File.ReadAllTextAsync(Path.Combine(one.Node.Folder, "pin"));
         Assert.DoesNotContain(pin, log, StringComparison.Ordinal);
+    }
+
+    /// <summary>The log has at most one line a second for bad tokens, and an earlier call or test may have used that line.</summary>
+    private Task RepeatUntilLoggedAsync(Func<AsyncUnaryCall<DescribeResponse>> call)
+    {
+        List<string> ids = [];
+        return WitnessedNodes.UntilAsync(
+            async () =>
+            {
+                ids.Add((await WireRefusal.OfAsync(call())).RequestId!);
+                return ids.Exists(id => one.Node.Logs.Contains(id, StringComparison.Ordinal));
+            },
+            () => "none of the refusals is in the log"
+        );
     }
 
     /// <summary>The single line of the node's log with the refusal's request id.</summary>
