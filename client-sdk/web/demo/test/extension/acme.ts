@@ -120,6 +120,8 @@ function passOn(address: string): Handler {
     const onward = send(address, { method: request.method, path: request.url, headers, agent: false }, (answer) =>
       pipeline(answer, response.writeHead(answer.statusCode!, answer.headers), () => undefined),
     );
+    // Otherwise a late answer would be piped to a closed connection, which throws.
+    response.on("close", () => onward.destroy());
     pipeline(
       request,
       onward.on("error", () => response.destroy()),
