@@ -89,7 +89,7 @@ fixed native 10 "custody as a native program, and a trimmed and a native app fro
 fixed debian 8 "the Debian packages under systemd; needs root" "with_packages debian.sh"
 fixed organisation 8 "the operators' pages, command by command, on eight systems; needs root" organisation
 fixed container 2 "the container images, with the Kubernetes manifests; needs root" "with_packages container.sh"
-fixed machine 7 "a node on a kernel's TPM in a virtual machine, through a power cut; needs root" "with_packages machine.sh"
+fixed machine 13 "a node on a kernel's TPM in a virtual machine, through a power cut; needs root" "with_packages machine.sh"
 
 # The commands run with the name of their stage in $stage, and with TESTS_EFFORT and TESTS_SEED.
 

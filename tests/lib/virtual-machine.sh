@@ -65,8 +65,9 @@ power_on() {
   rm -f "$vm"/{tpm,ssh}/socket
   start_server "$vm/tpm" swtpm socket --tpm2 --tpmstate "dir=$vm/tpm" --ctrl "type=unixio,path=$vm/tpm/socket"
   await_server "$vm/tpm" swtpm test -S "$vm/tpm/socket"
+  # On a processor below x86-64-v3, .NET compiles all code at each start, which takes minutes in an emulator.
   # With restrict=on, QEMU drops all that the machine sends, except over the forwarded ports.
-  start_server "$vm/qemu" qemu-system-x86_64 -nodefaults -machine q35 -accel tcg -cpu Nehalem -m 2048 -display none -no-reboot \
+  start_server "$vm/qemu" qemu-system-x86_64 -nodefaults -machine q35 -accel tcg -cpu max -m 2048 -display none -no-reboot \
     -kernel "$vm/kernel" -initrd "$vm/initrd" -drive "file=$vm/disk.qcow2,if=virtio" -device virtio-rng-pci -serial stdio \
     -append 'root=/dev/vda ro panic=1 mitigations=off quiet console=ttyS0 systemd.journald.forward_to_console=1' \
     -chardev "socket,id=chip,path=$vm/tpm/socket" -tpmdev emulator,id=tpm,chardev=chip -device tpm-crb,tpmdev=tpm \
