@@ -1,4 +1,4 @@
-import { type ReactNode, use, useEffect, useRef } from "react";
+import { type ReactNode, use, useEffect, useLayoutEffect, useRef } from "react";
 import { SiteContext } from "../page/site.js";
 import { Store } from "../page/store.js";
 
@@ -15,18 +15,22 @@ export function Title({ tab, why, children }: { tab: string; why?: string; child
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     document.title = name ? `${tab} · ${name}` : tab;
-    const isInField = document.activeElement?.matches("input, textarea, select");
-    if (!isInField) {
+    if (!isInField()) {
       scrollTo(0, 0);
       heading.current?.focus({ preventScroll: true });
     }
-    // Just after a page load, Orca ignores live regions. But it says the name of the landmark around the field.
-    heading.current?.closest("main")?.setAttribute("aria-label", isInField ? tab : "");
   }, [tab, name]);
+  // Just after a page load, Orca ignores live regions. But it says the name of the landmark around the field, if that name arrives with
+  // the focus. The field takes the focus after this effect, in the same task.
+  useLayoutEffect(() => queueMicrotask(() => heading.current?.closest("main")?.setAttribute("aria-label", isInField() ? tab : "")), [tab]);
   useEffect(() => spokenTitle.set(`${heading.current?.textContent.replace(/[^.?!…]$/, "$&.")} ${why ?? ""}`));
   return (
     <h1 ref={heading} tabIndex={-1}>
       {children ?? tab}
     </h1>
   );
+}
+
+function isInField(): boolean {
+  return document.activeElement?.matches("input, textarea, select") ?? false;
 }
