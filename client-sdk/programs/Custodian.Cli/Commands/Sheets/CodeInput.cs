@@ -35,19 +35,25 @@ internal static class CodeInput
         char[] text = GC.AllocateArray<char>(encoding.GetMaxCharCount(content.Length), pinned: true);
         try
         {
-            return SheetCode.TryParse(text.AsSpan(0, encoding.GetChars(content, text)), out SheetCode? code, out SheetCodeFault fault)
+            ReadOnlySpan<char> decoded = text.AsSpan(0, encoding.GetChars(content, text));
+
+            // UTF-16 without a byte-order mark is valid UTF-8, in which every other character is zero.
+            return SheetCode.TryParse(decoded, out SheetCode? code, out SheetCodeFault fault)
                 ? code
-                : throw Mistyped(fault);
+                : throw (decoded.Contains('\0') ? NoUtf8() : Mistyped(fault));
         }
         catch (DecoderFallbackException)
         {
-            throw CommandFailedException.Usage("the file with the code is no text in UTF-8", "save it as UTF-8");
+            throw NoUtf8();
         }
         finally
         {
             CryptographicOperations.ZeroMemory(MemoryMarshal.AsBytes(text.AsSpan()));
         }
     }
+
+    private static CommandFailedException NoUtf8() =>
+        CommandFailedException.Usage("the file with the code is no text in UTF-8", "save it as UTF-8");
 
     private static async Task<SheetCode> AskAsync(CommandEnvironment environment, CancellationToken cancellation)
     {

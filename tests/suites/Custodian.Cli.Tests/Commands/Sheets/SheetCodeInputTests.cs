@@ -29,10 +29,13 @@ public sealed class SheetCodeInputTests
         }
     }
 
-    [Fact]
-    public void Decode_FileInAnotherEncoding_NamesTheCause()
+    [Theory]
+    [InlineData("latin1")]
+    [InlineData("utf-16le")]
+    [InlineData("utf-32be")]
+    public void Decode_FileInAnotherEncoding_NamesTheCause(string encoding)
     {
-        byte[] file = Encoding.Latin1.GetBytes(Code.Replace('-', '\u00A0'));
+        byte[] file = Encoding.GetEncoding(encoding).GetBytes(encoding == "latin1" ? Code.Replace('-', '\u00A0') : Code);
 
         Assert.Contains("UTF-8", Assert.Throws<CommandFailedException>(() => CodeInput.Decode(file)).Message, StringComparison.Ordinal);
     }
