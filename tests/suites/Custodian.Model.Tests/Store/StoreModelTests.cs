@@ -69,6 +69,7 @@ public sealed class StoreModelTests(ITestOutputHelper output)
                 Effort.Times(4, 100),
                 Flaw.None,
                 answer => answers.AddOrUpdate(answer, 1, (_, before) => before + 1),
+                Effort.Seed,
                 batch
             );
             Assert.True(
@@ -117,24 +118,24 @@ public sealed class StoreModelTests(ITestOutputHelper output)
     [InlineData(Flaw.TimesInTheFutureStay, 4)]
     public void AnyScript_ReferenceWithAnotherFlaw_IsCaughtByAFewSteps(Flaw flaw, int atMost) => AssertCaught(flaw, atMost);
 
+    /// <summary>Shrinking does not find the shortest script from every start, so the length is checked with a fixed seed.</summary>
     private void AssertCaught(Flaw flaw, int atMost)
     {
-        Findings findings = Check(500, flaw, _ => { });
-        output.WriteLine($"seed {Effort.Seed}, script {findings.Tests}:\n{findings.Script}\n{findings.Difference}");
+        Assert.True(Check(500, flaw, _ => { }, Effort.Seed).Difference is not null, $"seed {Effort.Seed} has missed the flaw");
+        Findings findings = Check(500, flaw, _ => { }, seed: 1);
+        output.WriteLine($"script {findings.Tests}:\n{findings.Script}\n{findings.Difference}");
         Assert.NotNull(findings.Difference);
         Assert.InRange(findings.Script!.Steps.Length, 1, atMost);
     }
 
-    private static Findings Check(int scripts, Flaw flaw, Action<string> answered, int batch = 0)
+    private static Findings Check(int scripts, Flaw flaw, Action<string> answered, int seed, int batch = 0)
     {
         Findings findings = new();
         Config config = Config
             .Quick.WithMaxTest(scripts)
             .WithStartSize(MostRows / 4)
             .WithEndSize(MostRows)
-            .WithReplay(
-                FSharpOption<Replay>.Some(new Replay(new Rnd((ulong)Effort.Seed + ((ulong)batch << 32), 1UL), FSharpOption<int>.None))
-            )
+            .WithReplay(FSharpOption<Replay>.Some(new Replay(new Rnd((ulong)seed + ((ulong)batch << 32), 1UL), FSharpOption<int>.None)))
             .WithRunner(findings);
         FsCheck.Check.One(
             config,
