@@ -24,17 +24,17 @@ internal static unsafe class FreedMemory
     internal static void Wipe()
     {
         WipeStack();
-        var held = stackalloc void*[Kept];
+        Span<nint> held = stackalloc nint[Kept];
         for (var size = Smallest; size <= Largest; size += Step)
         {
             for (var i = 0; i < Kept; i++)
             {
-                held[i] = NativeMemory.Alloc((nuint)size);
-                CryptographicOperations.ZeroMemory(new Span<byte>(held[i], size));
+                held[i] = (nint)NativeMemory.Alloc((nuint)size);
+                CryptographicOperations.ZeroMemory(new Span<byte>((void*)held[i], size));
             }
             for (var i = 0; i < Kept; i++)
             {
-                NativeMemory.Free(held[i]);
+                NativeMemory.Free((void*)held[i]);
             }
         }
     }
