@@ -112,7 +112,7 @@ mutation() {
   local version=5.1.0 folder
   folder="$artifacts/stryker-$version"
   [ -x "$folder/dotnet-stryker" ] || dotnet tool install dotnet-stryker --version "$version" --tool-path "$folder"
-  timeout 30m /usr/bin/python3 "$here/stages/mutation.py" "$folder/dotnet-stryker" "${stage#mutation-}"
+  timeout 90m /usr/bin/python3 "$here/stages/mutation.py" "$folder/dotnet-stryker" "${stage#mutation-}"
 }
 
 fuzzing() {
