@@ -97,6 +97,8 @@ def write_test_project(target: Target, copy: Path) -> Path:
     name = f"Custodian.{target.test_project}.Tests"
     included, excluded = (";".join(f"{SUITES / name}/{part}" for part in files.split()) for files in (target.tests, target.except_tests))
     helpers = ";".join(f"{SHARED}/{part}" for part in ["*.cs", *target.helpers.split()])
+    if target.is_sampled:
+        helpers += f";{HERE}/MutantSwitch.cs"
     usings = USINGS_OF_NODE_TESTS if target.test_project == "Node" else []
     folder = copy / "tests" / name
     shutil.copytree(ROOT / "docs/spec/vectors", folder / "vectors")
@@ -182,12 +184,17 @@ def main() -> int:
     parser.add_argument("target", choices=TARGETS)
     parser.add_argument("--seed", type=int, default=1, help="of the sample of curve and Argon2id; the list of survivors is for 1")
     arguments = parser.parse_args()
+    target = TARGETS[arguments.target]
     with tempfile.TemporaryDirectory() as folder:
-        counts, unlisted = judge(run_stryker(arguments.stryker, TARGETS[arguments.target], arguments.seed, Path(folder)))
+        counts, unlisted = judge(run_stryker(arguments.stryker, target, arguments.seed, Path(folder)))
     for survivor in unlisted:
         print(f"no test notices {survivor}")
+    # Each sample has harmless mutants. If none of them survives, the tests fail or hang for some other reason.
+    is_vacuous = counts["Killed"] == 0 or (target.is_sampled and counts["Listed"] == 0)
+    if is_vacuous:
+        print("the run does not tell harmless changes from harmful ones")
     print(f"{counts['Killed']} fail a test, {counts['Timeout']} hang, {counts['Listed']} are listed, {len(unlisted)} are not")
-    return 1 if unlisted or counts["Killed"] == 0 else 0
+    return 1 if unlisted or is_vacuous else 0
 
 
 if __name__ == "__main__":
