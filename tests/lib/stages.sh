@@ -43,7 +43,7 @@ fixed timing 3 "times that depend on a secret; a benchmark, which fails only if 
 
 fixed mutation-formats 16 "small changes to Shamir, OPRF, keys, envelope and header, which tests must notice" mutation
 fixed mutation-curve 7 "the same for a sample of the curve's lines" mutation
-fixed mutation-argon2 6 "the same for a sample of Argon2id's lines" mutation
+fixed mutation-argon2 15 "the same for a sample of Argon2id's lines" mutation
 fixed mutation-node 6 "the same for a node's rules" mutation
 fixed mutation-retirement 2 "the same for RetirementRule" mutation
 fixed mutation-walk 3 "the same for WalkRule" mutation
